@@ -10,7 +10,8 @@ mount -t tmpfs -o mode=755 tmpfs /mnt
 mkdir /mnt/shared
 ip link set lo up
 ip link add switch type bridge forward_delay 0
-ip link set switch up
+ip link set switch address 02:00:00:00:00:fe up
+ip address add 10.77.0.254/24 dev switch # the gateway
 read -r pid _ </proc/self/stat # /proc is still that of the machine, and so is this number
 echo "$pid"
 cat >/dev/null

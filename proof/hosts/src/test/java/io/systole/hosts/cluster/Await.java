@@ -12,12 +12,17 @@ public final class Await {
 
     /// Checks five times a second, and fails after four minutes.
     public static void until(String what, BooleanSupplier condition) {
+        until(what, Duration.ofMillis(200), condition);
+    }
+
+    /// For a condition that is costly to check.
+    public static void until(String what, Duration interval, BooleanSupplier condition) {
         Instant end = Instant.now().plus(LIMIT);
         while (!condition.getAsBoolean()) {
             if (Instant.now().isAfter(end)) {
                 throw new AssertionError("not within %d s: %s".formatted(LIMIT.toSeconds(), what));
             }
-            pause(Duration.ofMillis(200));
+            pause(interval);
         }
     }
 

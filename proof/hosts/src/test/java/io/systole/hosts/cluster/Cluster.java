@@ -24,11 +24,16 @@ public final class Cluster implements AutoCloseable {
     /// How long the document must stay unchanged, with no operation pending, before the cluster counts as idle.
     private static final Duration QUIET = Duration.ofSeconds(3);
 
+    /// The time between queries of the document. Five a second would cost more than an idle cluster does.
+    private static final Duration QUERIES = Duration.ofSeconds(1);
+
     private final Hosts hosts;
     private final PowerSwitch power;
     private final Path records;
+    private final boolean isTextbook;
 
-    Cluster(Hosts hosts, PowerSwitch power, Path records) {
+    Cluster(Hosts hosts, PowerSwitch power, Path records, boolean isTextbook) {
+        this.isTextbook = isTextbook;
         this.records = records;
         this.hosts = hosts;
         this.power = power;
@@ -52,11 +57,16 @@ public final class Cluster implements AutoCloseable {
 
     /// Adds resources and constraints in one change, and waits until the cluster is idle.
     public void add(ConfigurationPart... parts) {
-        for (ConfigurationPart part : parts)
+        var all = new ArrayList<>(List.of(parts));
+        for (ConfigurationPart part : parts) {
+            if (isTextbook && !part.guests().isEmpty()) all.addAll(Textbook.needsOf(part.id()));
             part.guests().forEach(guest -> anyHost().run("make-guest " + guest));
+        }
         String sections =
                 Stream.of("crm_config", "resources", "constraints")
-                        .map(section -> "<%1$s>%2$s</%1$s>".formatted(section, xml(section, parts)))
+                        .map(section ->
+                                "<%1$s>%2$s</%1$s>"
+                                        .formatted(section, ConfigurationPart.xml(section, all)))
                         .collect(joining("", "<configuration>", "</configuration>"));
         write("change.xml", sections);
         anyHost().run("cibadmin --modify --allow-create --xml-file /shared/change.xml");
@@ -71,13 +81,6 @@ public final class Cluster implements AutoCloseable {
                             "cibadmin --delete --scope %s --xml-text \"%s\""
                                     .formatted(part.section(), part.xml()));
         }
-    }
-
-    private static String xml(String section, ConfigurationPart... parts) {
-        return Stream.of(parts)
-                .filter(part -> part.section().equals(section))
-                .map(ConfigurationPart::xml)
-                .collect(joining());
     }
 
     /// Puts a host in standby, so that the cluster drains it.
@@ -196,6 +199,7 @@ public final class Cluster implements AutoCloseable {
                 };
         until(
                 "the cluster is idle",
+                QUERIES,
                 () -> {
                     Document now = document();
                     if (!now.version().equals(quiet.version) || now.operationPending()) {
@@ -214,6 +218,7 @@ public final class Cluster implements AutoCloseable {
     public void untilComplete() {
         until(
                 "all hosts are members",
+                QUERIES,
                 () -> document().members().size() == hosts().stream().filter(Host::isOn).count());
     }
 
@@ -268,10 +273,13 @@ public final class Cluster implements AutoCloseable {
 
     /// All operations that agents were called for.
     public List<Operation> operations() {
+        return lines("operations.log").stream().map(Operation::parse).toList();
+    }
+
+    /// The lines of a file in `/shared`.
+    List<String> lines(String file) {
         try {
-            return Files.readAllLines(shared().resolve("operations.log")).stream()
-                    .map(Operation::parse)
-                    .toList();
+            return Files.readAllLines(shared().resolve(file));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -282,6 +290,7 @@ public final class Cluster implements AutoCloseable {
         // A host may not have the document while it starts or shuts down.
         until(
                 "a host returns the cluster's document",
+                QUERIES,
                 () -> {
                     hosts().stream()
                             .filter(Host::isOn)

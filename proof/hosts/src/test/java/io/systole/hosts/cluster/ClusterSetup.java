@@ -9,10 +9,14 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executors;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 
 /// The configuration of a cluster before it starts.
@@ -20,6 +24,9 @@ public final class ClusterSetup {
     private final List<String> names;
     private final Map<String, Scheduler> schedulers = new TreeMap<>();
     private Fencing fencing = Fencing.NONE;
+    private boolean isTextbook;
+    private Function<String, ConfigurationPart> groupMember = ConfigurationPart::dummy;
+    private final List<ConfigurationPart> extras = new ArrayList<>();
 
     private ClusterSetup(List<String> names) {
         this.names = names;
@@ -29,6 +36,27 @@ public final class ClusterSetup {
     public static ClusterSetup of(String... names) {
         var setup = new ClusterSetup(List.of(names));
         return setup.scheduler(Scheduler.SYSTOLE, names);
+    }
+
+    /// The usual cluster: a fence device for each host, `storage-clone`, `ping-clone`, and the group `front` of `vip` and `proxy`.
+    ///
+    /// Each guest that is added runs from the storage, and like the group only where the gateway answers.
+    public static ClusterSetup textbook(String... names) {
+        var setup = of(names).fencing(Fencing.OUTLETS);
+        setup.isTextbook = true;
+        return setup;
+    }
+
+    /// The group has to be restarted to move, so that a drain interrupts it.
+    public ClusterSetup withGroupThatCannotMigrate() {
+        groupMember = ConfigurationPart::service;
+        return this;
+    }
+
+    /// Adds `replica-clone`, whose promotion scores are transient attributes.
+    public ClusterSetup withPromotableClone() {
+        extras.add(Textbook.promotable());
+        return this;
     }
 
     /// Hosts that can't be reached are fenced.
@@ -46,18 +74,27 @@ public final class ClusterSetup {
         return this;
     }
 
-    /// Boots the hosts and starts Corosync and Pacemaker on them. Takes about six seconds.
+    /// Boots the hosts and starts Corosync and Pacemaker on them.
     public Cluster start() {
         Hosts hosts = Hosts.boot(names);
         try {
             Files.createDirectory(hosts.shared().resolve("faults"));
             Files.createFile(hosts.shared().resolve("operations.log"));
+            Files.createFile(hosts.shared().resolve("storage-taken.log"));
             PowerSwitch power = PowerSwitch.of(hosts);
             if (fencing == Fencing.MANAGEMENT_CONTROLLERS) hosts.startManagementControllers();
             for (Host host : hosts.all()) install(host);
-            for (Host host : hosts.all()) host.run("/etc/at-boot");
-            var cluster = new Cluster(hosts, power, records());
+            // A host that comes much later than the others would be fenced.
+            try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+                hosts.all().stream()
+                        .map(host ->
+                                CompletableFuture.runAsync(() -> host.run("/etc/at-boot"), threads))
+                        .toList()
+                        .forEach(CompletableFuture::join);
+            }
+            var cluster = new Cluster(hosts, power, records(), isTextbook);
             cluster.untilComplete();
+            if (isTextbook) Await.until("the group runs", () -> !cluster.where("proxy").isEmpty());
             cluster.untilIdle();
             return cluster;
         } catch (IOException e) {
@@ -92,6 +129,7 @@ public final class ClusterSetup {
         host.write("/etc/corosync/corosync.conf", corosyncConfiguration());
         host.write("/var/lib/pacemaker/cib/cib.xml", firstDocument());
         host.run("bash /usr/local/sbin/install-cluster");
+        if (!isTextbook) host.run("ln -s /shared/disks /vms");
         Optional<Path> folder = Scheduler.folder();
         if (schedulers.get(host.name()) == Scheduler.SYSTOLE && folder.isPresent()) {
             host.run("mkdir -p /opt/scheduler");
@@ -125,13 +163,14 @@ public final class ClusterSetup {
         quorum {
           provider: corosync_votequorum
           two_node: %d
-          wait_for_all: 0
+          wait_for_all: %d
         }
         nodelist {
         %s}
         """
                 .formatted(
                         names.size() == 2 ? 1 : 0,
+                        names.size() == 2 && isTextbook ? 1 : 0,
                         nodes(
                                 "  node {\n    ring0_addr: %1$s\n    name: %2$s\n    nodeid: %3$s\n  }"));
     }
@@ -139,6 +178,9 @@ public final class ClusterSetup {
     /// Two options are set for the tests: otherwise a new cluster would wait 20 s for a coordinator (dc-deadtime), and run one
     /// operation at a time on a machine as busy as this one (load-threshold).
     private String firstDocument() {
+        var parts = new ArrayList<>(fencing.devices(names));
+        if (isTextbook) parts.addAll(Textbook.parts(groupMember));
+        parts.addAll(extras);
         return """
         <cib validate-with="pacemaker-3.0" admin_epoch="0" epoch="1" num_updates="0">
           <configuration>
@@ -152,7 +194,7 @@ public final class ClusterSetup {
             </crm_config>
             <nodes/>
             <resources>%2$s</resources>
-            <constraints/>
+            <constraints>%3$s</constraints>
             <rsc_defaults>
               <meta_attributes id="defaults">
                 <nvpair id="resource-stickiness" name="resource-stickiness" value="100"/>
@@ -162,6 +204,9 @@ public final class ClusterSetup {
           <status/>
         </cib>
         """
-                .formatted(fencing != Fencing.NONE, fencing.devices(names));
+                .formatted(
+                        fencing != Fencing.NONE,
+                        ConfigurationPart.xml("resources", parts),
+                        ConfigurationPart.xml("constraints", parts));
     }
 }

@@ -35,15 +35,43 @@ public record ConfigurationPart(String section, String xml, List<String> guests)
         return primitive(name, "Dummy", Map.of("fake", name), List.of());
     }
 
+    /// A resource that does nothing, and has to be restarted to move.
+    public static ConfigurationPart service(String name) {
+        return stationary(name, "ocf:systole:Dummy", Map.of("fake", name));
+    }
+
+    /// A primitive that can't migrate. It is monitored seldom, so that an idle cluster costs little.
+    ///
+    /// @param agent as `ocf:pacemaker:ping` or `stonith:fence_ipmilan`
+    static ConfigurationPart stationary(String name, String agent, Map<String, String> parameters) {
+        List<String> words = List.of(agent.split(":"));
+        return resource(
+                """
+                <primitive id="%1$s" class="%2$s" %3$s type="%4$s">
+                  <instance_attributes id="%1$s-parameters">%5$s</instance_attributes>
+                  <operations><op id="%1$s-monitor" name="monitor" interval="120s" timeout="60s"/></operations>
+                </primitive>
+                """
+                        .formatted(
+                                name,
+                                words.getFirst(),
+                                words.size() == 3 ? "provider='%s'".formatted(words.get(1)) : "",
+                                words.getLast(),
+                                pairs(name, parameters)),
+                List.of());
+    }
+
+    private static String pairs(String name, Map<String, String> parameters) {
+        return parameters.entrySet().stream()
+                .sorted(Map.Entry.comparingByKey())
+                .map(each ->
+                        "<nvpair id=\"%1$s-%2$s\" name=\"%2$s\" value=\"%3$s\"/>"
+                                .formatted(name, each.getKey(), each.getValue()))
+                .collect(joining());
+    }
+
     private static ConfigurationPart primitive(
             String name, String agent, Map<String, String> parameters, List<String> guests) {
-        String values =
-                parameters.entrySet().stream()
-                        .sorted(Map.Entry.comparingByKey())
-                        .map(each ->
-                                "<nvpair id=\"%1$s-%2$s\" name=\"%2$s\" value=\"%3$s\"/>"
-                                        .formatted(name, each.getKey(), each.getValue()))
-                        .collect(joining());
         return resource(
                 """
                 <primitive id="%1$s" class="ocf" provider="systole" type="%2$s">
@@ -52,11 +80,15 @@ public record ConfigurationPart(String section, String xml, List<String> guests)
                     <nvpair id="%1$s-allow-migrate" name="allow-migrate" value="true"/>
                   </meta_attributes>
                   <operations>
-                    <op id="%1$s-monitor" name="monitor" interval="10s" timeout="30s"/>
+                    <op id="%1$s-monitor" name="monitor" interval="%4$s" timeout="30s"/>
                   </operations>
                 </primitive>
                 """
-                        .formatted(name, agent, values),
+                        .formatted(
+                                name,
+                                agent,
+                                pairs(name, parameters),
+                                guests.isEmpty() ? "120s" : "10s"),
                 guests);
     }
 
@@ -90,6 +122,19 @@ public record ConfigurationPart(String section, String xml, List<String> guests)
                         .formatted(resource, with));
     }
 
+    /// The XML of those parts that belong in this section.
+    static String xml(String section, List<ConfigurationPart> parts) {
+        return parts.stream()
+                .filter(part -> part.section().equals(section))
+                .map(ConfigurationPart::xml)
+                .collect(joining());
+    }
+
+    /// The id of its outermost element.
+    String id() {
+        return xml.replaceFirst("(?s).*? id=.([^'\"]+).*", "$1");
+    }
+
     /// An option of the whole cluster.
     public static ConfigurationPart option(String name, String value) {
         return new ConfigurationPart(
@@ -99,11 +144,11 @@ public record ConfigurationPart(String section, String xml, List<String> guests)
                 List.of());
     }
 
-    private static ConfigurationPart resource(String xml, List<String> guests) {
+    static ConfigurationPart resource(String xml, List<String> guests) {
         return new ConfigurationPart("resources", xml, guests);
     }
 
-    private static ConfigurationPart constraint(String xml) {
+    static ConfigurationPart constraint(String xml) {
         return new ConfigurationPart("constraints", xml, List.of());
     }
 }

@@ -6,7 +6,8 @@ import java.time.Instant;
 ///
 /// @param action   Pacemaker's name for it; a monitor without an interval is a `probe`
 /// @param exitCode −1 while it is running
-public record Operation(Instant at, String host, String resource, String action, int exitCode) {
+public record Operation(
+        Instant at, String host, String resource, String action, int exitCode, boolean isOfClone) {
     private static final int RUNNING = -1;
 
     static Operation parse(String line) {
@@ -16,7 +17,8 @@ public record Operation(Instant at, String host, String resource, String action,
                 words[1],
                 words[2],
                 words[3],
-                words[4].equals("began") ? RUNNING : Integer.parseInt(words[4]));
+                words[4].equals("began") ? RUNNING : Integer.parseInt(words[4]),
+                words.length > 5);
     }
 
     boolean is(String what, String of) {

@@ -9,6 +9,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /// Observes the resources from outside the cluster, from its creation on.
@@ -30,11 +31,34 @@ public final class ServiceWatch {
 
     /// Interruptions of resources whose host was up, each as a sentence. There should be none.
     public List<String> interruptions() {
+        return interruptions(_ -> true);
+    }
+
+    /// The same for guests alone, where other resources have to be restarted to move.
+    public List<String> interruptionsOfGuests() {
+        return interruptions(Guest.readAll(cluster.shared())::containsKey);
+    }
+
+    /// Each time that the storage was told to stop while a guest ran from it, as a sentence.
+    public List<String> storageTaken() {
         var found = new ArrayList<String>();
+        for (String line : cluster.lines("storage-taken.log")) {
+            String[] words = line.split(" ", 3);
+            Instant at = Instant.ofEpochMilli(Long.parseLong(words[0]));
+            if (at.isAfter(began))
+                found.add(
+                        "the storage was stopped under %s on %s at %s"
+                                .formatted(words[2], words[1], at));
+        }
+        return found;
+    }
+
+    private List<String> interruptions(Predicate<String> resources) {
+        var found = new ArrayList<>(storageTaken());
         var ends = new TreeMap<String, Integer>();
         for (End end : ends()) {
             ends.merge(end.resource(), 1, Integer::sum);
-            if (!end.hostLostPower()) {
+            if (!end.hostLostPower() && resources.test(end.resource())) {
                 found.add(
                         "%s was stopped on %s at %s"
                                 .formatted(end.resource(), end.host(), end.at()));

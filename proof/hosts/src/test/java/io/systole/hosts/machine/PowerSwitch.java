@@ -22,7 +22,7 @@ import java.util.stream.Collectors;
 
 /// The power switch of the hosts. It runs outside of them, and records all fencings.
 ///
-/// Hosts reach it at `/shared/power`, even without a network. The fence agent is `fence_outlet`.
+/// Hosts reach it at `/shared/power`. The fence agent is `fence_outlet`.
 public final class PowerSwitch implements AutoCloseable {
 
     /// A host was switched off, or off and on, at the request of another one.
