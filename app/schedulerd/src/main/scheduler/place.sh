@@ -67,7 +67,9 @@ keep_place() {
         if [ ! -e "$usual/pacemaker-controld" ] && [ "$(readlink -f -- "$usual")" != "${place%/*}" ] &&
             { [ -e "$former.stock" ] || [ "$(readlink -- "$former")" = "$ours" ]; }; then
             put_ours
-            (place=$former && put_stock)
+            place=$former
+            put_stock
+            find_place
         fi
     done
 }

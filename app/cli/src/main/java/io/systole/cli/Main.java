@@ -45,9 +45,9 @@ public final class Main implements Runnable {
         COMMANDS.put("conformance", () -> new Conformance().command());
     }
 
-    /// For scripts of our own. No help tells them.
+    /// For scripts of our own, and former names. No help tells them.
     private static final Map<String, Supplier<CommandSpec>> INTERNAL =
-            Map.of("__names", ClusterCommands::names, "__man", () -> new ManPages().command());
+            Map.of("__names", ClusterCommands::names, "__man", () -> new ManPages().command(), "generate-completion", CompletionCommand::byFormerName);
 
     private final CommandSpec command = CommandSpec.wrapWithoutInspection(this);
 
@@ -80,7 +80,7 @@ public final class Main implements Runnable {
     }
 
     /// Sets up only the command that is named, where one is: all of them would take a short command a fifth longer.
-    private static CommandLine commandLine(String... arguments) {
+    static CommandLine commandLine(String... arguments) {
         var line = new CommandLine(new Main().described());
         var named = arguments.length == 0 ? null : COMMANDS.get(arguments[0]);
         if (named != null) return configure(line.addSubcommand(named.get()));

@@ -28,8 +28,19 @@ public final class CompletionCommand implements Callable<Integer> {
     private final CommandSpec command = CommandSpec.wrapWithoutInspection(this);
 
     public CompletionCommand() {
+        this("1");
+    }
+
+    /// `generate-completion`, which needs no shell to be named.
+    public static CommandSpec byFormerName() {
+        CommandSpec former = new CompletionCommand("0..1").command.name("generate-completion");
+        former.usageMessage().hidden(true);
+        return former;
+    }
+
+    private CompletionCommand(String shells) {
         var options = new Options();
-        options.unnamed("1", Shell.class, "bash|zsh", "The shell.");
+        options.unnamed(shells, Shell.class, "bash|zsh", "The shell.");
         options.help();
         options.addTo(command);
         command.name("completion")

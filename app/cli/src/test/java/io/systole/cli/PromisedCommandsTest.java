@@ -1,0 +1,90 @@
+package io.systole.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import picocli.CommandLine;
+import picocli.CommandLine.Model.ArgSpec;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+
+/// What could be typed once can still be typed.
+class PromisedCommandsTest {
+    /// This many arguments stand for any number.
+    private static final int MANY = 3;
+
+    @Test
+    void commandsKeepTheirOptionsArgumentsAndExitCodes() throws IOException {
+        Promised.assertKept(
+                oneByOne(Files.readAllLines(Promised.file("commands.txt"))),
+                oneByOne(describe("systole", Main.commandLine())));
+    }
+
+    @Test
+    void theWordsOfOtherToolsKeepTheirMeaning() throws IOException {
+        for (String line : Files.readAllLines(Promised.file("other-words.txt"))) {
+            String[] words = line.split(": ");
+            var ours = Promised.systole((words[1] + " --help").split(" "));
+            assertEquals(new Promised.Answer(0, ours.output()), Promised.systole(words[0], "--help"), line);
+        }
+    }
+
+    @Test
+    void completionAnswersToItsFormerNameWhichNoHelpTells() {
+        var answer = Promised.systole("generate-completion");
+        assertEquals(Promised.systole("completion", "bash"), answer);
+        assertTrue(answer.output().contains("complete -F _complete_systole"));
+        assertFalse(Promised.systole("--help").output().contains("generate-completion"));
+    }
+
+    private static List<String> oneByOne(List<String> lines) {
+        return lines.stream()
+                .map(line -> line.split(": ", 2))
+                .flatMap(parts -> Stream.of(parts[1].split(", ")).map(offer -> parts[0] + ": " + offer))
+                .toList();
+    }
+
+    /// A line for the command, and for each one below it.
+    static List<String> describe(String name, CommandLine command) {
+        var lines = new ArrayList<String>();
+        lines.add(name + ": " + String.join(", ", offers(command.getCommandSpec())));
+        command.getSubcommands().forEach((word, below) -> lines.addAll(describe(name + " " + word, below)));
+        return lines;
+    }
+
+    private static List<String> offers(CommandSpec command) {
+        var offers = new ArrayList<String>();
+        int least = 0;
+        int most = 0;
+        for (ArgSpec argument : command.positionalParameters()) {
+            least += argument.arity().min();
+            most += Math.min(argument.arity().max(), MANY);
+            offers.addAll(words(argument));
+        }
+        for (int count = least; count <= most; count++) offers.add("arguments " + count);
+        if (command.options().stream().noneMatch(OptionSpec::required)) offers.add("no option");
+        for (OptionSpec option : command.options()) {
+            for (String name : option.names()) {
+                if (option.arity().min() == 0) offers.add(name);
+                if (option.arity().max() > 0) offers.add(name + " VALUE");
+                if (option.isMultiValue()) offers.add(name + " repeated");
+                words(option).forEach(word -> offers.add(name + " " + word));
+            }
+        }
+        command.usageMessage().exitCodeList().keySet().forEach(code -> offers.add("exit " + code.strip()));
+        return offers;
+    }
+
+    private static List<String> words(ArgSpec argument) {
+        if (!argument.type().isEnum()) return List.of();
+        return Stream.of(argument.type().getEnumConstants()).map(word -> word.toString().toLowerCase(Locale.ROOT)).toList();
+    }
+}
