@@ -50,6 +50,7 @@
         <configuration>
           <systemPropertyVariables>
             <systole.scheduler.folder>${systole.scheduler.folder}</systole.scheduler.folder>
+            <systole.packages.folder>app/debian/${build.folder}</systole.packages.folder>
             <systole.torment.minutes>${minutes}</systole.torment.minutes>
             <systole.torment.seed>${seed}</systole.torment.seed>
           </systemPropertyVariables>
@@ -82,6 +83,19 @@
   </build>
 
   <profiles>
+    <!-- The packages are built before these tests, which install them. -->
+    <profile>
+      <id>packages</id>
+      <dependencies>
+        <dependency>
+          <groupId>io.systole</groupId>
+          <artifactId>systole-debian</artifactId>
+          <version>${project.version}</version>
+          <type>pom</type>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+    </profile>
     <profile>
       <id>torment</id>
       <properties>

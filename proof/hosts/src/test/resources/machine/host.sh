@@ -1,22 +1,26 @@
 #!/bin/bash
-# Boots one host: host.sh NAME ADDRESS PID-OF-ALL-HOSTS
+# Boots one host: host.sh NAME ADDRESS PID-OF-ALL-HOSTS TREE JAVA-HOME
 #
 # This is process 1 of the host, in its own network, mount, PID, IPC and UTS namespaces. The disk is an overlay over
-# the machine's: all installed programs are there, and what the host writes stays on its own disk, even after a power
+# TREE: all programs that are installed in it are there, and what the host writes stays on its own disk, even after a power
 # cut. /run, /tmp and /dev/shm are new after each boot. SIGKILL to this process cuts the power.
 set -euo pipefail
-name=$1 address=$2 switch=/proc/$3/ns/net
+name=$1 address=$2 switch=/proc/$3/ns/net tree=$4 java=$5
 disk=/mnt/$name root=/mnt/$name/root
 
 mount --make-rprivate /
 mkdir -p "$disk"/{written,work,root}
-mount -t overlay overlay -o "lowerdir=/,upperdir=$disk/written,workdir=$disk/work" "$root"
+mount -t overlay overlay -o "lowerdir=$tree,upperdir=$disk/written,workdir=$disk/work" "$root"
 mount --rbind /dev "$root/dev"
 mount -t tmpfs -o mode=1777 tmpfs "$root/dev/shm"
 mount -t tmpfs -o mode=1777 tmpfs "$root/tmp"
 mount -t tmpfs -o mode=755 tmpfs "$root/run"
 mkdir -p "$root/run/lock" "$root/run/resource-agents" "$root/shared"
 mount --bind /mnt/shared "$root/shared"
+# Tests run programs on the host with their own Java. That of Debian has its settings in /etc.
+for folder in "$java" /etc/java-*; do
+    if [[ -d $folder && ! -d $tree$folder ]]; then mkdir -p "$root$folder" && mount --bind -o ro "$folder" "$root$folder"; fi
+done
 mount -t proc proc "$root/proc"
 mount -t sysfs sysfs "$root/sys"
 
@@ -33,6 +37,7 @@ read -r pid _ </proc/self/stat
 cd "$root"
 mkdir -p .machine
 pivot_root . .machine
+hash -r
 umount -l /.machine
 if [[ -x /etc/at-boot ]]; then /etc/at-boot; fi
 echo "up $pid"

@@ -47,7 +47,13 @@ public final class Main implements Runnable {
 
     /// For scripts of our own, and former names. No help tells them.
     private static final Map<String, Supplier<CommandSpec>> INTERNAL =
-            Map.of("__names", ClusterCommands::names, "__man", () -> new ManPages().command(), "generate-completion", CompletionCommand::byFormerName);
+            Map.of(
+                    "__names",
+                    ClusterCommands::names,
+                    "__man",
+                    () -> new ManPages().command(),
+                    "generate-completion",
+                    CompletionCommand::byFormerName);
 
     private final CommandSpec command = CommandSpec.wrapWithoutInspection(this);
 

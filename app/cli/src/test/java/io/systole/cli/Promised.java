@@ -18,13 +18,17 @@ public final class Promised {
     private Promised() {}
 
     public static Path file(String name) {
-        return Path.of(System.getProperty("systole.home"), "app/cli/src/test/resources/promised", name);
+        return Path.of(
+                System.getProperty("systole.home"), "app/cli/src/test/resources/promised", name);
     }
 
     /// More may be offered than was promised.
     public static void assertKept(Collection<String> promised, Collection<String> offered) {
         assertFalse(promised.isEmpty(), "nothing is promised");
-        assertEquals(List.of(), promised.stream().filter(promise -> !offered.contains(promise)).toList(), "broken promises");
+        assertEquals(
+                List.of(),
+                promised.stream().filter(promise -> !offered.contains(promise)).toList(),
+                "broken promises");
     }
 
     public static Answer systole(String... arguments) {

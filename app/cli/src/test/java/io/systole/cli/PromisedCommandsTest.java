@@ -33,7 +33,10 @@ class PromisedCommandsTest {
         for (String line : Files.readAllLines(Promised.file("other-words.txt"))) {
             String[] words = line.split(": ");
             var ours = Promised.systole((words[1] + " --help").split(" "));
-            assertEquals(new Promised.Answer(0, ours.output()), Promised.systole(words[0], "--help"), line);
+            assertEquals(
+                    new Promised.Answer(0, ours.output()),
+                    Promised.systole(words[0], "--help"),
+                    line);
         }
     }
 
@@ -48,7 +51,8 @@ class PromisedCommandsTest {
     private static List<String> oneByOne(List<String> lines) {
         return lines.stream()
                 .map(line -> line.split(": ", 2))
-                .flatMap(parts -> Stream.of(parts[1].split(", ")).map(offer -> parts[0] + ": " + offer))
+                .flatMap(parts ->
+                        Stream.of(parts[1].split(", ")).map(offer -> parts[0] + ": " + offer))
                 .toList();
     }
 
@@ -56,7 +60,8 @@ class PromisedCommandsTest {
     static List<String> describe(String name, CommandLine command) {
         var lines = new ArrayList<String>();
         lines.add(name + ": " + String.join(", ", offers(command.getCommandSpec())));
-        command.getSubcommands().forEach((word, below) -> lines.addAll(describe(name + " " + word, below)));
+        command.getSubcommands()
+                .forEach((word, below) -> lines.addAll(describe(name + " " + word, below)));
         return lines;
     }
 
@@ -79,12 +84,17 @@ class PromisedCommandsTest {
                 words(option).forEach(word -> offers.add(name + " " + word));
             }
         }
-        command.usageMessage().exitCodeList().keySet().forEach(code -> offers.add("exit " + code.strip()));
+        command.usageMessage()
+                .exitCodeList()
+                .keySet()
+                .forEach(code -> offers.add("exit " + code.strip()));
         return offers;
     }
 
     private static List<String> words(ArgSpec argument) {
         if (!argument.type().isEnum()) return List.of();
-        return Stream.of(argument.type().getEnumConstants()).map(word -> word.toString().toLowerCase(Locale.ROOT)).toList();
+        return Stream.of(argument.type().getEnumConstants())
+                .map(word -> word.toString().toLowerCase(Locale.ROOT))
+                .toList();
     }
 }

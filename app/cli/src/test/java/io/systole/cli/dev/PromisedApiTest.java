@@ -24,14 +24,23 @@ class PromisedApiTest {
         Promised.assertKept(promised.all, offered.all);
         // Of a request that was possible before, nothing more is demanded.
         Promised.assertKept(
-                offered.demands.stream().filter(demand -> promised.all.contains(demand.split(" needs ")[0])).toList(),
+                offered.demands.stream()
+                        .filter(demand -> promised.all.contains(demand.split(" needs ")[0]))
+                        .toList(),
                 promised.demands);
     }
 
     static String served() throws Exception {
-        var dev = new DevSession(Documents.read(Example.FOUNDING).root(), "test", new ClockSpeed.Times(1), 1, Thread::sleep);
+        var dev =
+                new DevSession(
+                        Documents.read(Example.FOUNDING).root(),
+                        "test",
+                        new ClockSpeed.Times(1),
+                        1,
+                        Thread::sleep);
         try (var server = dev.serve(0);
-                var in = URI.create(server.url()).resolve("/v1/openapi.json").toURL().openStream()) {
+                var in =
+                        URI.create(server.url()).resolve("/v1/openapi.json").toURL().openStream()) {
             return new String(in.readAllBytes(), UTF_8);
         }
     }
@@ -49,25 +58,34 @@ class PromisedApiTest {
             Map<?, ?> paths = part(api, "paths");
             for (Object path : paths.keySet())
                 part(paths, path).forEach((verb, route) -> route(verb + " " + path, map(route)));
-            part(api, "x-events").forEach((name, data) -> value("event " + name + " ", map(data), false));
+            part(api, "x-events")
+                    .forEach((name, data) -> value("event " + name + " ", map(data), false));
         }
 
         private void route(String name, Map<?, ?> route) {
             all.add(name);
-            for (Object parameter : list(route.get("parameters"))) all.add(name + " parameter " + map(parameter).get("name"));
+            for (Object parameter : list(route.get("parameters")))
+                all.add(name + " parameter " + map(parameter).get("name"));
             content(name + " takes ", route.get("requestBody"), true);
-            part(route, "responses").forEach((code, answer) -> content(name + " gives " + code + " ", answer, false));
+            part(route, "responses")
+                    .forEach((code, answer) ->
+                            content(name + " gives " + code + " ", answer, false));
         }
 
         private void content(String name, @Nullable Object body, boolean isTaken) {
-            part(body, "content").forEach((type, content) -> value(name + type + " ", part(content, "schema"), isTaken));
+            part(body, "content")
+                    .forEach((type, content) ->
+                            value(name + type + " ", part(content, "schema"), isTaken));
         }
 
         private void value(String name, Map<?, ?> schema, boolean isTaken) {
             if (schema.isEmpty()) return;
             if (schema.get("$ref") instanceof String reference) {
                 if (!entered.add(reference)) return;
-                value(name, part(schemas, reference.substring(reference.lastIndexOf('/') + 1)), isTaken);
+                value(
+                        name,
+                        part(schemas, reference.substring(reference.lastIndexOf('/') + 1)),
+                        isTaken);
                 entered.remove(reference);
                 return;
             }
@@ -78,7 +96,8 @@ class PromisedApiTest {
                 if (isTaken) demands.add(name + " needs " + field);
                 else all.add(name + " always has " + field);
             }
-            part(schema, "properties").forEach((field, type) -> value(name + "." + field, map(type), isTaken));
+            part(schema, "properties")
+                    .forEach((field, type) -> value(name + "." + field, map(type), isTaken));
             value(name + "[]", part(schema, "items"), isTaken);
             value(name + ".*", part(schema, "additionalProperties"), isTaken);
         }

@@ -39,7 +39,10 @@ class PromisedAnswersTest extends RehearsedCommands {
             writeTo(journal);
             for (String paragraph : Files.readString(Promised.file("answers.txt")).split("\n\n")) {
                 String command = paragraph.lines().findFirst().orElseThrow();
-                paragraph.lines().skip(1).forEach(fact -> promised.add(command + ": " + fact.strip()));
+                paragraph
+                        .lines()
+                        .skip(1)
+                        .forEach(fact -> promised.add(command + ": " + fact.strip()));
                 facts(command).forEach(fact -> offered.add(command + ": " + fact));
             }
         }
@@ -63,21 +66,30 @@ class PromisedAnswersTest extends RehearsedCommands {
     Set<String> facts(String command) throws MalformedJson {
         Answer answer = ask(command);
         var facts = new LinkedHashSet<>(List.of("exit " + answer.exitCode()));
-        if (command.contains(" json") && !answer.output().isEmpty()) addFields("", JsonReader.read(answer.output()), facts);
+        if (command.contains(" json") && !answer.output().isEmpty())
+            addFields("", JsonReader.read(answer.output()), facts);
         return facts;
     }
 
     private Answer ask(String command) {
-        String number = NUMBER.matcher(out).results().map(found -> found.group(1)).findFirst().orElse("none");
+        String number =
+                NUMBER.matcher(out)
+                        .results()
+                        .map(found -> found.group(1))
+                        .findFirst()
+                        .orElse("none");
         String line = command.replace("NUMBER", number).replace("JOURNAL", folder.toString());
         String[] words = line.split(" ");
-        return ClusterCommands.all().containsKey(words[0]) ? new Answer(type(line), out) : Promised.systole(words);
+        return ClusterCommands.all().containsKey(words[0])
+                ? new Answer(type(line), out)
+                : Promised.systole(words);
     }
 
     private static void addFields(String path, @Nullable Object value, Set<String> fields) {
         switch (value) {
             case null -> {}
-            case Map<?, ?> object -> object.forEach((name, part) -> addFields(path + "." + name, part, fields));
+            case Map<?, ?> object ->
+                    object.forEach((name, part) -> addFields(path + "." + name, part, fields));
             case List<?> list -> {
                 fields.add(path + "[]");
                 list.forEach(part -> addFields(path + "[]", part, fields));

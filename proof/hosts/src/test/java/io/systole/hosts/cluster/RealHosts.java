@@ -4,6 +4,7 @@ import static java.util.Map.entry;
 import static org.junit.jupiter.api.extension.ConditionEvaluationResult.disabled;
 import static org.junit.jupiter.api.extension.ConditionEvaluationResult.enabled;
 
+import io.systole.hosts.machine.Hosts;
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
@@ -83,7 +84,8 @@ public @interface RealHosts {
 
         private static boolean isInstalled(String program) {
             return Stream.of("/usr/sbin", "/usr/bin", "/sbin", "/bin")
-                    .anyMatch(folder -> Files.isExecutable(Path.of(folder, program)));
+                    .anyMatch(
+                            folder -> Files.isExecutable(Path.of(Hosts.tree() + folder, program)));
         }
     }
 }

@@ -75,7 +75,9 @@ public final class Host {
                                             "host",
                                             name,
                                             address(),
-                                            String.valueOf(allHosts))));
+                                            String.valueOf(allHosts),
+                                            Hosts.tree().toString(),
+                                            System.getProperty("java.home"))));
             var output = new ArrayList<String>();
             for (String line = console.readLine(); line != null; line = console.readLine()) {
                 if (line.startsWith("up ")) {

@@ -25,6 +25,11 @@ public final class Hosts implements AutoCloseable {
         this.hosts = hosts;
     }
 
+    /// The installation whose programs the hosts have: that of this machine, unless `-Dsystole.hosts.tree` names another.
+    public static Path tree() {
+        return Path.of(System.getProperty("systole.hosts.tree", "/"));
+    }
+
     /// Boots hosts with these names. Their addresses are 10.77.0.1, 10.77.0.2 and so on.
     public static Hosts boot(List<String> names) {
         try {
