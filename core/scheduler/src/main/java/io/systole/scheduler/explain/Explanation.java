@@ -132,7 +132,7 @@ public final class Explanation {
     public Map<Integer, String> causes() {
         var causes = new TreeMap<Integer, String>();
         for (PlannedAction action : plan.chosen())
-            action.reason().ifPresent(reason -> causes.put(action.id(), reason));
+            action.reason().ifPresent(reason -> causes.put(action.id(), reason.words()));
         return Collections.unmodifiableMap(causes);
     }
 

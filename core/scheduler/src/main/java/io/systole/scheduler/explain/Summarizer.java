@@ -12,6 +12,7 @@ import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.inventory.Resource;
 import io.systole.scheduler.placement.Assignment;
 import io.systole.scheduler.plan.ActionPlan;
+import io.systole.scheduler.plan.ActionReason;
 import io.systole.scheduler.plan.MoveKind;
 import io.systole.scheduler.plan.PlannedAction;
 import io.systole.scheduler.situation.Situation;
@@ -51,7 +52,7 @@ final class Summarizer {
                 node.isGuest() ? node.launcher().map(Resource::id) : Optional.<String>empty();
         String what = action.meta().getOrDefault("stonith_action", "");
         return action.reason()
-                .map(reason -> new NodeChange.Fence(what, node.name(), launcher, reason));
+                .map(reason -> new NodeChange.Fence(what, node.name(), launcher, reason.words()));
     }
 
     private void visit(Resource resource) {
@@ -225,7 +226,7 @@ final class Summarizer {
                             to.map(Node::name),
                             role,
                             nextRole,
-                            source.flatMap(PlannedAction::reason),
+                            source.flatMap(PlannedAction::reason).map(ActionReason::words),
                             action.isPresent() && !plan.isRunnable(action.get())));
         }
     }

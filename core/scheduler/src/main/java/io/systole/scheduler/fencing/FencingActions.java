@@ -8,6 +8,7 @@ import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.placement.Assignment;
 import io.systole.scheduler.plan.Action;
+import io.systole.scheduler.plan.ActionReason;
 import io.systole.scheduler.plan.FencingRequests;
 import io.systole.scheduler.plan.Necessity;
 import io.systole.scheduler.plan.OrderFlag;
@@ -74,7 +75,9 @@ public final class FencingActions implements FencingRequests {
         draft.relate(unfence, action, action.isProbe() ? OrderFlag.PLAIN : OrderFlag.PULLS_THEN);
         if (!asksForUnfencing(need) || wasUnfenced(node) || !canUnfence(node)) return;
         unfence.require();
-        unfence.suggestReason("required by " + action.nameInReasons());
+        unfence.suggestReason(
+                new ActionReason.Passed(
+                        ActionReason.Effect.UNFENCING, action.resource(), action.task()));
     }
 
     /// In Pacemaker, the node of a running resource is unfenced, too, and the resource is restarted for that.
@@ -141,7 +144,7 @@ public final class FencingActions implements FencingRequests {
             if (!canBeUnfenced(candidate)) continue;
             Action unfence = fencing(candidate, ON);
             unfence.require();
-            unfence.suggestReason(reason);
+            unfence.suggestReason(new ActionReason.Remark(reason));
         }
     }
 

@@ -9,6 +9,7 @@ import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.inventory.Resource;
 import io.systole.scheduler.placement.Assignment;
 import io.systole.scheduler.plan.Action;
+import io.systole.scheduler.plan.ActionReason;
 import io.systole.scheduler.plan.FencingRequests;
 import io.systole.scheduler.plan.ImpliedStop;
 import io.systole.scheduler.plan.MoveKind;
@@ -58,7 +59,7 @@ public final class FencingPlanner {
                             String reason,
                             boolean considerPriorityDelay)) {
                 Action fence = fencingRequests.fencing(node);
-                fence.suggestReason(reason);
+                fence.suggestReason(new ActionReason.Remark(reason));
                 if (considerPriorityDelay) PriorityDelay.apply(fence, node, situation);
             }
         }
@@ -134,7 +135,7 @@ public final class FencingPlanner {
     private Action fenceNode(Node node) {
         Action fence = fencingRequests.fencing(node);
         fence.require();
-        fence.suggestReason("node is unclean");
+        fence.suggestReason(new ActionReason.Remark("node is unclean"));
         if (fence.meta().containsKey("priority-fencing-delay"))
             PriorityDelay.apply(fence, node, situation);
         if (assignment.of(node).isBeingEvacuated()) awaitEvacuation(node, fence);
@@ -162,7 +163,7 @@ public final class FencingPlanner {
                 launcher.isPresent() && !draft.all(launcher.get(), Task.START).isEmpty();
         Action reset = fencingRequests.fencing(node, comesBack ? "reboot" : "off");
         reset.require();
-        reset.suggestReason("guest is unclean");
+        reset.suggestReason(new ActionReason.Remark("guest is unclean"));
         reset.setPseudo(true);
         reset.setRunnable(true);
         var stops = launcher.map(this::stopsOf).orElse(List.of());

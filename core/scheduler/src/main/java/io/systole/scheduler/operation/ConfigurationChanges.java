@@ -10,6 +10,7 @@ import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.placement.Assignment;
 import io.systole.scheduler.plan.Action;
+import io.systole.scheduler.plan.ActionReason;
 import io.systole.scheduler.plan.FencingRequests;
 import io.systole.scheduler.plan.Necessity;
 import io.systole.scheduler.plan.OrderFlag;
@@ -19,7 +20,6 @@ import java.util.Optional;
 
 /// Plans the actions that bring running resources in line with a changed configuration.
 public final class ConfigurationChanges {
-    private static final String CHANGED = "resource definition change";
 
     private final PlanDraft draft;
     private final FencingRequests fencingRequests;
@@ -74,7 +74,7 @@ public final class ConfigurationChanges {
             case Difference.CleanUp(var resource, var node) -> cleanUp(resource, node);
             case Difference.RestartNeeded(var resource, var task, var interval) ->
                     draft.obtain(resource, task, interval, Optional.empty(), Necessity.REQUIRED)
-                            .setReason(CHANGED);
+                            .setReason(ActionReason.Own.DEFINITION_CHANGED);
             case Difference.ReloadNeeded(var resource, var node) -> reload(resource, node);
             case Difference.StopNeeded(var resource, var node) ->
                     draft.obtain(resource, Task.STOP, node, Necessity.REQUIRED);
@@ -102,7 +102,8 @@ public final class ConfigurationChanges {
     private void reload(Primitive resource, Node node) {
         if (!assignment.isManaged(resource) || situation.of(resource).failed()) return;
         draft.reload(resource);
-        draft.obtain(resource, Task.RELOAD, node, Necessity.REQUIRED).suggestReason(CHANGED);
+        draft.obtain(resource, Task.RELOAD, node, Necessity.REQUIRED)
+                .suggestReason(ActionReason.Own.DEFINITION_CHANGED);
         draft.order(
                 of(resource, Task.RELOAD),
                 of(resource, Task.STOP),
@@ -121,7 +122,7 @@ public final class ConfigurationChanges {
                 draft.cancel(resource, difference.task(), difference.interval(), difference.node());
         // If the operation has several results, the call id comes from the first one.
         if (!cancel.meta().containsKey("call-id")) cancel.setMeta("call-id", difference.callId());
-        cancel.suggestReason(difference.reason());
+        cancel.suggestReason(new ActionReason.Remark(difference.reason()));
         draft.order(of(resource, Task.STOP), of(cancel), OrderFlag.PLAIN);
     }
 }

@@ -3,6 +3,7 @@ package io.systole.scheduler.operation;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.placement.Assignment;
 import io.systole.scheduler.plan.Action;
+import io.systole.scheduler.plan.ActionReason;
 import io.systole.scheduler.plan.FencingRequests;
 import io.systole.scheduler.situation.RecoveryNeed;
 import java.util.List;
@@ -32,7 +33,7 @@ final class LostNodes {
         var condition = assignment.of(node);
         if (condition.online() || condition.unclean() || node.isGuest()) return;
         if (!assignment.isManaged(stop.resource().orElseThrow())) return;
-        fencingRequests.fencing(node).suggestReason(REASON);
+        fencingRequests.fencing(node).suggestReason(new ActionReason.Remark(REASON));
         assignment =
                 assignment.withLostNodes(
                         List.of(new RecoveryNeed.FencingWanted(node, REASON, false)));

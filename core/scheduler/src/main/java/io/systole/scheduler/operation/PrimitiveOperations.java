@@ -9,6 +9,7 @@ import io.systole.scheduler.migration.ArrivalChecks;
 import io.systole.scheduler.migration.LiveMigrationActions;
 import io.systole.scheduler.migration.MigrationDecision;
 import io.systole.scheduler.plan.Action;
+import io.systole.scheduler.plan.ActionReason;
 import io.systole.scheduler.plan.MoveKind;
 import io.systole.scheduler.plan.Necessity;
 import io.systole.scheduler.plan.PlanDraft;
@@ -177,8 +178,8 @@ final class PrimitiveOperations {
                             node,
                             target.isPresent() ? Necessity.REQUIRED : need);
             context.lost().addIfUnreachable(stop);
-            if (assigned.isEmpty()) stop.setReason("node availability");
-            else if (restarting && onlyUnexpected) stop.setReason("being multiply active");
+            if (assigned.isEmpty()) stop.setReason(ActionReason.Own.NO_NODE);
+            else if (restarting && onlyUnexpected) stop.setReason(ActionReason.Own.ACTIVE_TWICE);
             if (!context.assignment().isManaged(resource)) stop.setRunnable(false);
             context.fencingRequests().unfenceAfter(stop);
         }

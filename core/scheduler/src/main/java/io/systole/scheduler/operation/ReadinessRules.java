@@ -6,13 +6,15 @@ import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Resource;
 import io.systole.scheduler.placement.Assignment;
 import io.systole.scheduler.plan.Action;
+import io.systole.scheduler.plan.ActionReason;
 import io.systole.scheduler.plan.Readiness;
 import io.systole.scheduler.situation.NodeCondition;
 import io.systole.scheduler.situation.Situation;
+import java.util.Optional;
 
 /// Decides whether an operation can run: its node must be available, and what it has to wait for must be possible.
 public final class ReadinessRules implements Readiness {
-    private static final Verdict IMPOSSIBLE = new Verdict.Blocked("");
+    private static final Verdict IMPOSSIBLE = new Verdict.Blocked(Optional.empty());
     private static final Verdict READY = new Verdict.Ready(false);
     private static final Verdict READY_WITHOUT_REASON = new Verdict.Ready(true);
 
@@ -37,11 +39,11 @@ public final class ReadinessRules implements Readiness {
         }
         Resource resource = action.resource().orElseThrow();
         return switch (effectivePolicy(resource)) {
-            case STOP -> new Verdict.Blocked("no quorum");
+            case STOP -> new Verdict.Blocked(Optional.of(ActionReason.Own.NO_QUORUM));
             case FREEZE ->
                     mayContinue(resource)
                             ? new Verdict.Unchanged()
-                            : new Verdict.Blocked("quorum freeze");
+                            : new Verdict.Blocked(Optional.of(ActionReason.Own.QUORUM_FREEZE));
             case IGNORE, DEMOTE, FENCE -> READY;
         };
     }

@@ -9,6 +9,7 @@ import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.inventory.Resource;
 import io.systole.scheduler.placement.Assignment;
 import io.systole.scheduler.plan.Action;
+import io.systole.scheduler.plan.ActionReason;
 import io.systole.scheduler.plan.PlanDraft;
 import io.systole.scheduler.situation.Situation;
 import java.util.Collections;
@@ -82,8 +83,7 @@ final class ColocationBlocking {
         for (Action action : draft.all(dependent, task)) {
             if (!action.isRunnable()) continue;
             action.setRunnable(false);
-            action.suggestReason(
-                    "colocation with " + because.resource().orElseThrow().id(), because);
+            action.suggestReason(ActionReason.Effect.COLOCATED, because);
             spread(action, propagation);
             if (propagation.isRunning()) propagation.update(action);
         }

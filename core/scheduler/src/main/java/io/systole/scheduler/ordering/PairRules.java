@@ -5,6 +5,7 @@ import io.systole.model.Task;
 import io.systole.scheduler.inventory.Resource;
 import io.systole.scheduler.placement.Assignment;
 import io.systole.scheduler.plan.Action;
+import io.systole.scheduler.plan.ActionReason;
 import io.systole.scheduler.plan.OrderFlag;
 import io.systole.scheduler.situation.Situation;
 
@@ -114,7 +115,7 @@ final class PairRules {
         boolean touches = action.is(Task.STOP) || action.is(Task.START);
         if (touches && ridesOut(action, because)) return;
         action.require();
-        suggestReason(action, "required ", because);
+        suggestReason(action, ActionReason.Effect.REQUIRED, because);
     }
 
     private boolean ridesOut(Action action, Action because) {
@@ -124,17 +125,16 @@ final class PairRules {
 
     private static void block(Action action, Action because) {
         action.setRunnable(false);
-        suggestReason(action, "unrunnable ", because);
+        suggestReason(action, ActionReason.Effect.UNRUNNABLE, because);
     }
 
     private void forbidLiveMove(Action action, Action because) {
         if (ridesOut(action, because)) return;
         action.setMigratable(false);
-        suggestReason(action, "unmigrateable ", because);
+        suggestReason(action, ActionReason.Effect.NOT_LIVE, because);
     }
 
-    private static void suggestReason(Action action, String what, Action because) {
-        if (!action.isOfSameResourceAs(because))
-            action.suggestReason(what + because.nameInReasons(), because);
+    private static void suggestReason(Action action, ActionReason.Effect effect, Action because) {
+        if (!action.isOfSameResourceAs(because)) action.suggestReason(effect, because);
     }
 }

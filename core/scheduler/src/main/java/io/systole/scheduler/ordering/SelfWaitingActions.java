@@ -3,6 +3,7 @@ package io.systole.scheduler.ordering;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.plan.Action;
 import io.systole.scheduler.plan.ActionInputs;
+import io.systole.scheduler.plan.ActionReason;
 import io.systole.scheduler.plan.OrderFlag;
 import io.systole.scheduler.plan.PlanDraft;
 import io.systole.scheduler.plan.Relation;
@@ -50,7 +51,9 @@ final class SelfWaitingActions {
 
     private void forbidLiveMove(Action stop, Action because) {
         stop.setMigratable(false);
-        stop.suggestReason("unmigrateable " + because.nameInReasons());
+        stop.suggestReason(
+                new ActionReason.Passed(
+                        ActionReason.Effect.NOT_LIVE, because.resource(), because.task()));
         propagation.update(stop);
         propagation.updateAfter(stop);
     }

@@ -44,7 +44,7 @@ public final class Action {
     private TaskName task;
     private @Nullable TaskName cancelledTask;
     private @Nullable Node node;
-    private @Nullable String reason;
+    private @Nullable ActionReason reason;
     private @Nullable Action culprit;
     private @Nullable Map<String, String> ownParameters;
     private boolean required;
@@ -192,7 +192,7 @@ public final class Action {
         return prerequisite;
     }
 
-    public Optional<String> reason() {
+    public Optional<ActionReason> reason() {
         return Optional.ofNullable(reason);
     }
 
@@ -231,11 +231,6 @@ public final class Action {
     /// What comes after it, oldest relation first.
     public List<Relation> after() {
         return afterToRead;
-    }
-
-    /// How a reason names this action: `web start`, or `stonith` where there is no resource.
-    public String nameInReasons() {
-        return resource == null ? task.toString() : resource.id() + " " + task;
     }
 
     // What may change while the plan is being made and settled.
@@ -315,22 +310,22 @@ public final class Action {
     }
 
     /// Replaces an earlier reason.
-    public void setReason(String newReason) {
+    public void setReason(ActionReason newReason) {
         reason = newReason;
         culprit = null;
     }
 
     /// Keeps an earlier reason.
-    public void suggestReason(String newReason) {
+    public void suggestReason(ActionReason newReason) {
         if (reason == null) reason = newReason;
     }
 
     /// Keeps an earlier reason, too.
     ///
     /// @param because the action of another resource that the reason names
-    public void suggestReason(String newReason, Action because) {
+    public void suggestReason(ActionReason.Effect effect, Action because) {
         if (reason != null) return;
-        reason = newReason;
+        reason = new ActionReason.Passed(effect, because.resource(), because.task());
         culprit = because;
     }
 

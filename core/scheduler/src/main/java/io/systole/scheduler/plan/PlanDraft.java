@@ -152,7 +152,7 @@ public final class PlanDraft {
                 action.setRunnable(true);
             }
             case Readiness.Verdict.Blocked(var reason) -> {
-                if (!reason.isEmpty()) action.setReason(reason);
+                reason.ifPresent(action::setReason);
                 action.setRunnable(false);
             }
             case Readiness.Verdict.Unchanged() -> {}

@@ -22,7 +22,7 @@ public final class PlannedAction {
     private final boolean required;
     private final boolean runnable;
     private final boolean pseudo;
-    private final Optional<String> reason;
+    private final Optional<ActionReason> reason;
     private final int priority;
     private final Map<String, String> meta;
     private final Map<String, String> ownParameters;
@@ -118,7 +118,7 @@ public final class PlannedAction {
         return pseudo;
     }
 
-    public Optional<String> reason() {
+    public Optional<ActionReason> reason() {
         return reason;
     }
 

@@ -1,5 +1,7 @@
 package io.systole.scheduler.plan;
 
+import java.util.Optional;
+
 /// Decides whether an action can be executed, given its node, its resource and the quorum.
 @FunctionalInterface
 public interface Readiness {
@@ -15,7 +17,7 @@ public interface Readiness {
         /// Can't be executed.
         ///
         /// @param reason replaces an earlier one, unless it is empty
-        record Blocked(String reason) implements Verdict {}
+        record Blocked(Optional<ActionReason> reason) implements Verdict {}
 
         /// The action stays as it was.
         record Unchanged() implements Verdict {}

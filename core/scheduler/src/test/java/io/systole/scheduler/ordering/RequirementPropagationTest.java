@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.systole.model.Task;
 import io.systole.scheduler.SmallCluster;
 import io.systole.scheduler.plan.Action;
+import io.systole.scheduler.plan.ActionReason;
 import io.systole.scheduler.plan.OrderFlag;
 import io.systole.scheduler.plan.Sheet;
 import java.util.Optional;
@@ -31,7 +32,7 @@ class RequirementPropagationTest {
         sheet.draft.relate(db, web, OrderFlag.PLAIN, OrderFlag.PULLS_THEN);
         settle(sheet);
         assertTrue(web.isRequired());
-        assertEquals(Optional.of("required db start"), web.reason());
+        assertEquals(Optional.of("required db start"), web.reason().map(ActionReason::words));
     }
 
     @Test
@@ -56,8 +57,8 @@ class RequirementPropagationTest {
         sheet.draft.relate(a, b, OrderFlag.GATE);
         settle(sheet);
         assertFalse(c.isRunnable());
-        assertEquals(Optional.of("unrunnable a start"), b.reason());
-        assertEquals(Optional.of("unrunnable b start"), c.reason());
+        assertEquals(Optional.of("unrunnable a start"), b.reason().map(ActionReason::words));
+        assertEquals(Optional.of("unrunnable b start"), c.reason().map(ActionReason::words));
     }
 
     @Test
@@ -104,7 +105,8 @@ class RequirementPropagationTest {
         assertFalse(leave.isRunnable());
         assertFalse(arrive.isRunnable());
         assertFalse(start.isPseudo());
-        assertEquals(Optional.of("unmigrateable disk stop"), stop.reason());
+        assertEquals(
+                Optional.of("unmigrateable disk stop"), stop.reason().map(ActionReason::words));
     }
 
     @Test

@@ -68,7 +68,9 @@ public final class Sheet {
 
     private Readiness.Verdict verdict(Action action) {
         boolean possible = action.node().isPresent() && !impossible.contains(action.key());
-        return possible ? new Readiness.Verdict.Ready(false) : new Readiness.Verdict.Blocked("");
+        return possible
+                ? new Readiness.Verdict.Ready(false)
+                : new Readiness.Verdict.Blocked(Optional.empty());
     }
 
     private final class Plain implements PlanDraft.Details {

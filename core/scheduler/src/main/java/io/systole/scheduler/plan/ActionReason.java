@@ -1,0 +1,61 @@
+package io.systole.scheduler.plan;
+
+import io.systole.model.TaskName;
+import io.systole.scheduler.inventory.Resource;
+import java.util.Optional;
+
+/// Why an action is required, or impossible. It is stored by the stage that decides so.
+public sealed interface ActionReason {
+    /// As Pacemaker tells it after "due to".
+    String words();
+
+    /// A reason that involves no other resource.
+    enum Own implements ActionReason {
+        NO_NODE("node availability"),
+        ACTIVE_TWICE("being multiply active"),
+        NO_QUORUM("no quorum"),
+        QUORUM_FREEZE("quorum freeze"),
+        DEFINITION_CHANGED("resource definition change");
+
+        private final String words;
+
+        Own(String words) {
+            this.words = words;
+        }
+
+        @Override
+        public String words() {
+            return words;
+        }
+    }
+
+    /// What passes from one action to another.
+    enum Effect {
+        REQUIRED,
+        UNRUNNABLE,
+        NOT_LIVE,
+        COLOCATED,
+        UNFENCING
+    }
+
+    /// It follows from another action.
+    ///
+    /// @param resource none for an action of the cluster
+    record Passed(Effect effect, Optional<Resource> resource, TaskName task)
+            implements ActionReason {
+        @Override
+        public String words() {
+            String action = resource.map(it -> it.id() + " ").orElse("") + task;
+            return switch (effect) {
+                case REQUIRED -> "required " + action;
+                case UNRUNNABLE -> "unrunnable " + action;
+                case NOT_LIVE -> "unmigrateable " + action;
+                case COLOCATED -> "colocation with " + resource.orElseThrow().id();
+                case UNFENCING -> "required by " + action;
+            };
+        }
+    }
+
+    /// Pacemaker's remark on a fencing or a cancellation. It is only ever printed.
+    record Remark(String words) implements ActionReason {}
+}
