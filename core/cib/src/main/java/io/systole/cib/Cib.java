@@ -5,6 +5,7 @@ import io.systole.cib.document.Attributed;
 import io.systole.cib.document.Element;
 import io.systole.cib.status.Status;
 import io.systole.model.LenientParser;
+import io.systole.model.PacemakerVersion;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
@@ -15,11 +16,14 @@ public final class Cib implements Attributed {
     private final Element root;
     private final Configuration configuration;
     private final Status status;
+    private final PacemakerVersion pacemaker;
 
-    public Cib(Element root, Configuration configuration, Status status) {
+    public Cib(
+            Element root, Configuration configuration, Status status, PacemakerVersion pacemaker) {
         this.root = root;
         this.configuration = configuration;
         this.status = status;
+        this.pacemaker = pacemaker;
     }
 
     public Element root() {
@@ -32,6 +36,11 @@ public final class Cib implements Attributed {
 
     public Status status() {
         return status;
+    }
+
+    /// The Pacemaker by whose rules the document is read and planned.
+    public PacemakerVersion pacemaker() {
+        return pacemaker;
     }
 
     @Override

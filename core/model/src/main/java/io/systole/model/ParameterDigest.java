@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 
 /// The digest of the parameters an operation ran with (`op-digest`). It reveals later changes of the
 /// parameters.
@@ -49,14 +50,39 @@ public final class ParameterDigest {
         return !name.startsWith(META_PREFIX) && !NOT_PARAMETERS.contains(name);
     }
 
+    /// The digests of the same parameters by both rules. Histories outlast an upgrade, so either may be recorded.
+    ///
+    /// @param old as Pacemaker calculates it until 2.1.7
+    public record Either(String current, String old) {
+        public boolean matches(String recorded) {
+            return recorded.equals(current) || recorded.equals(old);
+        }
+
+        public String writtenBy(PacemakerVersion pacemaker) {
+            return pacemaker.hashesOldEscapes() ? old : current;
+        }
+    }
+
     public static String of(NavigableMap<String, String> parameters) {
+        return md5(text(parameters, XmlText::appendEscaped));
+    }
+
+    public static Either either(NavigableMap<String, String> parameters) {
+        String text = text(parameters, XmlText::appendEscaped);
+        String old = text(parameters, XmlText::appendOldEscaped);
+        String digest = md5(text);
+        return new Either(digest, old.equals(text) ? digest : md5(old));
+    }
+
+    private static String text(
+            NavigableMap<String, String> parameters, BiConsumer<StringBuilder, String> escape) {
         var text = new StringBuilder(" <parameters");
         parameters.forEach((name, value) -> {
             text.append(' ').append(name).append("=\"");
-            XmlText.appendEscaped(text, value);
+            escape.accept(text, value);
             text.append('"');
         });
-        return md5(text.append("/>\n").toString());
+        return text.append("/>\n").toString();
     }
 
     private static String md5(String text) {

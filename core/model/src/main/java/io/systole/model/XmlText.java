@@ -24,6 +24,26 @@ public final class XmlText {
         else escape(text, value);
     }
 
+    /// As Pacemaker escapes until 2.1.7. From the first character outside ASCII on, it escapes nothing.
+    static void appendOldEscaped(StringBuilder text, String value) {
+        int at = 0;
+        for (; at < value.length() && value.charAt(at) < 0x80; at++) {
+            char c = value.charAt(at);
+            switch (c) {
+                case '&', '<', '>', '"' -> escape(text, String.valueOf(c));
+                case '\'' -> text.append("&apos;");
+                case '\t' -> text.append("    ");
+                case '\n' -> text.append("\\n");
+                case '\r' -> text.append("\\r");
+                default -> {
+                    if (isControl(c)) text.append("\\%03o".formatted((int) c));
+                    else text.append(c);
+                }
+            }
+        }
+        text.append(value, at, value.length());
+    }
+
     private static void escape(StringBuilder text, String value) {
         for (int i = 0; i < value.length(); i++) {
             char c = value.charAt(i);

@@ -3,6 +3,7 @@ package io.systole.simulator;
 import io.systole.cib.Cib;
 import io.systole.cib.document.Element;
 import io.systole.cib.xml.CibReader;
+import io.systole.model.PacemakerVersion;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -25,8 +26,8 @@ final class SimulatedDocument {
     }
 
     /// The document with all changes so far.
-    Cib read() {
-        return CibReader.understand(freeze());
+    Cib read(PacemakerVersion pacemaker) {
+        return CibReader.understand(freeze(), pacemaker);
     }
 
     Element freeze() {

@@ -40,7 +40,7 @@ public final class Simulation {
                         () -> Scheduler.observe(cib, instant),
                         new HistoryWriter(present));
         modifications.forEach(injection::apply);
-        return Scheduler.schedule(document.read(), instant, policy);
+        return Scheduler.schedule(document.read(cib.pacemaker()), instant, policy);
     }
 
     private SimulationReport play() {
@@ -62,7 +62,7 @@ public final class Simulation {
             return report(before, List.of(), List.of(), request.cib(), null, histories);
         var injection = new Injection(document, () -> before, histories);
         request.modifications().forEach(injection::apply);
-        var input = document.read();
+        var input = document.read(request.cib().pacemaker());
         var schedule = request.depth() == Depth.STATUS ? null : schedule(input);
         return report(
                 before, injection.lines(), injection.complaints(), input, schedule, histories);
@@ -106,7 +106,7 @@ public final class Simulation {
                                 request.failures(),
                                 request.policy())
                         .run();
-        var output = document.read();
+        var output = document.read(request.cib().pacemaker());
         var after = Scheduler.observe(output, request.instant());
         return new SimulationReport(
                 remarks(),

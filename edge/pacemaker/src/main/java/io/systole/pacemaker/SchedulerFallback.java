@@ -8,6 +8,7 @@ import io.systole.cib.xml.CibWriter;
 import io.systole.model.Policy;
 import io.systole.pacemaker.archive.InputArchive;
 import io.systole.pacemaker.archive.Series;
+import io.systole.pacemaker.tools.StockScheduler;
 import io.systole.pacemaker.wire.Question;
 import io.systole.scheduler.LiveScheduler;
 import io.systole.scheduler.Scheduler;

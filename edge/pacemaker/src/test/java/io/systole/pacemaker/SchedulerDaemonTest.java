@@ -206,7 +206,7 @@ class SchedulerDaemonTest {
     void aDocumentThatCannotBeUsedLeadsToNothing() throws Exception {
         try (var controller = start()) {
             Element answer =
-                    controller.ask(drained("continuity").with("validate-with", "pacemaker-99.0"));
+                    controller.ask(drained("continuity").with("validate-with", "pacemaker-next"));
             assertEquals(List.of(), operations(answer));
         }
         assertTrue(log().contains("Nothing is done, for the configuration can't be used"), log());

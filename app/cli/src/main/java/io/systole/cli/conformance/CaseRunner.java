@@ -5,6 +5,7 @@ import io.systole.cib.Problem;
 import io.systole.cib.rule.DateText;
 import io.systole.cib.xml.CibReader;
 import io.systole.cib.xml.ReadResult;
+import io.systole.model.PacemakerVersion;
 import io.systole.model.Policy;
 import io.systole.simulator.ReportText;
 import io.systole.simulator.ReportText.Extra;
@@ -28,6 +29,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /// Plays one case, as the recorded ones were played: once for the summary, once for graph, picture and scores.
+/// They were decided by the newest Pacemaker, whichever their documents name.
 public record CaseRunner(Policy policy, Instant present) {
 
     /// What came out, or why nothing did.
@@ -47,7 +49,11 @@ public record CaseRunner(Policy policy, Instant present) {
                                 problems.stream()
                                         .map(Problem::toString)
                                         .collect(Collectors.joining("; ")));
-                case ReadResult.Read(var cib) -> new Outcome.Texts(texts(cib, time(arguments)));
+                case ReadResult.Read(var cib) ->
+                        new Outcome.Texts(
+                                texts(
+                                        CibReader.understand(cib.root(), PacemakerVersion.NEWEST),
+                                        time(arguments)));
             };
         } catch (IOException | RuntimeException | StackOverflowError wrong) {
             return new Outcome.Nothing(reason(wrong));

@@ -4,6 +4,7 @@ import io.systole.cib.Problem.Severity;
 import io.systole.cib.document.Element;
 import io.systole.model.Interval;
 import io.systole.model.LenientParser;
+import io.systole.model.PacemakerVersion;
 import io.systole.model.Score;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -134,7 +135,7 @@ final class ClusterOptionChecks {
 
     private ClusterOptionChecks() {}
 
-    static void check(Element root, ProblemCollector problems) {
+    static void check(Element root, PacemakerVersion pacemaker, ProblemCollector problems) {
         var spelling = new SpellingSuggestion(TYPES.keySet());
         root.child("configuration")
                 .flatMap(it -> it.child("crm_config"))
@@ -146,15 +147,28 @@ final class ClusterOptionChecks {
                                         element,
                                         "score",
                                         "The score is ignored.");
-                            if (element.is("nvpair")) option(element, spelling, problems);
+                            if (element.is("nvpair"))
+                                option(element, pacemaker, spelling, problems);
                         }));
     }
 
     private static void option(
-            Element pair, SpellingSuggestion spelling, ProblemCollector problems) {
+            Element pair,
+            PacemakerVersion pacemaker,
+            SpellingSuggestion spelling,
+            ProblemCollector problems) {
         var name = pair.attribute("name");
         var value = pair.attribute("value");
         if (name.isEmpty() || value.isEmpty() || value.get().equalsIgnoreCase("#default")) return;
+        pacemaker
+                .nameInsteadOf(name.get())
+                .ifPresent(old ->
+                        problems.warning(
+                                pair,
+                                "Pacemaker %s has no cluster option '%s'"
+                                        .formatted(pacemaker.release(), name.get()),
+                                IGNORED,
+                                "There its name is '%s'.".formatted(old)));
         Type type = TYPES.get(name.get().replace('_', '-'));
         if (type != null) value(pair, name.get(), value.get(), type, problems);
         else {

@@ -5,6 +5,7 @@ import io.systole.cib.Problem;
 import io.systole.cib.document.Element;
 import io.systole.cib.xml.CibReader;
 import io.systole.cib.xml.XmlTreeReader;
+import io.systole.model.PacemakerVersion;
 import java.io.InputStream;
 import java.io.Reader;
 import java.io.StringReader;
@@ -31,19 +32,24 @@ public final class DocumentChecks {
     }
 
     public static List<Problem> check(Cib cib, String fileName) {
-        return check(cib.root(), fileName);
+        return check(cib.root(), cib.pacemaker(), fileName);
     }
 
     public static List<Problem> check(Element root, String fileName) {
+        return check(root, CibReader.pacemakerOf(root), fileName);
+    }
+
+    private static List<Problem> check(Element root, PacemakerVersion pacemaker, String fileName) {
         var problems = new ArrayList<>(CibReader.refusals(root, fileName));
         if (!root.is("cib")) return List.copyOf(problems);
+        CibReader.novelty(root, fileName).ifPresent(problems::add);
         var collector = new ProblemCollector(fileName);
         var names = DefinedNames.in(root);
         SectionChecks.check(root, collector);
         IdChecks.check(root, collector);
         ReferenceChecks.check(root, names, collector);
         NodeChecks.check(root, collector);
-        ClusterOptionChecks.check(root, collector);
+        ClusterOptionChecks.check(root, pacemaker, collector);
         ResourceChecks.check(root, names, collector);
         ConstraintChecks.check(root, names, collector);
         RuleChecks.check(root, collector);

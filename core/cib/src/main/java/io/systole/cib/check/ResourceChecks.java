@@ -207,7 +207,7 @@ final class ResourceChecks {
     }
 
     private void bundle(Element element) {
-        for (String engine : List.of("docker", "podman")) {
+        for (String engine : BundleDefinition.ENGINES) {
             element.child(engine)
                     .ifPresent(container ->
                             container
@@ -220,7 +220,7 @@ final class ResourceChecks {
                                                     text,
                                                     BundleDefinition.MOST_REPLICAS)));
         }
-        if (element.child("docker").isEmpty() && element.child("podman").isEmpty()) {
+        if (BundleDefinition.ENGINES.stream().allMatch(engine -> element.child(engine).isEmpty())) {
             problems.error(
                     element,
                     ElementLabel.of(element) + ": it has no container",

@@ -65,7 +65,7 @@ public sealed interface ResourceDefinition extends Attributed {
         public static final int MOST_COPIES = 2_000;
     }
 
-    /// @param engine    `docker` or `podman`
+    /// @param engine    one of [#ENGINES]
     /// @param container attributes of that child element
     /// @param network   attributes of `network`, if there is one
     /// @param ports     attributes of each `port-mapping`
@@ -85,5 +85,7 @@ public sealed interface ResourceDefinition extends Attributed {
         /// Limits `replicas`, as {@link CloneDefinition#MOST_COPIES} limits copies. Lower, because every
         /// replica may also be a node.
         public static final int MOST_REPLICAS = 100;
+
+        public static final List<String> ENGINES = List.of("docker", "podman", "rkt");
     }
 }

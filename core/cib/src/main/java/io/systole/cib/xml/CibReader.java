@@ -4,14 +4,16 @@ import io.systole.cib.Cib;
 import io.systole.cib.Problem;
 import io.systole.cib.document.Edit;
 import io.systole.cib.document.Element;
+import io.systole.model.PacemakerVersion;
 import java.io.InputStream;
 import java.io.Reader;
 import java.io.StringReader;
 import java.util.List;
+import java.util.Optional;
 
 /// Reads a CIB from text.
 ///
-/// Refuses only a text that is not a CIB, or has a schema or feature set that Systole does not know.
+/// Refuses only a text that is not a CIB, or whose schema Systole can't read.
 /// `cib.check` finds all other problems.
 public final class CibReader {
     private CibReader() {}
@@ -29,25 +31,46 @@ public final class CibReader {
         return read(new StringReader(text.toString()), fileName);
     }
 
-    /// Reads a tree without checking its schema and feature set, such as one that was changed after it was
-    /// read.
+    /// Reads a tree without checking its schema, such as one that was changed after it was read, for the Pacemaker
+    /// that it names.
     public static Cib understand(Element root) {
-        return understandWithoutComments(Edit.withoutComments(root));
+        return understand(root, pacemakerOf(root));
     }
 
-    private static Cib understandWithoutComments(Element root) {
-        Element upgraded = SchemaUpgrade.upgrade(root);
+    /// The same for a certain Pacemaker, such as the installed one.
+    public static Cib understand(Element root, PacemakerVersion pacemaker) {
+        return understandWithoutComments(Edit.withoutComments(root), pacemaker);
+    }
+
+    /// The Pacemaker that `dc-version` names, else the newest.
+    public static PacemakerVersion pacemakerOf(Element root) {
+        return root.child("configuration").flatMap(it -> it.child("crm_config")).stream()
+                .flatMap(Element::everything)
+                .filter(pair -> pair.attribute("name", "").equals("dc-version"))
+                .findFirst()
+                .flatMap(pair -> PacemakerVersion.parse(pair.attribute("value", "")))
+                .orElse(PacemakerVersion.NEWEST);
+    }
+
+    private static Cib understandWithoutComments(Element root, PacemakerVersion pacemaker) {
+        Element upgraded = SchemaUpgrade.upgrade(root, pacemaker);
         var references = new ReferenceResolver(upgraded, root);
         var sections = SectionFinder.of(upgraded);
         return new Cib(
                 root,
                 new ConfigurationReader(upgraded, sections, references).read(),
-                new StatusReader(sections, references).read());
+                new StatusReader(sections, references).read(),
+                pacemaker);
     }
 
     /// The problems that make {@link #read} refuse a tree; empty if it accepts it.
     public static List<Problem> refusals(Element root, String fileName) {
         return Schema.problems(root, fileName);
+    }
+
+    /// The warning that the document comes from a Pacemaker that is newer than Systole.
+    public static Optional<Problem> novelty(Element root, String fileName) {
+        return Schema.novelty(root, fileName);
     }
 
     private static ReadResult result(XmlTreeReader.Parsed parsed, String fileName) {
@@ -57,7 +80,7 @@ public final class CibReader {
             case XmlTreeReader.Parsed.Tree(var root) -> {
                 var problems = refusals(root, fileName);
                 yield problems.isEmpty()
-                        ? new ReadResult.Read(understandWithoutComments(root))
+                        ? new ReadResult.Read(understandWithoutComments(root, pacemakerOf(root)))
                         : new ReadResult.Refused(problems);
             }
         };

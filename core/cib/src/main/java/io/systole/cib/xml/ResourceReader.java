@@ -192,7 +192,7 @@ final class ResourceReader {
     }
 
     private Optional<BundleDefinition> bundle(Element element) {
-        var container = element.child("docker").or(() -> element.child("podman"));
+        var container = BundleDefinition.ENGINES.stream().flatMap(element::children).findFirst();
         if (container.isEmpty()) return Optional.empty();
         var inside = element.child("primitive");
         var primitive = inside.flatMap(this::primitive);

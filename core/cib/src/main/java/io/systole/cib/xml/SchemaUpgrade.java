@@ -1,6 +1,7 @@
 package io.systole.cib.xml;
 
 import io.systole.cib.document.Element;
+import io.systole.model.PacemakerVersion;
 import io.systole.model.Version;
 
 /// Upgrades a document with an older schema, so that the readers need to know only the newest one.
@@ -10,14 +11,14 @@ import io.systole.model.Version;
 final class SchemaUpgrade {
     private SchemaUpgrade() {}
 
-    static Element upgrade(Element root) {
+    static Element upgrade(Element root, PacemakerVersion pacemaker) {
         var schema = Schema.of(root);
         var original = root.child("configuration");
         if (schema.isEmpty() || original.isEmpty()) return root;
         Version version = schema.get();
         Element upgraded = original.get();
         if (version.below(Schema.V3_0)) upgraded = UpgradeToSchema3.upgrade(upgraded);
-        if (version.below(Schema.V4_0)) upgraded = UpgradeToSchema4.upgrade(upgraded);
+        if (version.below(Schema.V4_0)) upgraded = UpgradeToSchema4.upgrade(upgraded, pacemaker);
         return upgraded == original.get() ? root : root.replacing(original.get(), upgraded);
     }
 }

@@ -1,6 +1,7 @@
 package io.systole.cib.xml;
 
 import io.systole.cib.document.Element;
+import io.systole.model.PacemakerVersion;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -8,7 +9,8 @@ import java.util.Map;
 import java.util.Set;
 
 /// Upgrades what was different before schema 4.0: `master` for promotable clones, several rules and a
-/// `lifetime` in one location, ping nodes, and agent classes that no longer exist.
+/// `lifetime` in one location, ping nodes, and agent classes that no longer exist. What the cluster's
+/// Pacemaker still runs is kept.
 final class UpgradeToSchema4 {
     private static final Map<String, String> OPTIONS =
             Map.of(
@@ -22,10 +24,14 @@ final class UpgradeToSchema4 {
     private final Set<String> removed = new HashSet<>();
     private final List<Element> bans = new ArrayList<>();
 
-    private UpgradeToSchema4() {}
+    private final PacemakerVersion pacemaker;
 
-    static Element upgrade(Element configuration) {
-        return new UpgradeToSchema4().configuration(configuration);
+    private UpgradeToSchema4(PacemakerVersion pacemaker) {
+        this.pacemaker = pacemaker;
+    }
+
+    static Element upgrade(Element configuration, PacemakerVersion pacemaker) {
+        return new UpgradeToSchema4(pacemaker).configuration(configuration);
     }
 
     private Element configuration(Element original) {
@@ -107,7 +113,7 @@ final class UpgradeToSchema4 {
 
     private Element resources(Element section) {
         section.children("template")
-                .filter(UpgradeToSchema4::hasRemovedClass)
+                .filter(this::hasRemovedClass)
                 .forEach(template -> removed.add(template.id()));
         return TreeRewriter.children(section, this::resource);
     }
@@ -120,16 +126,11 @@ final class UpgradeToSchema4 {
                                 switch (child.name()) {
                                     case "primitive", "group" -> resource(child);
                                     case "meta_attributes" ->
-                                            List.of(
-                                                    TreeRewriter.pairs(
-                                                            child,
-                                                            UpgradeToSchema4::metaAttribute));
+                                            List.of(TreeRewriter.pairs(child, this::metaAttribute));
                                     case "operations" ->
                                             List.of(
                                                     TreeRewriter.each(
-                                                            child,
-                                                            "op",
-                                                            UpgradeToSchema4::operation));
+                                                            child, "op", this::operation));
                                     case "docker", "podman" -> List.of(container(child));
                                     default -> List.of(child);
                                 });
@@ -146,7 +147,7 @@ final class UpgradeToSchema4 {
                     hasRemovedClass(original)
                             || removed.contains(original.attribute("template", ""));
             case "group", "clone", "master" -> hasLostAllItsChildren(original, upgraded);
-            case "bundle" -> original.child("rkt").isPresent();
+            case "bundle" -> !pacemaker.runsLegacyResources() && original.child("rkt").isPresent();
             default -> false;
         };
     }
@@ -161,8 +162,9 @@ final class UpgradeToSchema4 {
         return element.is("primitive") || element.is("group");
     }
 
-    private static boolean hasRemovedClass(Element element) {
-        return REMOVED_CLASSES.contains(element.attribute("class", ""));
+    private boolean hasRemovedClass(Element element) {
+        return !pacemaker.runsLegacyResources()
+                && REMOVED_CLASSES.contains(element.attribute("class", ""));
     }
 
     /// Keeps the element name `master`, so that the reader can still tell how the clone was written.
@@ -183,15 +185,15 @@ final class UpgradeToSchema4 {
                 : container.without("masters").with("promoted-max", masters.get());
     }
 
-    private static Element operation(Element op) {
+    private Element operation(Element op) {
         return TreeRewriter.each(
-                op,
-                "meta_attributes",
-                block -> TreeRewriter.pairs(block, UpgradeToSchema4::metaAttribute));
+                op, "meta_attributes", block -> TreeRewriter.pairs(block, this::metaAttribute));
     }
 
-    private static List<Element> metaAttribute(Element pair) {
-        return REMOVED_META.contains(pair.attribute("name", "")) ? List.of() : List.of(pair);
+    private List<Element> metaAttribute(Element pair) {
+        String name = pair.attribute("name", "");
+        if (name.equals("restart-type") && pacemaker.obeysRestartType()) return List.of(pair);
+        return REMOVED_META.contains(name) ? List.of() : List.of(pair);
     }
 
     private List<Element> constraint(Element constraint) {

@@ -14,6 +14,7 @@ import io.systole.cib.config.ResourceDefinition.CloneDefinition;
 import io.systole.cib.config.ResourceDefinition.PrimitiveDefinition;
 import io.systole.cib.rule.RuleContext;
 import io.systole.cib.rule.RuleEvaluator;
+import io.systole.model.PacemakerVersion;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -264,6 +265,6 @@ class SchemaUpgradeTest {
                                 "pacemaker-3.7",
                                 "<resources><primitive id='a' class='ocf' type='D'/></resources>")
                         .root();
-        assertSame(root, SchemaUpgrade.upgrade(root));
+        assertSame(root, SchemaUpgrade.upgrade(root, PacemakerVersion.NEWEST));
     }
 }

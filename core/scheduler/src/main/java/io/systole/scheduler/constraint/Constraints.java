@@ -55,7 +55,7 @@ public final class Constraints {
         var orderings = new ArrayList<Ordering>();
         var colocations = new ColocationIndex(inventory.all().size());
         var locationReader = new LocationReader(inventory, situation, targets, locations::add);
-        var orderReader = new OrderReader(targets, orderings::add);
+        var orderReader = new OrderReader(targets, inventory.cib().pacemaker(), orderings::add);
         var ticketReader = new TicketReader(inventory, situation, targets);
         var colocationReader =
                 new ColocationReader(

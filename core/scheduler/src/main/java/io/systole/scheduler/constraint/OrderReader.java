@@ -3,6 +3,7 @@ package io.systole.scheduler.constraint;
 import io.systole.cib.config.ConstraintDefinition.OrderDefinition;
 import io.systole.cib.config.ResourceSet;
 import io.systole.model.LenientParser;
+import io.systole.model.PacemakerVersion;
 import io.systole.model.Score;
 import io.systole.model.Task;
 import io.systole.model.TaskName;
@@ -24,10 +25,12 @@ import java.util.function.Consumer;
 final class OrderReader {
     private final ConstraintTargets targets;
     private final Consumer<Ordering> found;
+    private final PacemakerVersion pacemaker;
 
-    OrderReader(ConstraintTargets targets, Consumer<Ordering> found) {
+    OrderReader(ConstraintTargets targets, PacemakerVersion pacemaker, Consumer<Ordering> found) {
         this.targets = targets;
         this.found = found;
+        this.pacemaker = pacemaker;
     }
 
     private enum Kind {
@@ -101,7 +104,14 @@ final class OrderReader {
         TaskName thenTask = definition.attribute("then-action").map(TaskName::of).orElse(firstTask);
         var last = new Event(then.get(), thenTask);
         int minimum = minimumOf(definition, first.get());
-        Force force = kind.forward(symmetric);
+        boolean restarts =
+                kind == Kind.OPTIONAL
+                        && pacemaker.obeysRestartType()
+                        && then.get()
+                                .meta("restart-type")
+                                .filter("restart"::equalsIgnoreCase)
+                                .isPresent();
+        Force force = restarts ? Force.RESTARTING : kind.forward(symmetric);
         if (minimum > 0) {
             var instances = new ArrayList<Event>();
             for (Resource instance : first.get().children())
@@ -121,7 +131,7 @@ final class OrderReader {
                         definition.id(),
                         new Event(then.get(), upFirst.get()),
                         new Event(first.get(), downThen.get()),
-                        kind.inverse()));
+                        restarts ? Force.RESTARTING_INVERSE : kind.inverse()));
     }
 
     /// How many instances of a clone are enough; 0: all that can start.

@@ -20,6 +20,10 @@ public sealed interface Ordering {
         ONE_WAY,
         /// Only if both happen anyway.
         OPTIONAL,
+        /// Optional, but the second restarts when the first starts (`restart-type=restart`).
+        RESTARTING,
+        /// The inverse of that: it is stopped when the other stops.
+        RESTARTING_INVERSE,
         /// Never at the same time.
         SERIALIZE,
         /// One resource leaves a node before the other, which must not run beside it, starts there.

@@ -1,5 +1,6 @@
 package io.systole.scheduler.drift;
 
+import io.systole.model.ParameterDigest;
 import io.systole.model.TaskName;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
@@ -56,27 +57,30 @@ public final class UnfencingDigests {
     }
 
     public Summary of(Node node) {
+        var pacemaker = situation.inventory().cib().pacemaker();
         var all = new StringBuilder();
         var secure = new StringBuilder();
         var changes = new ArrayList<Change>();
         for (Primitive device : devices) {
             var digests = situation.digests().calculate(device, node, TASK);
             String name = device.id() + ":" + device.agent().type() + ":";
-            String full = name + digests.full();
-            String withoutSecrets = name + digests.secure();
+            String full = name + digests.full().writtenBy(pacemaker);
+            String withoutSecrets = name + digests.secure().writtenBy(pacemaker);
             all.append(full).append(',');
             secure.append(withoutSecrets).append(',');
-            if (isRecordedOtherwise(node, ALL, full))
-                changes.add(new Change(device, full, isRecordedSo(node, SECURE, withoutSecrets)));
+            if (node.attribute(ALL).isPresent() && !isRecorded(node, ALL, name, digests.full()))
+                changes.add(
+                        new Change(device, full, isRecorded(node, SECURE, name, digests.secure())));
         }
         return new Summary(all.toString(), secure.toString(), List.copyOf(changes));
     }
 
-    private static boolean isRecordedOtherwise(Node node, String attribute, String digest) {
-        return node.attribute(attribute).filter(text -> !text.contains(digest)).isPresent();
-    }
-
-    private static boolean isRecordedSo(Node node, String attribute, String digest) {
-        return node.attribute(attribute).filter(text -> text.contains(digest)).isPresent();
+    private static boolean isRecorded(
+            Node node, String attribute, String device, ParameterDigest.Either digest) {
+        return node.attribute(attribute)
+                .filter(text ->
+                        text.contains(device + digest.current())
+                                || text.contains(device + digest.old()))
+                .isPresent();
     }
 }

@@ -58,7 +58,8 @@ final class BundleParts {
         parameters.add(pair("allow_pull", "true"));
         parameters.add(pair("force_kill", "false"));
         parameters.add(pair("reuse", "false"));
-        parameters.add(pair("run_opts", runOptions(replica)));
+        parameters.add(
+                pair("run_opts", engine.equals("rkt") ? rktOptions(replica) : runOptions(replica)));
         parameters.add(pair("mount_points", mountPoints(replica)));
         layout.container("run-command")
                 .or(() -> layout.definition().primitive().map(_ -> "/usr/sbin/pacemaker-remoted"))
@@ -119,6 +120,28 @@ final class BundleParts {
         return options.append(' ').append(hostEntries()).toString();
     }
 
+    private String rktOptions(int replica) {
+        var options = new StringBuilder();
+        if (!layout.addresses().isEmpty())
+            options.append(" --hostname=").append(replicaId(replica));
+        options.append(" --environment=PCMK_stderr=1");
+        layout.container("network").ifPresent(network -> options.append(" --net=").append(network));
+        options.append(" --environment=PCMK_remote_port=").append(layout.port());
+        int volume = 0;
+        for (var mount : layout.mounts()) {
+            options.append(
+                    " --volume vol%s,kind=host,source=%s"
+                            .formatted(volume, source(mount, replica)));
+            mount.options().ifPresent(it -> options.append(',').append(it));
+            options.append(" --mount volume=vol%s,target=%s".formatted(volume++, mount.target()));
+        }
+        String address = layout.address(replica).map(it -> it + ":").orElse("");
+        for (var port : layout.ports())
+            options.append(" --port=%s:%s%s".formatted(port.target(), address, port.source()));
+        layout.container("options").ifPresent(it -> options.append(' ').append(it));
+        return options.append(' ').append(hostEntries()).toString();
+    }
+
     private void appendPort(StringBuilder options, BundleLayout.Port port, int replica) {
         var address = layout.address(replica);
         if (address.isPresent()) {
@@ -131,7 +154,9 @@ final class BundleParts {
     /// Every container can resolve all others by name. `add-host=false` only selects another option for it (a quirk of
     /// Pacemaker).
     private String hostEntries() {
-        boolean addHost = layout.network("add-host").flatMap(LenientParser::bool).orElse(true);
+        boolean addHost =
+                !layout.definition().engine().equals("rkt")
+                        && layout.network("add-host").flatMap(LenientParser::bool).orElse(true);
         var entries = new StringBuilder();
         for (int replica = 0; replica < layout.addresses().size(); replica++) {
             String address = layout.addresses().get(replica);

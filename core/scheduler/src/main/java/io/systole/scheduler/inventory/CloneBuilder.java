@@ -11,6 +11,7 @@ import io.systole.cib.config.ResourceDefinition.GroupDefinition;
 import io.systole.cib.config.ResourceDefinition.PrimitiveDefinition;
 import io.systole.model.AgentName;
 import io.systole.model.LenientParser;
+import io.systole.model.PacemakerVersion;
 import io.systole.model.Score;
 import io.systole.scheduler.inventory.ResourceBuilder.Place;
 import java.util.ArrayList;
@@ -38,7 +39,7 @@ final class CloneBuilder {
         if (promotable && !anyAgent(definition.child(), AgentName::supportsPromotion))
             return Optional.empty();
 
-        boolean asksForUnique = isUnique(meta);
+        boolean asksForUnique = isUnique(meta, inventoryBuilder.cib().pacemaker());
         boolean forcedAnonymous =
                 asksForUnique
                         && anyAgent(definition.child(), agent -> !agent.supportsUniqueClones());
@@ -84,10 +85,11 @@ final class CloneBuilder {
         };
     }
 
-    /// Uses `globally-unique` if set. Otherwise instances are unique if one node may run several.
-    static boolean isUnique(Map<String, String> meta) {
+    /// Uses `globally-unique` if set. Otherwise, from Pacemaker 3 on, instances are unique if one node may run several.
+    static boolean isUnique(Map<String, String> meta, PacemakerVersion pacemaker) {
         if (meta.containsKey("globally-unique")) return isTrue(meta, "globally-unique");
-        return LenientParser.integer(meta.getOrDefault("clone-node-max", "1")).orElse(0) > 1;
+        return pacemaker.infersUniqueClones()
+                && LenientParser.integer(meta.getOrDefault("clone-node-max", "1")).orElse(0) > 1;
     }
 
     private Clone.Copies copies(

@@ -19,7 +19,8 @@ import java.util.Optional;
 /// Reads the cluster options from the properties: validates values, applies defaults, and resolves legacy names and
 /// dependent settings.
 ///
-/// An invalid value counts as not set. A legacy name counts only if the current one is missing.
+/// An invalid value counts as not set. A legacy name counts only if the current one is missing, or unknown to
+/// the cluster's Pacemaker.
 final class ClusterOptionsReader {
     private final Cib cib;
     private final Map<String, String> raw = new LinkedHashMap<>();
@@ -27,6 +28,7 @@ final class ClusterOptionsReader {
     private ClusterOptionsReader(Cib cib, RuleContext context) {
         this.cib = cib;
         NameValueTable.fillProperties(raw, cib.configuration().properties(), context);
+        raw.keySet().removeIf(name -> cib.pacemaker().nameInsteadOf(name).isPresent());
     }
 
     static ClusterOptions read(Cib cib, RuleContext context) {
@@ -45,7 +47,7 @@ final class ClusterOptionsReader {
                 fencing,
                 text("fencing-action", "stonith-action").filter("off"::equals).orElse("reboot"),
                 flag("have-watchdog", false),
-                flag("concurrent-fencing", true),
+                flag("concurrent-fencing", cib.pacemaker().fencesConcurrentlyByDefault()),
                 flag("startup-fencing", true),
                 flag("fence-remote-without-quorum", false),
                 interval("priority-fencing-delay"),

@@ -156,7 +156,8 @@ final class ResourceBuilder {
                 definition,
                 place.parent,
                 meta,
-                CloneBuilder.isUnique(meta) && canBeUnique(definition),
+                CloneBuilder.isUnique(meta, inventoryBuilder.cib().pacemaker())
+                        && canBeUnique(definition),
                 ResourceOptionsReader.isTrue(meta, "promotable"),
                 clone.isPromotable());
     }

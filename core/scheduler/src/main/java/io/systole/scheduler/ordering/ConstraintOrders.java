@@ -74,7 +74,9 @@ public final class ConstraintOrders {
                                 || firstTask.equals(Task.MIGRATE_FROM);
                 yield comesUp ? flags.with(OrderFlag.GATE) : flags;
             }
-            case MANDATORY_INVERSE -> OrderFlags.of(OrderFlag.PLAIN, OrderFlag.PULLS_FIRST);
+            case RESTARTING -> OrderFlags.of(OrderFlag.PLAIN, OrderFlag.PULLS_THEN);
+            case MANDATORY_INVERSE, RESTARTING_INVERSE ->
+                    OrderFlags.of(OrderFlag.PLAIN, OrderFlag.PULLS_FIRST);
             case ONE_WAY -> OrderFlags.of(OrderFlag.PLAIN, OrderFlag.ONE_WAY);
             case OPTIONAL -> OrderFlags.of(OrderFlag.PLAIN);
             case SERIALIZE -> OrderFlags.of(OrderFlag.SERIAL);

@@ -32,7 +32,9 @@ final class KeptDuringMove {
 
     /// The remaining flags, if the dependant keeps running.
     Optional<OrderFlags> flags(Ordering.Pair pair) {
-        boolean inverse = pair.force() == Ordering.Force.MANDATORY_INVERSE;
+        boolean inverse =
+                pair.force() == Ordering.Force.MANDATORY_INVERSE
+                        || pair.force() == Ordering.Force.RESTARTING_INVERSE;
         Resource dependant = (inverse ? pair.first() : pair.then()).resource();
         boolean asked =
                 constraints.onMove(pair.constraintId(), dependant) == OnMove.KEEP
@@ -40,8 +42,8 @@ final class KeptDuringMove {
                         && goesOn(pair.then().resource());
         if (!asked) return Optional.empty();
         return switch (pair.force()) {
-            case MANDATORY, ONE_WAY -> Optional.of(OrderFlags.of(OrderFlag.PLAIN));
-            case MANDATORY_INVERSE ->
+            case MANDATORY, ONE_WAY, RESTARTING -> Optional.of(OrderFlags.of(OrderFlag.PLAIN));
+            case MANDATORY_INVERSE, RESTARTING_INVERSE ->
                     Optional.of(OrderFlags.of(OrderFlag.PLAIN, OrderFlag.FIRST_NOT_MIGRATING));
             case OPTIONAL, SERIALIZE, LEAVE_BEFORE_COME -> Optional.empty();
         };

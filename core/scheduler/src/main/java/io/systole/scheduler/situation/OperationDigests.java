@@ -4,6 +4,7 @@ import io.systole.cib.status.HistoryEntry;
 import io.systole.model.Interval;
 import io.systole.model.LenientParser;
 import io.systole.model.ParameterDigest;
+import io.systole.model.ParameterDigest.Either;
 import io.systole.model.TaskName;
 import io.systole.scheduler.inventory.InventoryBuilder;
 import io.systole.scheduler.inventory.Node;
@@ -39,9 +40,9 @@ public final class OperationDigests {
     public static final class Calculated {
         private final Content content;
         private final Optional<HistoryEntry> entry;
-        private final String full;
-        private final Optional<String> restart;
-        private @Nullable String secure;
+        private final Either full;
+        private final Optional<Either> restart;
+        private @Nullable Either secure;
 
         private Calculated(Content content, Optional<HistoryEntry> entry) {
             this.content = content;
@@ -53,12 +54,12 @@ public final class OperationDigests {
         }
 
         /// Covers all parameters.
-        public String full() {
+        public Either full() {
             return full;
         }
 
         /// Covers all parameters except secrets. Calculated on demand, because it is rarely needed.
-        public String secure() {
+        public Either secure() {
             if (secure == null) secure = content.secure(entry, full);
             return secure;
         }
@@ -103,12 +104,12 @@ public final class OperationDigests {
         var restart = rescheduled && now.restart.isEmpty() ? Optional.of(now.full) : now.restart;
         if (restart.isPresent()
                 && recordedRestart.isPresent()
-                && !restart.equals(recordedRestart)) {
+                && !restart.get().matches(recordedRestart.get())) {
             return Comparison.RESTART;
         }
         var recorded = entry.attribute("op-digest");
         if (recorded.isEmpty()) return Comparison.UNKNOWN;
-        if (recorded.get().equals(now.full)) return Comparison.SAME;
+        if (now.full.matches(recorded.get())) return Comparison.SAME;
         return !entry.interval().isRecurring() && now.content.hasOwnParameters()
                 ? Comparison.RESTART
                 : Comparison.DIFFERS;
@@ -120,7 +121,7 @@ public final class OperationDigests {
             Primitive resource, Node node, HistoryEntry entry, Optional<String> address) {
         var recorded = entry.attribute("op-secure-digest");
         return recorded.isPresent()
-                && recorded.get().equals(calculate(resource, node, entry, address).secure());
+                && calculate(resource, node, entry, address).secure().matches(recorded.get());
     }
 
     private Calculated calculate(
@@ -197,25 +198,25 @@ public final class OperationDigests {
             return !own.isEmpty();
         }
 
-        String full() {
-            return ParameterDigest.of(all);
+        Either full() {
+            return ParameterDigest.either(all);
         }
 
-        String restart(HistoryEntry entry) {
+        Either restart(HistoryEntry entry) {
             var kept = new TreeMap<>(all);
             entry.attribute("op-force-restart")
                     .ifPresent(names -> kept.keySet().retainAll(words(names)));
-            return ParameterDigest.of(kept);
+            return ParameterDigest.either(kept);
         }
 
         /// @param full the digest of all parameters, which is usually the result
-        String secure(Optional<HistoryEntry> entry, String full) {
+        Either secure(Optional<HistoryEntry> entry, Either full) {
             boolean old = isOld(entry);
             var secrets = secrets(entry);
             if (!old && Collections.disjoint(secrets, all.keySet())) return full;
             var kept = new TreeMap<String, String>(old ? onlyParameters() : all);
             secrets.forEach(kept::remove);
-            return kept.equals(all) ? full : ParameterDigest.of(kept);
+            return kept.equals(all) ? full : ParameterDigest.either(kept);
         }
 
         /// Old versions ignored the parameters and timeouts of operations, and parameters used only for fencing.

@@ -92,7 +92,7 @@ public sealed interface Remedy {
 
     private static Cib changed(
             Cib cib, Predicate<Element> isTarget, UnaryOperator<Element> change) {
-        return CibReader.understand(changed(cib.root(), isTarget, change));
+        return CibReader.understand(changed(cib.root(), isTarget, change), cib.pacemaker());
     }
 
     /// Elements without a change in them stay the same objects.

@@ -25,7 +25,7 @@ final class SmallerDocument {
                                 configuration ->
                                         configuration.changingChild(
                                                 "crm_config", SmallerDocument::withoutProbes));
-        return CibReader.understand(root);
+        return CibReader.understand(root, cib.pacemaker());
     }
 
     /// Ids of resources that are not cloned and have not migrated on any node.

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.systole.cib.xml.CibReader;
 import io.systole.cib.xml.ReadResult;
+import io.systole.model.PacemakerVersion;
 import io.systole.model.Policy;
 import io.systole.scheduler.Scheduler;
 import java.io.IOException;
@@ -59,8 +60,9 @@ class RecordedPlansTest {
     private static void judge(Path file, TreeSet<String> found, Map<Necessity, Integer> needs)
             throws IOException {
         String name = file.getFileName().toString().replace(".xml", "");
-        if (!(CibReader.read(Files.readString(file), name) instanceof ReadResult.Read(var cib)))
+        if (!(CibReader.read(Files.readString(file), name) instanceof ReadResult.Read(var named)))
             return;
+        var cib = CibReader.understand(named.root(), PacemakerVersion.NEWEST);
         Instant now = cib.executionDate().orElse(PRESENT);
         var judged = Invariants.check(cib, now, Scheduler.schedule(cib, now, Policy.CONTINUITY));
         judged.breaches().forEach(breach -> found.add(name + " " + breach));

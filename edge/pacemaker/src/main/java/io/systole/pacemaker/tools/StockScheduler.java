@@ -1,4 +1,4 @@
-package io.systole.pacemaker;
+package io.systole.pacemaker.tools;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -14,17 +14,17 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /// Asks Pacemaker's own scheduler, by `crm_simulate`, for what it would decide: the way out when ours can't.
-final class StockScheduler {
+public final class StockScheduler {
     private static final int SECONDS = 30;
 
     private final Path simulator;
 
-    StockScheduler(Path simulator) {
+    public StockScheduler(Path simulator) {
         this.simulator = simulator;
     }
 
     /// The transition graph, or nothing if that scheduler can't be asked or has no answer either.
-    Optional<Element> decide(Element document) {
+    public Optional<Element> decide(Element document) {
         try {
             Process process =
                     new ProcessBuilder(

@@ -1,0 +1,77 @@
+package io.systole.model;
+
+import java.util.Map;
+import java.util.Optional;
+
+/// The Pacemaker that runs a cluster, and all in which its releases differ for Systole.
+///
+/// @param concurrentFencingBuiltIn a 2.x that was built with `default-concurrent-fencing`; only its programs tell
+public record PacemakerVersion(Version release, boolean concurrentFencingBuiltIn) {
+    private static final Version V2_1_8 = Version.parse("2.1.8");
+    private static final Version V3 = Version.parse("3");
+    private static final Version V3_0_1 = Version.parse("3.0.1");
+
+    /// The newest that Systole knows. It also counts where no version is named.
+    public static final PacemakerVersion NEWEST =
+            new PacemakerVersion(Version.parse("3.0.2"), false);
+
+    private static final Map<String, String> OLD_OPTION_NAMES =
+            Map.of(
+                    "fencing-enabled", "stonith-enabled",
+                    "fencing-action", "stonith-action",
+                    "fencing-reaction", "fence-reaction",
+                    "fencing-timeout", "stonith-timeout",
+                    "fencing-watchdog-timeout", "stonith-watchdog-timeout",
+                    "fencing-max-attempts", "stonith-max-attempts",
+                    "stop-removed-resources", "stop-orphan-resources",
+                    "cancel-removed-actions", "stop-orphan-actions");
+
+    /// Reads the value of `dc-version`, such as `2.1.5-a3f44794f94`.
+    public static Optional<PacemakerVersion> parse(String text) {
+        var release = Version.parse(text);
+        return release.parts().isEmpty()
+                ? Optional.empty()
+                : Optional.of(new PacemakerVersion(release, false));
+    }
+
+    /// Reads what `pacemakerd --features` prints.
+    public static Optional<PacemakerVersion> ofFeatures(String output) {
+        boolean concurrent = output.contains("default-concurrent-fencing");
+        return parse(output.replace("Pacemaker", ""))
+                .map(it -> new PacemakerVersion(it.release, concurrent));
+    }
+
+    /// The name to write instead, if this release does not know the cluster option by that name yet.
+    public Optional<String> nameInsteadOf(String option) {
+        return release.above(V3_0_1)
+                ? Optional.empty()
+                : Optional.ofNullable(OLD_OPTION_NAMES.get(option));
+    }
+
+    public boolean hashesOldEscapes() {
+        return release.below(V2_1_8);
+    }
+
+    /// Whether `clone-node-max` above 1 makes a clone unique that does not set `globally-unique`.
+    public boolean infersUniqueClones() {
+        return !release.below(V3);
+    }
+
+    /// The classes `nagios` and `upstart`, and bundles of `rkt`.
+    public boolean runsLegacyResources() {
+        return release.below(V3);
+    }
+
+    public boolean obeysRestartType() {
+        return release.below(V3);
+    }
+
+    public boolean fencesConcurrentlyByDefault() {
+        return concurrentFencingBuiltIn || !release.below(V3);
+    }
+
+    /// Whether its daemons send long messages in parts, instead of packing them.
+    public boolean sendsMessagesInParts() {
+        return !release.below(V3_0_1);
+    }
+}
