@@ -53,11 +53,12 @@ const escaped = (part) => encodeURIComponent(part);
  * @param {!Array<string>} hosts
  * @param {string} reason
  * @param {boolean} acceptOutages
+ * @param {boolean=} partly even if the hosts can't be emptied
  * @return {!Promise<boolean>}
  */
-export function drain(hosts, reason, acceptOutages) {
-    const body = {hosts, reason: reason || undefined, acceptOutages};
-    return change('POST', 'drains', body, () => drain(hosts, reason, true));
+export function drain(hosts, reason, acceptOutages, partly = false) {
+    const body = {hosts, reason: reason || undefined, acceptOutages, partly};
+    return change('POST', 'drains', body, () => drain(hosts, reason, true, partly));
 }
 
 /**

@@ -22,6 +22,8 @@ export let Drain;
  *   name: string,
  *   state: string,
  *   safeToPowerOff: boolean,
+ *   mayShutDown: boolean,
+ *   quorumNote: (string|undefined),
  *   memory: (number|undefined),
  *   drain: (!Drain|undefined)
  * }}
@@ -129,6 +131,8 @@ export let Blocker;
  *   outages: !Array<!Outage>,
  *   blockers: !Array<!Blocker>,
  *   cancelled: !Array<string>,
+ *   pinned: !Array<string>,
+ *   notes: !Array<string>,
  *   command: (string|undefined),
  *   after: !State
  * }}

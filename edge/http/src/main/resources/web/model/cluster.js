@@ -236,3 +236,13 @@ export function memoryOn(cluster, host) {
     }
     return {used, arriving};
 }
+
+/**
+ * @param {!api.Host} host on which nothing runs
+ * @return {string} whether it may go
+ */
+export function permission({safeToPowerOff, mayShutDown, quorumNote}) {
+    if (safeToPowerOff) return 'Safe to power off';
+    if (mayShutDown) return 'May be shut down';
+    return quorumNote ? 'Keep it on for the quorum' : 'Keep it on while VMs move';
+}

@@ -1,4 +1,3 @@
-import * as api from './api.js';
 import {Cluster, machines} from './cluster.js';
 import {Change, Supposition, condition, consequences} from './whatif.js';
 import {list, many, range, sentence} from './words.js';
@@ -128,10 +127,10 @@ export function supposedStatement(supposed, found, cluster) {
 }
 
 /**
- * @param {!api.Protection} protection
- * @return {!Array<string>} the hosts that its command undrains
+ * @param {!Cluster} cluster
+ * @return {!Array<string>} the drained hosts, unless something more urgent is to be done
  */
-export function toUndrain(protection) {
-    const [, action, ...hosts] = (protection.command ?? '').split(' ');
-    return action === 'undrain' ? hosts : [];
+export function toUndrain({protection, hosts}) {
+    if (protection.level !== 'in-maintenance') return [];
+    return [...hosts.values()].filter((host) => host.drain && host.state !== 'refilling').map((host) => host.name);
 }

@@ -30,19 +30,19 @@ export function decisionPart({number, at, summary = '', moves: known}) {
 
 /**
  * @param {!Array<!api.Move>} moves
- * @return {!Object} VMs with the same reasons are named together, also if the reasons name them
+ * @return {!Object} VMs with the same reasons are named together
  */
 function reasons(moves) {
     const alike = new Map();
     for (const {resource, because: why = []} of moves) {
-        const key = why.join('\n').replaceAll(resource, '…');
+        const key = why.join('\n');
         if (!alike.has(key)) alike.set(key, {names: [], why});
         alike.get(key).names.push(resource);
     }
     const groups = [...alike].filter(([key]) => key).sort(([, a], [, b]) => b.names.length - a.names.length);
-    return html`${groups.map(([key, {names, why}]) => (names.length === 1
+    return html`${groups.map(([, {names, why}]) => (names.length === 1
         ? because(`${names[0]} moves:`, why)
-        : because(`${list(names, 4)} move:`, key.split('\n'))))}`;
+        : because(`${list(names, 4)} move:`, why)))}`;
 }
 
 /**

@@ -6,7 +6,7 @@ import {drain, move, undrain, forgetWish} from '../live/actions.js';
 import {ask} from '../live/answers.js';
 import {draw, now, page} from '../live/page.js';
 import {changed} from '../model/changed.js';
-import {Cluster} from '../model/cluster.js';
+import {Cluster, permission} from '../model/cluster.js';
 import {command as commandLine, quoted} from '../model/commands.js';
 import {address} from '../model/route.js';
 import {Run, Timetable, timetable, withPlan} from '../model/timetable.js';
@@ -54,6 +54,7 @@ export function drainPanel(kind, host, cluster) {
         ${repeat(alike(blockers), (some) => some[0].reason, (some) => blockerPart(some, cluster))}
         ${table.rows.length ? timetablePart(table, phase, kind === 'undrain') : nothing}
         ${verdict(kind, phase, host, table, plan?.takes ?? 0)}
+        ${(phase === 'done' ? [host.quorumNote] : plan?.notes ?? []).filter(Boolean).map((note) => html`<p class="lead">${note}</p>`)}
         ${actions(kind, phase, host, plan)}`;
 }
 
@@ -189,7 +190,7 @@ function alike(blockers) {
  * @param {number} takes until all is done, by the plan
  * @return {!Object}
  */
-function verdict(kind, phase, {safeToPowerOff}, {rows, end, start}, takes) {
+function verdict(kind, phase, host, {rows, end, start}, takes) {
     const isDone = phase === 'done';
     const left = phase === 'running' ? (end - now()) / 1000 : Math.max(takes, (end - start) / 1000);
     if (kind === 'undrain') {
@@ -199,7 +200,7 @@ function verdict(kind, phase, {safeToPowerOff}, {rows, end, start}, takes) {
             <span class="side">${phase === 'running' ? `in about ${clock(left)}` : `${clock(left)} after the start`}</span>`}</p>`;
     }
     if (isDone)
-        return html`<p class="verdict yes">${icon('power')}<b>${safeToPowerOff ? 'Safe to power off' : 'May be shut down'}</b>
+        return html`<p class="verdict ${host.mayShutDown ? 'yes' : ''}">${icon('power')}<b>${permission(host)}</b>
             <span class="side">${rows.length ? `since ${when(end, now())}` : ''}</span></p>`;
     const stay = rows.filter((row) => row.phase === 'stays').map((row) => row.vm);
     const side = stay.length
@@ -232,11 +233,14 @@ function actions(kind, phase, {name}, plan) {
         return html`<div class="actions"><a class="button" href=${address('overview', 'undrain', name)}>Undrain ${name}</a>
             ${command(commandLine('undrain', name))}</div>`;
     const longest = plan?.steps.filter((step) => step.how === 'live').sort((a, b) => b.takes - a.takes)[0];
-    const line = plan?.command ?? commandLine('drain', name);
+    const partly = Boolean(plan?.blockers.length);
+    const pinned = plan?.pinned ?? [];
+    const label = `Drain ${name}${partly ? ' partly' : ''}${price}${pinned.length ? `, against the pin of ${list(pinned, 2)}` : ''}`;
+    const line = partly ? commandLine('drain', name, '--partly') : commandLine('drain', name);
     const told = reason ? `${line} --reason ${quoted(reason)}` : line;
     return html`<label class="reason-field">Reason<input .value=${reason} placeholder="for the others, if you like"
             autocomplete="off" @input=${noteReason}></label>
-        ${action(`Drain ${name}${price}`, () => drain([name], reason, outages > 0), told, true)}
+        ${action(label, () => drain([name], reason, outages + pinned.length > 0, partly), told, true)}
         <div class="foot">${longest ? html`<p><button class="link" type="button" @click=${() =>
             suppose(supposing({drain: [name], failMigrations: [longest.vm]}))}>What if ${longest.vm} fails to migrate?</button></p>` : nothing}
         <p><a class="link" href=${address('overview', 'maintenance')}>Several hosts need the same work?</a></p></div>`;

@@ -3,7 +3,7 @@ import * as api from '../model/api.js';
 import {change} from '../live/actions.js';
 import {ask} from '../live/answers.js';
 import {draw, page} from '../live/page.js';
-import {Cluster, machines} from '../model/cluster.js';
+import {Cluster, machines, permission} from '../model/cluster.js';
 import {command as commandLine} from '../model/commands.js';
 import {Needs} from '../model/needs.js';
 import {address} from '../model/route.js';
@@ -52,7 +52,8 @@ function lead(host, count, cluster) {
     const {tone, text} = load(host, cluster, {now: 0, stuck: new Set(), supposed: null, changes: null});
     if (host.state === 'off' && !host.drain) return html`<span class="warn">Out of the cluster.</span> Nothing runs there.`;
     if (host.safeToPowerOff) return html`<span class="safe">Empty, and safe to power off.</span>`;
-    if (host.state === 'empty') return html`<span class="safe">Empty.</span> It may be shut down.`;
+    if (host.mayShutDown) return html`<span class="safe">Empty.</span> It may be shut down. ${host.quorumNote}`;
+    if (host.quorumNote || host.state === 'empty') return html`Empty. <b>${permission(host)}.</b> ${host.quorumNote}`;
     if (host.state === 'active') return html`Runs <b>${many(count, 'VM')}</b>${host.memory ? ` in ${text}` : ''}.`;
     return html`<span class=${tone}>${text[0].toUpperCase()}${text.slice(1)}.</span>`;
 }

@@ -2,7 +2,7 @@ import {html, nothing, svg} from '../lib/lit-html/lit-html.js';
 import {repeat} from '../lib/lit-html/directives/repeat.js';
 import * as api from '../model/api.js';
 import {page} from '../live/page.js';
-import {Cluster, carriers, machines} from '../model/cluster.js';
+import {Cluster, carriers, machines, permission} from '../model/cluster.js';
 import {address} from '../model/route.js';
 import {Outlook, load, room, tilesOn} from '../model/tiles.js';
 import {gigabytes, many} from '../model/words.js';
@@ -81,14 +81,15 @@ function drainLink({name, state, drain}) {
  * @param {!Cluster} cluster
  * @return {!Object}
  */
-function vacancy({name, state, safeToPowerOff, drain}, cluster) {
+function vacancy(host, cluster) {
+    const {name, state, drain} = host;
     if (state === 'lost')
         return html`<strong class="bad">Lost</strong><p>The other hosts can’t reach ${name}.</p>`;
     if (state === 'active' || state === 'refilling') return html`<p>Nothing runs here.</p>`;
     if (state !== 'empty' && state !== 'off') return html``;
     if (!drain) return html`<p>Switch ${name} on, and start Pacemaker there.</p>`;
     const ran = machines(cluster).filter((vm) => drain.ran.includes(vm.id)).length;
-    return html`${icon('power')}<strong>${safeToPowerOff ? 'Safe to power off' : 'May be shut down'}</strong>
+    return html`${icon('power')}<strong>${permission(host)}</strong>
         <p>${name} is empty${drain.reason ? `: ${drain.reason}` : ''}. ${ran ? `${many(ran, 'VM')} ${ran === 1 ? 'comes' : 'come'} back when it is undrained.` : ''}</p>`;
 }
 

@@ -3,7 +3,7 @@ import * as api from '../model/api.js';
 import {change} from '../live/actions.js';
 import {ask} from '../live/answers.js';
 import {draw} from '../live/page.js';
-import {Cluster} from '../model/cluster.js';
+import {Cluster, permission} from '../model/cluster.js';
 import {command as commandLine} from '../model/commands.js';
 import {address} from '../model/route.js';
 import {many} from '../model/words.js';
@@ -38,7 +38,7 @@ export function maintenancePanel(cluster) {
     const isOpen = run && (run.state === 'running' || run.state === 'paused');
     return html`${panelHeader('Maintenance run')}
         <p class="lead">Drains a host, waits for your work, and refills it. Then the next one.</p>${refusal()}
-        ${!run ? html`<p class="dim">Asking the cluster.</p>` : isOpen ? progress(run) : preparation(cluster, run)}`;
+        ${!run ? html`<p class="dim">Asking the cluster.</p>` : isOpen ? progress(run, cluster) : preparation(cluster, run)}`;
 }
 
 /**
@@ -67,15 +67,18 @@ function preparation(cluster, last) {
 
 /**
  * @param {!api.Maintenance} run
+ * @param {!Cluster} cluster
  * @return {!Object}
  */
-function progress({state, hosts}) {
+function progress({state, hosts}, cluster) {
     const current = hosts.find((host) => ['draining', 'working', 'returning'].includes(host.state));
+    const emptied = cluster.hosts.get(current?.name ?? '');
     const step = (/** string */ name) => () => change('POST', `maintenance/${name}`);
     const more = (/** string */ label, /** string */ name) =>
         html`<tr><td>${smallAction(label, step(name))}</td><td>${command(commandLine('maintenance', name))}</td></tr>`;
     return html`<ol class="run">${hosts.map((host) => html`<li class=${host.state}><a href=${address('overview', 'host', host.name)}
             >${host.name}</a><span>${STATES[host.state]}</span></li>`)}</ol>
+        ${emptied?.quorumNote ? html`<section class="blocker"><p><b>${emptied.name}: ${permission(emptied)}.</b> ${emptied.quorumNote}</p></section>` : nothing}
         ${current?.state === 'working' ? html`<section class="blocker calm"><p><b>${current.name} is empty.</b> Do your work, and
             say so when ${current.name} is in the cluster again.</p>
             ${action(`The work on ${current.name} is done`, step('worked'), commandLine('maintenance', 'resume'), true)}</section>` : nothing}

@@ -84,7 +84,7 @@ function facts(cluster, isLarge) {
  */
 function remedy(cluster, isOpen) {
     const {protection} = cluster;
-    const away = toUndrain(protection).filter((name) => cluster.hosts.has(name));
+    const away = toUndrain(cluster);
     const stateOf = (/** string */ name) => cluster.hosts.get(name)?.state;
     const drained = away.find((name) => stateOf(name) === 'empty' || stateOf(name) === 'off') ?? away[0];
     const state = stateOf(drained);

@@ -2,7 +2,7 @@ import {html, nothing, svg} from '../lib/lit-html/lit-html.js';
 import {repeat} from '../lib/lit-html/directives/repeat.js';
 import * as api from '../model/api.js';
 import {draw, page} from '../live/page.js';
-import {Cluster, machines, machinesOn} from '../model/cluster.js';
+import {Cluster, machines, machinesOn, permission} from '../model/cluster.js';
 import {Needs} from '../model/needs.js';
 import {address} from '../model/route.js';
 import {Outlook, Tile, load, tilesOn} from '../model/tiles.js';
@@ -76,8 +76,8 @@ function column(host, index, {cluster, needs, outlook, largest, prefix}) {
         .sort((a, b) => Number(a.look === 'arrives') - Number(b.look === 'arrives')
             || (b.memory ?? 0) - (a.memory ?? 0));
     const {tone, text} = load(host, cluster, outlook);
-    const notes = {'empty': 'may be shut down', 'off': 'safe to power off', 'lost': 'lost'};
-    const note = host.safeToPowerOff ? notes['off'] : notes[host.state];
+    const isVacant = host.state === 'empty' || host.state === 'off';
+    const note = isVacant ? permission(host).toLowerCase() : host.state === 'lost' ? 'lost' : '';
     const {ran = [], remaining = []} = host.drain ?? {};
     const isMoving = host.state === 'draining' || host.state === 'refilling';
     return html`<section data-host=${name} class="tower ${tone} ${index && index % STRIDE === 0 ? 'apart' : ''}">

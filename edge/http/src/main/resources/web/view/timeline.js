@@ -165,7 +165,7 @@ function ticks(all, from, until, x, height) {
         const room = ((next ? x(Date.parse(next.at)) : x(until)) - x(time)) / LETTER - 2;
         const start = when(time, now()).slice(-5);
         const words = `${start} ${decision.summary ?? ''}`;
-        const text = [words, words.split('. ')[0], start, ''].find((it) => it.length <= room) ?? '';
+        const text = [words, `${start} ${decision.moves[0].resource}${decision.moves.length > 1 ? ' …' : ''}`, start, ''].find((it) => it.length <= room) ?? '';
         const look = decision.moves.some(isOutage) ? 'tick outage' : 'tick';
         return svg`<a class=${look} href=${address('timeline', 'decision', decision.number)} aria-label=${words}>
             <path d="M${x(time)} ${text ? 16 : TOP - 4}V${height}"/><text x=${x(time) + 4} y="13">${text}</text></a>`;

@@ -4,6 +4,7 @@ import io.systole.cib.document.Element;
 import io.systole.control.Cluster;
 import io.systole.control.ClusterView;
 import io.systole.control.FollowUp;
+import io.systole.control.Snapshot;
 import io.systole.model.Policy;
 import java.time.InstantSource;
 import java.util.Optional;
@@ -36,7 +37,13 @@ final class RequestDriver {
     void step() {
         Element document = cluster.document();
         if (!FollowUp.isAwaited(document) || !isCoordinator.test(document)) return;
-        var view = ClusterView.of(document, clock.instant(), Policy.PACEMAKER);
+        var view =
+                ClusterView.of(
+                        new Snapshot(
+                                document,
+                                clock.instant(),
+                                named -> named.orElse(Policy.PACEMAKER),
+                                cluster.reports()));
         Optional<Element> due = FollowUp.due(view);
         if (due.isEmpty()) return;
         cluster.change(document, due.get())

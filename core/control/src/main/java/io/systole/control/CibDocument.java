@@ -105,6 +105,23 @@ public final class CibDocument {
                 .isPresent();
     }
 
+    /// Corosync runs there, with or without Pacemaker.
+    static boolean isMember(Element document, NodeName host) {
+        return nodeState(document, host)
+                .filter(state -> isSet(state.attribute("in_ccm", "")))
+                .isPresent();
+    }
+
+    /// Pacemaker has been told to end there.
+    static boolean isShuttingDown(Element document, NodeName host) {
+        return nodeState(document, host).stream()
+                .flatMap(state -> state.children("transient_attributes"))
+                .flatMap(Element::everything)
+                .anyMatch(pair ->
+                        pair.attribute("name", "").equals("shutdown")
+                                && isSet(pair.attribute("value", "")));
+    }
+
     /// Right after the start of Pacemaker nobody is online, not even this host: what the document tells is an old copy, from disk.
     public static boolean isAnyHostOnline(Element document) {
         return hosts(document).keySet().stream().anyMatch(host -> isOnline(document, host));

@@ -1,6 +1,7 @@
 package io.systole.control;
 
 import io.systole.cib.document.Element;
+import io.systole.control.quorum.Votes;
 import io.systole.model.NodeName;
 import java.util.List;
 import java.util.Map;
@@ -40,6 +41,14 @@ public interface Cluster {
 
     /// The latest first. The cluster forgets it when all hosts are restarted.
     List<PastFencing> fencings();
+
+    /// Empty if Corosync can't be asked.
+    Optional<Votes> votes();
+
+    /// To be asked as often as one likes; it may be some seconds old.
+    default DaemonReports reports() {
+        return new DaemonReports(votes(), fencings());
+    }
 
     /// The fence devices that can reach a host.
     default List<String> fenceDevices(NodeName host) {

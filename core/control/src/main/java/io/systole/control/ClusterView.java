@@ -2,10 +2,12 @@ package io.systole.control;
 
 import io.systole.cib.document.Element;
 import io.systole.cib.xml.CibReader;
+import io.systole.control.quorum.Shutdown;
 import io.systole.model.LenientParser;
 import io.systole.model.NodeName;
 import io.systole.model.Policy;
 import io.systole.scheduler.LiveScheduler;
+import io.systole.scheduler.Schedule;
 import io.systole.scheduler.Scheduler;
 import io.systole.scheduler.outage.HeldResource;
 import java.time.Instant;
@@ -13,7 +15,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
-import java.util.function.Function;
 
 /// A document, and what the scheduler decides for it.
 ///
@@ -22,8 +23,7 @@ import java.util.function.Function;
 /// @param outdated  when time alone may change the answers
 /// @param stays     resources that should leave their node, but are held there
 public record ClusterView(
-        Element document,
-        Instant now,
+        Snapshot snapshot,
         boolean isSettled,
         Optional<Instant> nextTry,
         Optional<Instant> outdated,
@@ -33,32 +33,82 @@ public record ClusterView(
 
     /// @param fallback the policy if the document names none
     public static ClusterView of(Element document, Instant now, Policy fallback) {
-        return of(document, now, named -> named.orElse(fallback));
+        return of(new Snapshot(document, now, named -> named.orElse(fallback)));
     }
 
-    /// @param choice takes the policy that the document names, and returns the one to use
-    public static ClusterView of(
-            Element document, Instant now, Function<Optional<Policy>, Policy> choice) {
+    public static ClusterView of(Snapshot snapshot) {
+        Element document = snapshot.document();
+        Instant now = snapshot.now();
         if (!CibDocument.isAnyHostOnline(document) || ActiveOnHost.isAnyOperationPending(document))
-            return new ClusterView(
-                    document, now, false, Optional.empty(), Optional.empty(), List.of());
+            return unsettled(snapshot);
         var cib = CibReader.understand(document);
-        Policy policy = choice.apply(Scheduler.policyOf(cib, now));
+        Policy policy = snapshot.choice().apply(Scheduler.policyOf(cib, now));
         var decision = LiveScheduler.decide(cib, now, policy, 1, FEATURE_SET);
         Optional<Instant> recheck =
                 decision.graph()
                         .header("recheck-by")
                         .map(text -> Instant.ofEpochSecond(LenientParser.integer(text).orElse(0)));
         return new ClusterView(
-                document,
-                now,
+                snapshot,
                 !decision.graph().hasWork(),
                 decision.schedule().nextRetry(),
                 recheck,
                 decision.schedule().impact().stays());
     }
 
+    /// Without asking the scheduler.
+    public static ClusterView unsettled(Snapshot snapshot) {
+        return new ClusterView(snapshot, false, Optional.empty(), Optional.empty(), List.of());
+    }
+
+    /// Of a simulated cluster, in which nobody clears away the histories of migrations.
+    public static ClusterView atRest(Snapshot snapshot) {
+        Schedule schedule = snapshot.schedule();
+        return new ClusterView(
+                snapshot,
+                !schedule.graph().hasWork(),
+                schedule.nextRetry(),
+                Optional.empty(),
+                schedule.impact().stays());
+    }
+
+    public Element document() {
+        return snapshot.document();
+    }
+
+    public Instant now() {
+        return snapshot.now();
+    }
+
+    /// Whether the quorum holds without this host, and without those that may have been told before that they may go.
+    public Shutdown shutdown(NodeName host) {
+        Element document = document();
+        List<NodeName> hosts = snapshot.hosts();
+        boolean isAllStopped =
+                hosts.stream().allMatch(it -> ActiveOnHost.on(document, it).isEmpty());
+        if (isAllStopped || !CibDocument.isMember(document, host))
+            return new Shutdown.Harmless(false);
+        List<NodeName> others =
+                hosts.stream()
+                        .filter(other -> !other.equals(host) && mayGoBefore(other, host))
+                        .toList();
+        return Shutdown.of(host, others, snapshot.votes(), snapshot.quorumLoss());
+    }
+
+    /// The earlier drain keeps its permission. Where the order is not known, each must reckon with the other.
+    private boolean mayGoBefore(NodeName other, NodeName host) {
+        Element document = document();
+        if (!CibDocument.isOnline(document, other) || CibDocument.isShuttingDown(document, other))
+            return true;
+        boolean isLater =
+                Drain.since(document, other)
+                        .flatMap(its -> Drain.since(document, host).map(its::isAfter))
+                        .orElse(false);
+        return Drain.isOn(document, other) && !isLater;
+    }
+
     public HostState host(NodeName host) {
+        Element document = document();
         if (CibDocument.hasLeft(document, host)) return new HostState.Off();
         if (!CibDocument.isOnline(document, host)) return new HostState.Lost();
         SortedSet<String> active = ActiveOnHost.on(document, host);

@@ -1,6 +1,7 @@
 package io.systole.control;
 
 import io.systole.cib.document.Element;
+import io.systole.model.LenientParser;
 import io.systole.model.NodeName;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
@@ -23,7 +24,9 @@ public final class Drain {
     private Drain() {}
 
     public static boolean isOn(Element document, NodeName host) {
-        return CibDocument.attribute(document, host, "standby").filter("on"::equals).isPresent();
+        return CibDocument.attribute(document, host, "standby")
+                .filter(LenientParser::isTrue)
+                .isPresent();
     }
 
     public static Element begin(Element document, NodeName host, Instant now) {

@@ -1,6 +1,7 @@
 package io.systole.control;
 
 import io.systole.cib.document.Element;
+import io.systole.control.quorum.Shutdown;
 import io.systole.model.LenientParser;
 import io.systole.model.NodeName;
 import java.time.Instant;
@@ -179,7 +180,9 @@ public final class MaintenanceRun {
             State state = state(note(document, host)).orElse(State.DONE);
             changed = with(changed, host, position(document, host), state, List.of());
         }
-        return CibDocument.isSame(document, changed) ? Optional.empty() : Optional.of(changed);
+        return CibDocument.isSame(document, changed)
+                ? Optional.empty()
+                : Optional.of(LiveReturn.only(view.snapshot(), changed));
     }
 
     private static Optional<Element> due(ClusterView view, NodeName host) {
@@ -187,6 +190,7 @@ public final class MaintenanceRun {
         return switch (of(document).get(host)) {
             case DRAINING ->
                     view.host(host) instanceof HostState.Empty
+                                    && !(view.shutdown(host) instanceof Shutdown.CostsQuorum)
                             ? Optional.of(with(document, host, State.WORKING))
                             : Optional.empty();
             case RETURNING ->

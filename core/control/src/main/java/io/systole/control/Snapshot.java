@@ -3,10 +3,13 @@ package io.systole.control;
 import io.systole.cib.Cib;
 import io.systole.cib.document.Element;
 import io.systole.cib.xml.CibReader;
+import io.systole.control.quorum.QuorumLoss;
+import io.systole.control.quorum.Votes;
 import io.systole.model.NodeName;
 import io.systole.model.Policy;
 import io.systole.scheduler.Schedule;
 import io.systole.scheduler.Scheduler;
+import io.systole.scheduler.observe.Observation;
 import io.systole.simulator.Modification;
 import io.systole.simulator.Simulation;
 import io.systole.simulator.SimulationReport;
@@ -21,11 +24,36 @@ import java.util.function.Function;
 /// A cluster's document at a moment, and the scheduler's answers about it.
 ///
 /// @param choice takes the policy that the document names, and returns the one to use
-public record Snapshot(Element document, Instant now, Function<Optional<Policy>, Policy> choice) {
+public record Snapshot(
+        Element document,
+        Instant now,
+        Function<Optional<Policy>, Policy> choice,
+        DaemonReports reports) {
+
+    /// Of a document alone.
+    public Snapshot(Element document, Instant now, Function<Optional<Policy>, Policy> choice) {
+        this(document, now, choice, DaemonReports.NONE);
+    }
 
     /// The same cluster with another document.
     public Snapshot with(Element changed) {
-        return new Snapshot(changed, now, choice);
+        return new Snapshot(changed, now, choice, reports);
+    }
+
+    /// Without those of hosts that are gone by this document.
+    public Optional<Votes> votes() {
+        var gone = hosts().stream().filter(host -> !CibDocument.isMember(document, host)).toList();
+        return reports.votes().map(votes -> votes.without(gone));
+    }
+
+    public QuorumLoss quorumLoss() {
+        return QuorumLoss.named(CibDocument.option(document, "no-quorum-policy").orElse(""));
+    }
+
+    /// The state as the scheduler sees it.
+    public Observation observe() {
+        var cib = CibReader.understand(document);
+        return Scheduler.observe(cib, now, policy(cib));
     }
 
     public List<NodeName> hosts() {
@@ -34,7 +62,7 @@ public record Snapshot(Element document, Instant now, Function<Optional<Policy>,
 
     /// The names of all resources.
     public List<String> resources() {
-        return Scheduler.observe(CibReader.understand(document), now).resources();
+        return observe().resources();
     }
 
     public Policy policy() {

@@ -89,6 +89,18 @@ public record Wish(Kind kind, NodeName host, Optional<Instant> until) {
                 .toList();
     }
 
+    /// The resources that are pinned to the host.
+    public static List<String> pinnedTo(Element document, NodeName host, Instant now) {
+        return TemporaryRule.constraints(document).stream()
+                .filter(constraint -> constraint.id().startsWith(PIN))
+                .map(constraint -> constraint.attribute("rsc", ""))
+                .filter(resource ->
+                        of(document, resource, now).stream()
+                                .anyMatch(wish ->
+                                        wish.kind() == Kind.PIN && wish.host().equals(host)))
+                .toList();
+    }
+
     /// The wishes without an end, by resource.
     public static SequencedMap<String, Wish> lasting(Element document) {
         var lasting = new LinkedHashMap<String, Wish>();

@@ -55,9 +55,14 @@ public final class Scheduler {
         return Inventory.configuredPolicy(cib, now);
     }
 
-    /// The cluster's status, without a plan.
+    /// The cluster's status as Pacemaker's own tools show it.
     public static Observation observe(Cib cib, Instant now) {
-        return Observation.of(Situation.interpret(Inventory.expand(cib, now, Policy.PACEMAKER)));
+        return observe(cib, now, Policy.PACEMAKER);
+    }
+
+    /// The cluster's status, from which a plan under this policy starts.
+    public static Observation observe(Cib cib, Instant now, Policy policy) {
+        return Observation.of(Situation.interpret(Inventory.expand(cib, now, policy)));
     }
 
     /// Schedules for a document in which secrets may be masked: a difference in secrets alone does not count as a

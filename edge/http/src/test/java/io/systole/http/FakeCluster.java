@@ -11,6 +11,7 @@ import io.systole.control.PastFencing;
 import io.systole.control.history.CibUpdate;
 import io.systole.control.history.Entry;
 import io.systole.control.history.PastDocuments;
+import io.systole.control.quorum.Votes;
 import io.systole.model.NodeName;
 import java.io.IOException;
 import java.io.InputStream;
@@ -90,6 +91,12 @@ final class FakeCluster implements Cluster, PastDocuments {
     public Optional<String> confirmOff(NodeName host) {
         deeds.add("confirm " + host);
         return Optional.empty();
+    }
+
+    @Override
+    public Optional<Votes> votes() {
+        var hosts = List.copyOf(CibDocument.hosts(document()).keySet());
+        return Optional.of(Votes.oneEach(hosts, hosts.size()));
     }
 
     @Override

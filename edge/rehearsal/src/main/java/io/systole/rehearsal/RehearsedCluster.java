@@ -7,6 +7,7 @@ import io.systole.control.ConfiguredResources;
 import io.systole.control.FenceAction;
 import io.systole.control.MigrationProgress;
 import io.systole.control.PastFencing;
+import io.systole.control.quorum.Votes;
 import io.systole.model.ExitCode;
 import io.systole.model.NodeName;
 import io.systole.model.Policy;
@@ -217,6 +218,13 @@ public final class RehearsedCluster implements Cluster {
         document.write(NodeStates.down(document.now(), document.node(host)));
         controller.changed();
         return Optional.empty();
+    }
+
+    @Override
+    public Optional<Votes> votes() {
+        return Optional.of(
+                Votes.oneEach(
+                        hosts.keySet().stream().filter(this::isMember).toList(), hosts.size()));
     }
 
     @Override

@@ -98,11 +98,12 @@ final class Tables {
                     Table.of(
                             "control",
                             """
-                            .       |
-                            text    | .
+                            quorum  |
+                            .       | quorum
+                            text    | . quorum
                             history | .
-                            status  | .
-                            request | . text status
+                            status  | . quorum text
+                            request | . quorum text status
                             checkup | . text status
                             """),
                     Table.of(
@@ -157,7 +158,7 @@ final class Tables {
                     transition | . xml
                     scheduler  | . observe obstacle explain outage
                     simulator  | . audit
-                    control    | . text history status request checkup
+                    control    | . quorum text history status request checkup
                     http       | . client
                     pacemaker  | . libqb wire tools handover watch progress live journal
                     """);

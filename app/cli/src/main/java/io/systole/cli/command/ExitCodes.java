@@ -3,6 +3,7 @@ package io.systole.cli.command;
 import io.systole.control.request.ChangePlan;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.UsageMessageSpec;
 
@@ -12,6 +13,7 @@ public final class ExitCodes {
     public static final int LIVE = 10;
     public static final int OUTAGE = 11;
     public static final int BLOCKED = 12;
+    public static final int MUST_STAY_ON = 13;
 
     /// For commands that change nothing.
     public static final List<String> QUESTION =
@@ -24,6 +26,15 @@ public final class ExitCodes {
 
     /// For commands that change the cluster.
     public static final List<String> CHANGE = change();
+
+    /// For commands that tell whether a host may be shut down.
+    public static final List<String> DRAIN =
+            Stream.concat(
+                            CHANGE.stream(),
+                            Stream.of(
+                                    "13:a host is empty, but the quorum needs it, or may need it"))
+                    .sorted()
+                    .toList();
 
     private ExitCodes() {}
 
@@ -44,7 +55,7 @@ public final class ExitCodes {
                                 " 0:done; with --plan: there is nothing to change",
                                 " 1:failed, or refused by the cluster",
                                 "10:with --plan: something would change, and nothing be interrupted",
-                                "11:something would be interrupted, and --yes is missing",
+                                "11:something would be interrupted or leave its pin, and --yes is missing",
                                 "12:a host can't be emptied, or a VM can't leave"));
         codes.addAll(QUESTION.subList(1, QUESTION.size()));
         codes.add(codes.size() - 1, "75:still under way when the time was up");

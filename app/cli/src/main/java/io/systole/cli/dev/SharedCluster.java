@@ -5,6 +5,7 @@ import io.systole.control.Cluster;
 import io.systole.control.FenceAction;
 import io.systole.control.MigrationProgress;
 import io.systole.control.PastFencing;
+import io.systole.control.quorum.Votes;
 import io.systole.model.NodeName;
 import io.systole.rehearsal.RehearsedCluster;
 import java.time.Duration;
@@ -88,6 +89,11 @@ final class SharedCluster implements Cluster, InstantSource, DevSession.Clock {
     @Override
     public Optional<String> confirmOff(NodeName host) {
         return inTurn(() -> cluster.confirmOff(host));
+    }
+
+    @Override
+    public Optional<Votes> votes() {
+        return cluster.votes();
     }
 
     @Override

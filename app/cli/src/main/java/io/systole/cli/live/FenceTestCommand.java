@@ -6,6 +6,8 @@ import io.systole.cli.command.Options;
 import io.systole.cli.command.Options.Value;
 import io.systole.control.FenceAction;
 import io.systole.control.HostState;
+import io.systole.control.quorum.Shutdown;
+import io.systole.control.text.ShutdownText;
 import io.systole.model.NodeName;
 import java.time.Duration;
 import picocli.CommandLine;
@@ -37,6 +39,11 @@ final class FenceTestCommand extends ClusterCommand {
                     ExitCodes.BLOCKED,
                     "%s is not empty, so it is not fenced for a test. First: systole drain %s"
                             .formatted(target, target));
+        Shutdown shutdown = cluster.view().shutdown(target);
+        if (!shutdown.isHarmless())
+            throw new Failure(
+                    ExitCodes.BLOCKED,
+                    ShutdownText.ofEmpty(target, shutdown) + "\nIt is not fenced for a test.");
         var teller = new RequestExecution(cluster, change, this);
         if (change.plan.isGiven()) {
             teller.tell("%s would reboot. Nothing runs there.".formatted(target));

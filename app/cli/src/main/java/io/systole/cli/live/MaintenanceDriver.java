@@ -5,11 +5,13 @@ import io.systole.cli.command.Failure;
 import io.systole.control.CibDocument;
 import io.systole.control.ClusterView;
 import io.systole.control.HostState;
+import io.systole.control.LiveReturn;
 import io.systole.control.MaintenanceRun;
 import io.systole.control.MaintenanceRun.State;
 import io.systole.control.request.OperatedCluster;
 import io.systole.control.request.Progress;
 import io.systole.control.text.HostStateText;
+import io.systole.control.text.ShutdownText;
 import io.systole.model.NodeName;
 import java.time.Instant;
 import java.util.Optional;
@@ -40,6 +42,10 @@ final class MaintenanceDriver {
                 if (progress instanceof Progress.Blocked(var sentence)) {
                     teller.tell(sentence);
                     return ExitCodes.BLOCKED;
+                }
+                if (progress instanceof Progress.MustStayOn(var sentence)) {
+                    teller.tell(sentence);
+                    return ExitCodes.MUST_STAY_ON;
                 }
                 Optional<NodeName> host = emptied(cluster.view());
                 if (progress instanceof Progress.Done(var sentence) && host.isEmpty()) {
@@ -74,6 +80,14 @@ final class MaintenanceDriver {
     private static Progress untilWork(ClusterView view) {
         var run = MaintenanceRun.of(view.document());
         Optional<NodeName> current = MaintenanceRun.current(view.document());
+        Optional<NodeName> needed =
+                current.filter(host ->
+                                view.host(host) instanceof HostState.Empty
+                                        || emptied(view).isPresent())
+                        .filter(host -> !view.shutdown(host).isHarmless());
+        if (needed.isPresent())
+            return new Progress.MustStayOn(
+                    ShutdownText.ofEmpty(needed.get(), view.shutdown(needed.get())));
         if (emptied(view).isPresent()) return new Progress.Done("");
         if (current.isPresent())
             return view.host(current.get()) instanceof HostState.Blocked blocked
@@ -98,7 +112,10 @@ final class MaintenanceDriver {
     /// `systole undrain` may have ended the work already.
     private void worked(NodeName host) {
         if (emptied(cluster.view()).filter(host::equals).isEmpty()) return;
-        cluster.change(document -> MaintenanceRun.worked(document, host, cluster.now()))
+        cluster.change(document ->
+                        LiveReturn.only(
+                                cluster.snapshot().with(document),
+                                MaintenanceRun.worked(document, host, cluster.now())))
                 .ifPresent(refusal -> {
                     throw new Failure(ExitCodes.FAILED, "The cluster refused it: " + refusal);
                 });

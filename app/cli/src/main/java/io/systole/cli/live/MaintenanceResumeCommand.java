@@ -19,7 +19,7 @@ final class MaintenanceResumeCommand extends ClusterCommand {
                 options,
                 "resume",
                 "Continue a run that was paused or interrupted.",
-                ExitCodes.CHANGE,
+                ExitCodes.DRAIN,
                 "  systole maintenance resume --work 'ssh {} apt-get -y full-upgrade'");
     }
 

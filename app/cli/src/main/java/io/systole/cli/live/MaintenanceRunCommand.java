@@ -34,7 +34,7 @@ final class MaintenanceRunCommand extends ClusterCommand {
                 options,
                 "run",
                 "Empty hosts one after the other, run the work on each, and migrate its VMs back.",
-                ExitCodes.CHANGE,
+                ExitCodes.DRAIN,
                 "  systole maintenance run xen2 xen1          asks when the work on each is done",
                 "  systole maintenance run xen2 xen1 --work 'ssh {} apt-get -y full-upgrade'");
     }
@@ -55,10 +55,19 @@ final class MaintenanceRunCommand extends ClusterCommand {
         List<ChangePlan> plans = names.stream().map(host -> plan(cluster, host)).toList();
         for (int i = 0; i < names.size(); i++)
             teller.tell("%s: %s".formatted(names.get(i), plans.get(i).text().stripTrailing()));
+        var pins = plans.stream().flatMap(plan -> plan.overriddenPins().stream()).toList();
+        pins.forEach(pin -> teller.tell(pin.tell()));
+        for (int i = 0; i < names.size(); i++)
+            MaintenanceRequests.obstacle(plans.get(i), names.get(i))
+                    .ifPresent(obstacle -> {
+                        throw new Failure(
+                                ExitCodes.BLOCKED, obstacle + "\nNothing has been changed.");
+                    });
         if (change.plan.isGiven())
             return plans.stream().mapToInt(plan -> ExitCodes.of(plan.verdict())).max().orElse(0);
         Optional<HostWork> hostWork =
                 change.noWait.isGiven() ? Optional.empty() : Optional.of(HostWork.of(work.given()));
+        teller.agreeToOverride(pins);
         teller.agree(
                 plans.stream()
                         .flatMap(plan -> plan.outages().stream())

@@ -19,6 +19,7 @@ import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import picocli.CommandLine;
 
 /// Carries out a request: shows the plan, asks before an outage, changes the cluster, and reports until the request is complete.
@@ -34,6 +35,7 @@ final class RequestExecution {
     private final PrintWriter story;
     private final ProgressWatcher follower;
     private List<String> agreed = List.of();
+    private List<ChangePlan.OverriddenPin> overridden = List.of();
 
     /// With JSON output, events are written to the standard error, so that the output is one JSON value.
     RequestExecution(OperatedCluster cluster, ChangeOptions options, ClusterCommand command) {
@@ -72,7 +74,8 @@ final class RequestExecution {
         ChangePlan plan = plan(request);
         answer.print(
                 options.layout.tell(
-                        () -> PlanReport.of(plan.before(), Supposition.of(request)), plan::text));
+                        () -> PlanReport.of(plan.before(), Supposition.of(request)),
+                        () -> plan.text(request)));
         Optional<String> refusal = request.refusal(plan);
         refusal.ifPresent(this::tell);
         answer.flush();
@@ -94,16 +97,18 @@ final class RequestExecution {
         String shown = "";
         for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
             ChangePlan plan = plan(request);
-            if (!plan.text().equals(shown)) story.print(plan.text());
+            String text = plan.text(request);
+            if (!text.equals(shown)) story.print(text);
             story.flush();
-            shown = plan.text();
+            shown = text;
             request.refusal(plan)
                     .ifPresent(reason -> {
                         throw new Failure(
                                 ExitCodes.BLOCKED, reason + "\nNothing has been changed.");
                     });
             // The cluster may have changed during the question.
-            if (agree(plan.needingConsent(request))) continue;
+            if (agree(plan.needingConsent(request)) || agreeToOverride(plan.overriddenPins()))
+                continue;
             Optional<String> refusal = cluster.change(plan.before().document(), plan.changed());
             if (refusal.isEmpty()) return;
             if (CibDocument.isSame(plan.before().document(), cluster.document()))
@@ -119,19 +124,30 @@ final class RequestExecution {
     /// @throws Failure if the answer is no
     boolean agree(List<String> interrupted) {
         if (options.yes.isGiven() || agreed.containsAll(interrupted)) return false;
-        ask(interrupted);
+        String names = String.join(", ", interrupted);
+        ask("Interrupt %s?".formatted(names), "accept the interruption of " + names);
         agreed = interrupted;
         return true;
     }
 
-    private static void ask(List<String> interrupted) {
-        String names = String.join(", ", interrupted);
+    /// The same for resources that leave the hosts to which they are pinned.
+    boolean agreeToOverride(List<ChangePlan.OverriddenPin> pins) {
+        if (options.yes.isGiven() || overridden.containsAll(pins)) return false;
+        String names =
+                pins.stream()
+                        .map(ChangePlan.OverriddenPin::resource)
+                        .collect(Collectors.joining(", "));
+        ask("Override the pin of %s?".formatted(names), "override the pin of " + names);
+        overridden = pins;
+        return true;
+    }
+
+    private static void ask(String question, String purpose) {
         if (!Terminal.isThere())
             throw new Failure(
                     ExitCodes.OUTAGE,
-                    "Nothing has been changed. To accept the interruption of %s, add --yes."
-                            .formatted(names));
-        if (!Terminal.isAgreed("Interrupt %s?".formatted(names)))
+                    "Nothing has been changed. To %s, add --yes.".formatted(purpose));
+        if (!Terminal.isAgreed(question))
             throw new Failure(ExitCodes.OUTAGE, "Nothing has been changed.");
     }
 
@@ -147,6 +163,10 @@ final class RequestExecution {
                 case Progress.Blocked(var sentence) -> {
                     tell(sentence);
                     yield ExitCodes.BLOCKED;
+                }
+                case Progress.MustStayOn(var sentence) -> {
+                    tell(sentence);
+                    yield ExitCodes.MUST_STAY_ON;
                 }
                 case Progress.UnderWay _ -> {
                     tell("The time is up. " + request.meanwhile());

@@ -2,9 +2,12 @@ package io.systole.cli.render;
 
 import io.systole.control.ClusterView;
 import io.systole.control.HostState;
+import io.systole.control.Wish;
 import io.systole.control.status.ClusterStatus;
 import io.systole.control.status.HostStatus;
+import io.systole.control.status.PlacedResource;
 import io.systole.control.text.HostStateText;
+import io.systole.control.text.ShutdownText;
 import io.systole.model.NodeName;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,14 +40,24 @@ public final class StatusTable {
         var machines = status.machines().stream().map(MachineLine::of).toList();
         var table = new StatusTable(view, hosts, machines, ink);
         var lines = table.lines();
+        status.hosts().forEach(host -> host.quorumNote().ifPresent(lines::add));
         // Those of a group are those of each member.
         status.resources().stream()
                 .flatMap(resource ->
                         resource.wishes().stream()
-                                .map(wish -> wish.tell(resource.group().orElse(resource.id()))))
+                                .map(wish ->
+                                        wish.tell(resource.group().orElse(resource.id()))
+                                                + elsewhere(resource, wish)))
                 .distinct()
                 .forEach(wish -> lines.add(wish + "."));
         return status.protection().sentence() + "\n\n" + String.join("\n", lines) + "\n";
+    }
+
+    private static String elsewhere(PlacedResource resource, Wish wish) {
+        return resource.host()
+                .filter(host -> wish.kind() == Wish.Kind.PIN && !host.equals(wish.host()))
+                .map(host -> ", but is on " + host)
+                .orElse("");
     }
 
     /// With the reasons why hosts can't be emptied.
@@ -62,7 +75,7 @@ public final class StatusTable {
         var lines = new ArrayList<String>();
         lines.add(ink.faint(padded("HOST") + "STATE"));
         for (NodeName host : hosts)
-            lines.add(padded(host.value()) + brief(view.host(host), ink) + machinesOn(host));
+            lines.add(padded(host.value()) + brief(host) + machinesOn(host));
         return lines;
     }
 
@@ -99,8 +112,10 @@ public final class StatusTable {
     }
 
     /// `empty · may be shut down`
-    private static String brief(HostState state, AnsiColors ink) {
-        return switch (state) {
+    private String brief(NodeName host) {
+        return switch (view.host(host)) {
+            case HostState.Empty(), HostState.Off() when !view.shutdown(host).isHarmless() ->
+                    ink.bad("empty · " + ShutdownText.brief(view.shutdown(host)));
             case HostState.Active() -> ink.good("online");
             case HostState.Refilling(var missing) ->
                     ink.busy("gets back " + String.join(", ", missing));

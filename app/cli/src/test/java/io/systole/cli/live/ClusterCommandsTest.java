@@ -58,7 +58,7 @@ class ClusterCommandsTest extends RehearsedCommands {
     @Test
     void aVmThatCannotLeaveBlocksTheDrain() {
         type("drain xen1");
-        assertEquals(12, type("drain xen2"));
+        assertEquals(12, type("drain xen2 --partly"));
         assertTold("xen2 can NOT be emptied: ");
         assertNothingStopped();
     }

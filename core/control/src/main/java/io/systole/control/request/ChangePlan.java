@@ -3,8 +3,11 @@ package io.systole.control.request;
 import io.systole.cib.document.Element;
 import io.systole.control.ActiveOnHost;
 import io.systole.control.CibDocument;
+import io.systole.control.Drain;
 import io.systole.control.Migration;
+import io.systole.control.ResourceSettings;
 import io.systole.control.Snapshot;
+import io.systole.control.Wish;
 import io.systole.control.text.Answers;
 import io.systole.control.text.ImpactText;
 import io.systole.control.text.WhyText;
@@ -13,9 +16,11 @@ import io.systole.scheduler.Schedule;
 import io.systole.scheduler.explain.WhyNot;
 import io.systole.scheduler.outage.ImpactReport;
 import io.systole.scheduler.outage.ResourceImpact.Outage;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// The effects of a request, computed before the cluster is changed.
 ///
@@ -37,7 +42,7 @@ public record ChangePlan(Snapshot before, Element changed, Schedule schedule, Im
 
     /// @param reason noted in the changed document
     public static ChangePlan of(Snapshot before, Request request, Optional<String> reason) {
-        Element requested = request.in(before.document(), before.now());
+        Element requested = request.in(before);
         Element changed = reason.map(it -> request.because(requested, it)).orElse(requested);
         Schedule schedule = before.with(changed).schedule();
         ImpactReport impact =
@@ -77,9 +82,56 @@ public record ChangePlan(Snapshot before, Element changed, Schedule schedule, Im
                 .toList();
     }
 
+    /// Whether a part of the resource migrates away from the host, or is stopped there.
+    boolean leaves(String resource, NodeName host) {
+        List<String> parts = Names.parts(changed, resource);
+        return impact.live().stream()
+                        .anyMatch(it -> it.from().equals(host) && parts.contains(it.resource()))
+                || outages().stream()
+                        .anyMatch(it -> it.from().equals(host) && parts.contains(it.resource()));
+    }
+
+    /// A resource leaves the host to which it is pinned, because that is drained.
+    public record OverriddenPin(String resource, NodeName host, Optional<String> reason) {
+        public String tell() {
+            return "%s is pinned to %s%s, and leaves it all the same."
+                    .formatted(resource, host, reason.map(it -> " (" + it + ")").orElse(""));
+        }
+    }
+
+    /// They need the operator's consent.
+    public List<OverriddenPin> overriddenPins() {
+        var pins = new ArrayList<OverriddenPin>();
+        for (NodeName host : before.hosts()) {
+            if (Drain.isOn(before.document(), host) || !Drain.isOn(changed, host)) continue;
+            for (String resource : Wish.pinnedTo(changed, host, before.now()))
+                if (leaves(resource, host))
+                    pins.add(
+                            new OverriddenPin(
+                                    resource, host, ResourceSettings.reason(changed, resource)));
+        }
+        return pins;
+    }
+
+    /// What the operator should know besides the movements, as sentences.
+    public List<String> notes(Request request) {
+        return Stream.concat(
+                        overriddenPins().stream().map(OverriddenPin::tell),
+                        request.notes(this).stream())
+                .toList();
+    }
+
     /// What migrates where, what is interrupted, and what stays.
     public String text() {
         return ImpactText.withMoves(impact);
+    }
+
+    /// The same with the notes.
+    public String text(Request request) {
+        return text()
+                + notes(request).stream()
+                        .map(note -> "  " + note + "\n")
+                        .collect(Collectors.joining());
     }
 
     /// Why a resource that shall be stopped would go on running.

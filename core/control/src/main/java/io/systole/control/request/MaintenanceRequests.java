@@ -3,9 +3,11 @@ package io.systole.control.request;
 import io.systole.cib.document.Element;
 import io.systole.control.Drain;
 import io.systole.control.HostState;
+import io.systole.control.LiveReturn;
 import io.systole.control.MaintenanceRun;
 import io.systole.control.MaintenanceRun.State;
 import io.systole.control.text.HostStateText;
+import io.systole.control.text.ShutdownText;
 import io.systole.model.NodeName;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,6 +34,14 @@ public final class MaintenanceRequests {
         return change(document -> because(MaintenanceRun.begin(document, hosts), hosts));
     }
 
+    /// Why a run would get stuck at this host as things are now.
+    ///
+    /// @param drain the plan of its drain
+    public static Optional<String> obstacle(ChangePlan drain, NodeName host) {
+        return DrainOutlook.obstacles(drain, List.of(host))
+                .or(() -> DrainOutlook.quorum(drain, List.of(host)).stream().findFirst());
+    }
+
     private Element because(Element document, List<NodeName> hosts) {
         Element changed = document;
         if (reason.isPresent())
@@ -49,7 +59,10 @@ public final class MaintenanceRequests {
 
     /// Leaves out the current host.
     public Optional<String> skip() {
-        return changeRun(document -> MaintenanceRun.skipped(document, cluster.now()));
+        return changeRun(document ->
+                LiveReturn.only(
+                        cluster.snapshot().with(document),
+                        MaintenanceRun.skipped(document, cluster.now())));
     }
 
     /// Leaves out all remaining hosts.
@@ -85,6 +98,10 @@ public final class MaintenanceRequests {
             if (state == State.DRAINING
                     && cluster.view().host(host) instanceof HostState.Blocked blocked)
                 lines.add(HostStateText.blocked(host, blocked));
+            if (!state.isOver()
+                    && cluster.view().host(host) instanceof HostState.Empty
+                    && !cluster.view().shutdown(host).isHarmless())
+                lines.add(ShutdownText.ofEmpty(host, cluster.view().shutdown(host)));
         });
         return lines;
     }

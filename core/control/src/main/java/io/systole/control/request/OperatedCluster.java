@@ -100,21 +100,22 @@ public final class OperatedCluster {
 
     /// The cluster as it is now.
     public Snapshot snapshot() {
-        return new Snapshot(cluster.document(), now(), policy);
+        return new Snapshot(cluster.document(), now(), policy, cluster.reports());
     }
 
     public ClusterStatus status() {
         return ClusterStatus.of(snapshot(), view(), cluster.migrations());
     }
 
-    /// Computed again only if the document has changed or the next decision is due.
+    /// Computed again only if the cluster has changed or the next decision is due.
     public ClusterView view() {
-        Element document = cluster.document();
+        Snapshot present = snapshot();
         boolean isPresent =
-                view.filter(it -> it.document() == document)
+                view.filter(it -> it.document() == present.document())
+                        .filter(it -> it.snapshot().reports().equals(present.reports()))
                         .filter(it -> !isOutdated(it))
                         .isPresent();
-        if (!isPresent) view = Optional.of(ClusterView.of(document, now(), policy));
+        if (!isPresent) view = Optional.of(ClusterView.of(present));
         return view.orElseThrow();
     }
 

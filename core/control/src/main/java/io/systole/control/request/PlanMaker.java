@@ -77,6 +77,7 @@ final class PlanMaker {
         Snapshot cluster = possible.in(before);
         boolean isChange = !CibDocument.isSame(before.document(), cluster.document());
         Schedule schedule = cluster.schedule();
+        var first = new ChangePlan(before, cluster.document(), schedule, schedule.impact());
         for (int round = 0; round < ROUNDS; round++) {
             Optional<Instant> retry = schedule.nextRetry().filter(_ -> isAnyToRetry());
             if (schedule.graph().hasWork()) {
@@ -94,7 +95,7 @@ final class PlanMaker {
         List<HeldResource> stays = schedule.impact().stays();
         var blockers =
                 Stream.concat(refused.stream(), stays.stream().map(PlanMaker::blocker)).toList();
-        var view = ClusterView.of(cluster.document(), cluster.now(), cluster.choice());
+        var view = ClusterView.atRest(cluster);
         return new PlanReport(
                 verdict(!blockers.isEmpty(), isChange),
                 summary(),
@@ -103,6 +104,11 @@ final class PlanMaker {
                 outages.stream().map(this::complete).toList(),
                 blockers,
                 cancelled(),
+                first.overriddenPins().stream().map(ChangePlan.OverriddenPin::resource).toList(),
+                accepted.stream()
+                        .flatMap(request -> first.notes(request).stream())
+                        .distinct()
+                        .toList(),
                 what.requests().isEmpty()
                         ? Optional.empty()
                         : Optional.of(
@@ -115,7 +121,7 @@ final class PlanMaker {
     // ---- Transitions.
 
     private Snapshot later(Element document) {
-        return new Snapshot(document, before.now().plus(now), before.choice());
+        return new Snapshot(document, before.now().plus(now), before.choice(), before.reports());
     }
 
     /// What is restarted may start again as soon as it is down.

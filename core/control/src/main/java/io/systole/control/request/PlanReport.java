@@ -11,6 +11,8 @@ import java.util.Optional;
 ///
 /// @param takes     estimated seconds until all is done
 /// @param cancelled what a drain that ends has not moved yet, and no longer moves
+/// @param pinned    what leaves the host to which it is pinned
+/// @param notes     what else the operator should know, as sentences
 /// @param command   what does the same, if it can be done
 /// @param after     the cluster when all is done
 public record PlanReport(
@@ -21,6 +23,8 @@ public record PlanReport(
         List<PlannedOutage> outages,
         List<Blocker> blockers,
         List<String> cancelled,
+        List<String> pinned,
+        List<String> notes,
         Optional<String> command,
         ClusterStatus after) {
 

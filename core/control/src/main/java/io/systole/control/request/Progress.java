@@ -9,4 +9,7 @@ public sealed interface Progress {
 
     /// It can't be completed without the operator.
     record Blocked(String sentence) implements Progress {}
+
+    /// The hosts are empty, but not all of them may be shut down.
+    record MustStayOn(String sentence) implements Progress {}
 }

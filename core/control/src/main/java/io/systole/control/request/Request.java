@@ -5,16 +5,16 @@ import io.systole.control.CibDocument;
 import io.systole.control.ClusterView;
 import io.systole.control.Drain;
 import io.systole.control.HostState;
+import io.systole.control.LiveReturn;
 import io.systole.control.MaintenanceRun;
 import io.systole.control.Migration;
 import io.systole.control.ResourceSettings;
+import io.systole.control.Snapshot;
 import io.systole.control.text.Answers;
-import io.systole.control.text.HostStateText;
 import io.systole.control.text.WhyText;
 import io.systole.model.NodeName;
 import io.systole.scheduler.outage.ResourceImpact.Outage;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -24,6 +24,16 @@ public sealed interface Request
         permits Request.DrainHosts, Request.UndrainHosts, ResourceRequest, RestoreConfiguration {
     /// The changed document.
     Element in(Element document, Instant now);
+
+    /// The same, for a request that depends on what the scheduler would decide.
+    default Element in(Snapshot cluster) {
+        return in(cluster.document(), cluster.now());
+    }
+
+    /// What else the operator should know of its plan, as sentences.
+    default List<String> notes(ChangePlan plan) {
+        return List.of();
+    }
 
     /// Notes the operator's reason in the changed document.
     Element because(Element document, String reason);
@@ -70,7 +80,30 @@ public sealed interface Request
     }
 
     /// Empties hosts.
-    record DrainHosts(List<NodeName> hosts, Optional<String> reason) implements Request {
+    ///
+    /// @param isPartly moves what can leave even if the hosts can't be emptied
+    record DrainHosts(List<NodeName> hosts, Optional<String> reason, boolean isPartly)
+            implements Request {
+
+        public DrainHosts(List<NodeName> hosts, Optional<String> reason) {
+            this(hosts, reason, false);
+        }
+
+        @Override
+        public Optional<String> refusal(ChangePlan plan) {
+            return isPartly
+                    ? Optional.empty()
+                    : DrainOutlook.obstacles(plan, hosts)
+                            .map(it ->
+                                    "%s\nTo move what can leave all the same: %s --partly"
+                                            .formatted(it, command()));
+        }
+
+        @Override
+        public List<String> notes(ChangePlan plan) {
+            return DrainOutlook.quorum(plan, hosts);
+        }
+
         @Override
         public Element in(Element document, Instant now) {
             Element changed = document;
@@ -98,40 +131,12 @@ public sealed interface Request
 
         @Override
         public Progress progress(ClusterView view) {
-            var ready = new ArrayList<String>();
-            var blocked = new ArrayList<String>();
-            var waiting = new ArrayList<String>();
-            boolean isUnderWay = false;
-            for (NodeName host : hosts) {
-                switch (view.host(host)) {
-                    case HostState.Empty() ->
-                            ready.add(
-                                    host
-                                            + " is empty. Shut it down: when it has left the cluster, it is safe to power off.");
-                    case HostState.Off() -> ready.add(host + " is safe to power off.");
-                    case HostState.Draining _ -> isUnderWay = true;
-                    case HostState.Blocked it ->
-                            (it.nextTry().isPresent() ? waiting : blocked)
-                                    .add(HostStateText.blocked(host, it));
-                    case HostState.Lost() -> blocked.add(host + " is lost.");
-                    case HostState.Active(), HostState.Refilling _ ->
-                            blocked.add(host + " is in service: its drain was ended meanwhile.");
-                }
-            }
-            if (isUnderWay) return new Progress.UnderWay("");
-            if (!waiting.isEmpty())
-                return new Progress.UnderWay(
-                        String.join("\n", waiting) + " The scheduler will retry.");
-            if (!blocked.isEmpty()) return new Progress.Blocked(String.join("\n", blocked));
-            return new Progress.Done(
-                    String.join("\n", ready)
-                            + "\nNext, after the work: systole undrain "
-                            + names(hosts, " "));
+            return DrainOutlook.progress(view, hosts);
         }
 
         @Override
         public String command() {
-            return "systole drain " + names(hosts, " ");
+            return "systole drain " + names(hosts, " ") + (isPartly ? " --partly" : "");
         }
 
         @Override
@@ -173,6 +178,16 @@ public sealed interface Request
                                     + (hosts.size() == 1 ? " is" : " are")
                                     + " not being drained.")
                     : Optional.empty();
+        }
+
+        @Override
+        public Element in(Snapshot cluster) {
+            return LiveReturn.only(cluster, in(cluster.document(), cluster.now()));
+        }
+
+        @Override
+        public List<String> notes(ChangePlan plan) {
+            return isAlone ? List.of() : DrainOutlook.leftElsewhere(plan, hosts);
         }
 
         /// Before the host has joined, its resources can't be moved back.

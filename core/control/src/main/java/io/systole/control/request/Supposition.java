@@ -21,7 +21,7 @@ public record Supposition(
     /// The cluster as if all that had just happened, before anything follows from it.
     Snapshot in(Snapshot cluster) {
         Element document = cluster.document();
-        for (Request request : requests) document = request.in(document, cluster.now());
+        for (Request request : requests) document = request.in(cluster.with(document));
         Snapshot changed = cluster.with(document);
         return lost.isEmpty() ? changed : changed.withLost(lost);
     }

@@ -4,6 +4,8 @@ import io.systole.cib.document.Element;
 import io.systole.control.ClusterView;
 import io.systole.control.Drain;
 import io.systole.control.HostState;
+import io.systole.control.quorum.Shutdown;
+import io.systole.control.text.ShutdownText;
 import io.systole.model.NodeName;
 import java.time.Instant;
 import java.util.List;
@@ -12,12 +14,16 @@ import java.util.OptionalLong;
 
 /// The state of a host.
 ///
+/// @param mayShutDown nothing runs there, and the quorum is known to hold without it
+/// @param quorumNote  why an empty host must stay on, or what to mind while it is off
 /// @param memory for resources, in MB, if the configuration tells it
 /// @param drain  if it is drained, or its resources are still on their way back
 public record HostStatus(
         NodeName name,
         State state,
         boolean safeToPowerOff,
+        boolean mayShutDown,
+        Optional<String> quorumNote,
         OptionalLong memory,
         Optional<DrainStatus> drain) {
 
@@ -53,10 +59,17 @@ public record HostStatus(
         Element document = view.document();
         HostState state = view.host(host);
         boolean isDrained = Drain.isOn(document, host) || state instanceof HostState.Refilling;
+        Optional<Shutdown> shutdown =
+                state instanceof HostState.Empty || state instanceof HostState.Off
+                        ? Optional.of(view.shutdown(host))
+                        : Optional.empty();
+        boolean mayShutDown = shutdown.filter(Shutdown::isHarmless).isPresent();
         return new HostStatus(
                 host,
                 word(state),
-                state instanceof HostState.Off,
+                state instanceof HostState.Off && mayShutDown,
+                mayShutDown,
+                shutdown.flatMap(it -> ShutdownText.note(host, it)),
                 memory,
                 isDrained ? Optional.of(drain(document, host, state)) : Optional.empty());
     }

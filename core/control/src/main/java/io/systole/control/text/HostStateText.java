@@ -22,6 +22,8 @@ public final class HostStateText {
                     "%s is being drained%s. Still there: %s."
                             .formatted(host, reason, String.join(", ", remaining));
             case HostState.Blocked blocked -> blocked(host, blocked);
+            case HostState.Empty(), HostState.Off() when !view.shutdown(host).isHarmless() ->
+                    ShutdownText.ofEmpty(host, view.shutdown(host));
             case HostState.Empty() -> "%s is drained%s, and empty.".formatted(host, reason);
             case HostState.Off() ->
                     "%s has left the cluster in good order%s: it is safe to power off."

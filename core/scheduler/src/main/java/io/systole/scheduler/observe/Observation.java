@@ -97,6 +97,15 @@ public final class Observation {
         return new UnfencingNotices(situation).look();
     }
 
+    /// All primitives, with each instance of a clone.
+    public List<PrimitiveState> primitives() {
+        var states = new ArrayList<PrimitiveState>();
+        for (Resource resource : situation.inventory().all())
+            if (resource instanceof Primitive primitive)
+                states.add(PrimitiveState.of(primitive, situation.of(primitive)));
+        return states;
+    }
+
     /// Attributes of the nodes that are online.
     public List<NodeAttributes> attributes() {
         return new AttributeObserver(situation).look();

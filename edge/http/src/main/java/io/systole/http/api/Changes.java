@@ -73,6 +73,11 @@ final class Changes {
                         plan.outages().stream()
                                 .filter(outage -> interrupted.contains(outage.resource()))
                                 .toList());
+            if (outages == Outages.REFUSED && !plan.overriddenPins().isEmpty())
+                throw Refusal.wouldInterrupt(
+                        plan.overriddenPins().stream()
+                                .map(ChangePlan.OverriddenPin::tell)
+                                .collect(Collectors.joining(" ")));
             Optional<String> refusal = cluster.change(now.document(), plan.changed(), user.name());
             if (refusal.isEmpty()) {
                 limit.count(user.name());

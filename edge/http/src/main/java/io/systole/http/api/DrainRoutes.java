@@ -14,8 +14,10 @@ import java.util.Optional;
 
 /// Drains: hosts are emptied, and refilled.
 final class DrainRoutes {
-    /// @param acceptOutages else a drain that would interrupt something is refused
-    public record NewDrain(List<String> hosts, Optional<String> reason, boolean acceptOutages) {}
+    /// @param acceptOutages else a drain that would interrupt something or override a pin is refused
+    /// @param partly        else a drain that can't empty its hosts is refused
+    public record NewDrain(
+            List<String> hosts, Optional<String> reason, boolean acceptOutages, boolean partly) {}
 
     private final ClusterFeed feed;
     private final Changes changes;
@@ -53,7 +55,7 @@ final class DrainRoutes {
             throw Refusal.of(422, "No host", "'hosts' is empty.", "Name at least one host.");
         changes.make(
                 call,
-                new Request.DrainHosts(hosts, wanted.reason()),
+                new Request.DrainHosts(hosts, wanted.reason(), wanted.partly()),
                 Outages.accepted(wanted.acceptOutages()));
         return new Accepted("/v1/drains/" + hosts.getFirst());
     }

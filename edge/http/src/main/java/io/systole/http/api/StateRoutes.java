@@ -1,15 +1,20 @@
 package io.systole.http.api;
 
+import io.systole.control.quorum.Votes;
 import io.systole.control.status.ClusterStatus;
 import io.systole.control.status.Dependencies;
 import io.systole.control.status.PlacedResource;
 import io.systole.http.api.Answer.Data;
 import io.systole.http.feed.ClusterFeed;
 import java.util.List;
+import java.util.Optional;
 
 /// The state of the cluster, and its events.
 final class StateRoutes {
     private static final int MOST_READERS = 1000;
+
+    /// @param votes missing if Corosync can't be asked
+    public record Quorum(Optional<Votes> votes) {}
 
     private StateRoutes() {}
 
@@ -30,6 +35,11 @@ final class StateRoutes {
                         PlacedResource.class,
                         "The state of a resource",
                         call -> Data.of(resource(feed.latest().status(), call.part("id")))),
+                Route.get(
+                        "/v1/quorum",
+                        Quorum.class,
+                        "The votes, as Corosync counts them",
+                        _ -> Data.of(new Quorum(feed.present().votes()))),
                 Route.get(
                         "/v1/dependencies",
                         Dependencies.class,

@@ -5,12 +5,14 @@ import io.systole.cib.patch.Version;
 import io.systole.cib.xml.CibWriter;
 import io.systole.cib.xml.XmlTreeReader;
 import io.systole.control.Cluster;
+import io.systole.control.DaemonReports;
 import io.systole.control.FenceAction;
 import io.systole.control.MigrationProgress;
 import io.systole.control.PastFencing;
 import io.systole.control.history.ConfigurationHistory;
 import io.systole.control.history.ConfigurationHistory.Change;
 import io.systole.control.history.PastDecisions;
+import io.systole.control.quorum.Votes;
 import io.systole.control.request.ClusterTime;
 import io.systole.control.text.Json;
 import io.systole.http.client.RemoteException.Reason;
@@ -47,6 +49,7 @@ public final class RemoteCluster implements Cluster, ClusterTime, AutoCloseable 
     private final RemoteServer server;
     private final List<Consumer<Element>> listeners = new CopyOnWriteArrayList<>();
     private final Thread listening = Thread.ofVirtual().unstarted(this::listen);
+    private final DaemonReports.Cache reports = new DaemonReports.Cache();
     private volatile Reading latest;
 
     private RemoteCluster(RemoteServer server) {
@@ -231,6 +234,53 @@ public final class RemoteCluster implements Cluster, ClusterTime, AutoCloseable 
                         : Optional.empty(),
                 Instant.parse(String.valueOf(json.get("at"))),
                 Boolean.TRUE.equals(json.get("worked")));
+    }
+
+    // ---- Votes.
+
+    /// An older server does not tell them.
+    @Override
+    public Optional<Votes> votes() {
+        try {
+            return server.json("/v1/quorum").get("votes") instanceof Map<?, ?> votes
+                    ? Optional.of(votes(votes))
+                    : Optional.empty();
+        } catch (RemoteException unknown) {
+            return Optional.empty();
+        }
+    }
+
+    private static Votes votes(Map<?, ?> json) {
+        var voters = new ArrayList<Votes.Voter>();
+        if (json.get("hosts") instanceof List<?> hosts)
+            for (Object host : hosts)
+                if (host instanceof Map<?, ?> it)
+                    voters.add(
+                            new Votes.Voter(
+                                    new NodeName(String.valueOf(it.get("host"))),
+                                    count(it, "votes"),
+                                    Boolean.TRUE.equals(it.get("hasDevice"))));
+        return new Votes(
+                voters,
+                count(json, "device"),
+                count(json, "expected"),
+                count(json, "needed"),
+                Boolean.TRUE.equals(json.get("waitForAll")),
+                Boolean.TRUE.equals(json.get("tieBreaker")));
+    }
+
+    private static int count(Map<?, ?> json, String name) {
+        return (int) number(json.get(name)).orElse(0);
+    }
+
+    /// A command that waits outlasts a server that is away for a while.
+    @Override
+    public DaemonReports reports() {
+        try {
+            return reports.of(this, Instant.now());
+        } catch (RemoteException away) {
+            return DaemonReports.NONE;
+        }
     }
 
     // ---- Migrations.

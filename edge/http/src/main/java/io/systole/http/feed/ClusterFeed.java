@@ -81,7 +81,7 @@ public final class ClusterFeed implements AutoCloseable {
 
     /// The cluster as it is now, for changes. Its state may not be known yet.
     public Snapshot present() {
-        return new Snapshot(cluster.document(), time.instant(), policy);
+        return new Snapshot(cluster.document(), time.instant(), policy, cluster.reports());
     }
 
     /// The latest state, as it is sent.
@@ -133,6 +133,7 @@ public final class ClusterFeed implements AutoCloseable {
     }
 
     private boolean isOutdated(ClusterView view) {
+        if (!view.snapshot().reports().equals(cluster.reports())) return true;
         Instant now = time.instant();
         return view.outdated().filter(now::isAfter).isPresent()
                 && now.isAfter(view.now().plus(LONGEST_VIEW));
@@ -188,8 +189,8 @@ public final class ClusterFeed implements AutoCloseable {
     }
 
     private Picture picture(Element document) {
-        var snapshot = new Snapshot(document, time.instant(), policy);
-        var view = ClusterView.of(document, snapshot.now(), policy);
+        var snapshot = new Snapshot(document, time.instant(), policy, cluster.reports());
+        var view = ClusterView.of(snapshot);
         return Picture.of(
                 snapshot, view, ClusterStatus.of(snapshot, view, cluster.migrations()), name);
     }

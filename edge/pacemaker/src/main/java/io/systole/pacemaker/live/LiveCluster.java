@@ -4,18 +4,22 @@ import io.systole.cib.document.Element;
 import io.systole.cib.patch.Version;
 import io.systole.control.CibDocument;
 import io.systole.control.Cluster;
+import io.systole.control.DaemonReports;
 import io.systole.control.FenceAction;
 import io.systole.control.MigrationProgress;
 import io.systole.control.PastFencing;
 import io.systole.control.history.CibUpdate;
+import io.systole.control.quorum.Votes;
 import io.systole.model.NodeName;
 import io.systole.pacemaker.progress.ReportedMigrations;
+import io.systole.pacemaker.tools.CorosyncVotes;
 import io.systole.pacemaker.tools.PacemakerTools;
 import io.systole.pacemaker.tools.Programs;
 import io.systole.pacemaker.tools.ToolException;
 import io.systole.pacemaker.tools.ToolException.Reason;
 import io.systole.pacemaker.watch.CibWatch;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -44,6 +48,7 @@ public final class LiveCluster implements Cluster, AutoCloseable {
 
     private final Consumer<CibUpdate> recorder;
     private final List<Consumer<Element>> listeners = new CopyOnWriteArrayList<>();
+    private final DaemonReports.Cache reports = new DaemonReports.Cache();
     private final CibWatch watch;
 
     private LiveCluster(Consumer<CibUpdate> recorder) {
@@ -155,6 +160,16 @@ public final class LiveCluster implements Cluster, AutoCloseable {
     @Override
     public Optional<String> confirmOff(NodeName host) {
         return refusal(() -> tools.confirmOff(host.value()));
+    }
+
+    @Override
+    public Optional<Votes> votes() {
+        return CorosyncVotes.ask(Programs.ofThisHost(), CibDocument.hosts(document()));
+    }
+
+    @Override
+    public DaemonReports reports() {
+        return reports.of(this, Instant.now());
     }
 
     @Override

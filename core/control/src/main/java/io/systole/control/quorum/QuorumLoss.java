@@ -1,0 +1,21 @@
+package io.systole.control.quorum;
+
+import java.util.Locale;
+
+/// What hosts do when they lose the quorum: the cluster option `no-quorum-policy`.
+public enum QuorumLoss {
+    STOP,
+    FREEZE,
+    FENCE,
+    IGNORE;
+
+    /// `demote` stops all that is not promotable, and so all VMs.
+    public static QuorumLoss named(String option) {
+        return switch (option.toLowerCase(Locale.ROOT)) {
+            case "freeze" -> FREEZE;
+            case "ignore" -> IGNORE;
+            case "suicide", "fence" -> FENCE;
+            default -> STOP;
+        };
+    }
+}

@@ -1,0 +1,40 @@
+package io.systole.control.quorum;
+
+import io.systole.model.NodeName;
+import java.util.List;
+import java.util.Optional;
+
+/// Whether the cluster can do without the votes of a host.
+public sealed interface Shutdown {
+
+    /// @param waitsForAll the other hosts would not regain the quorum after a restart, while this one is off
+    record Harmless(boolean waitsForAll) implements Shutdown {}
+
+    /// @param others hosts that may go at any time, and are not counted either
+    /// @param left   the votes without them all
+    record CostsQuorum(List<NodeName> others, int left, int needed, QuorumLoss then)
+            implements Shutdown {}
+
+    /// Exactly half of the votes would be left, and `auto_tie_breaker` decides.
+    record Tie() implements Shutdown {}
+
+    /// Corosync has not told its votes.
+    record Unknown() implements Shutdown {}
+
+    default boolean isHarmless() {
+        return this instanceof Harmless;
+    }
+
+    /// @param others hosts that may go at any time
+    static Shutdown of(
+            NodeName host, List<NodeName> others, Optional<Votes> known, QuorumLoss then) {
+        if (then == QuorumLoss.IGNORE) return new Harmless(false);
+        if (known.isEmpty()) return new Unknown();
+        Votes votes = known.get();
+        Votes left = votes.without(others).without(List.of(host));
+        if (left.isQuorum()) return new Harmless(votes.waitForAll());
+        if (left.isTie()) return new Tie();
+        return new CostsQuorum(
+                others.stream().filter(votes::has).toList(), left.total(), votes.needed(), then);
+    }
+}

@@ -1,0 +1,69 @@
+package io.systole.control.quorum;
+
+import io.systole.model.NodeName;
+import java.util.Collection;
+import java.util.List;
+
+/// Corosync's count of votes.
+///
+/// @param hosts      the present members, whether or not Pacemaker runs there
+/// @param device     the votes of the quorum device; 0 without one
+/// @param expected   all votes, with those that are missing
+/// @param needed     for the quorum; 1 with `two_node`
+/// @param waitForAll a host that starts has no quorum before it has seen all others
+/// @param tieBreaker exactly half of the votes may do, depending on whose they are
+public record Votes(
+        List<Voter> hosts,
+        int device,
+        int expected,
+        int needed,
+        boolean waitForAll,
+        boolean tieBreaker) {
+
+    /// @param hasDevice whether the quorum device votes for this host
+    public record Voter(NodeName host, int votes, boolean hasDevice) {}
+
+    public Votes {
+        hosts = List.copyOf(hosts);
+    }
+
+    /// A vote for each host, and `two_node` for two hosts.
+    public static Votes oneEach(List<NodeName> members, int configured) {
+        return new Votes(
+                members.stream().map(host -> new Voter(host, 1, false)).toList(),
+                0,
+                configured,
+                configured <= 2 ? 1 : configured / 2 + 1,
+                false,
+                false);
+    }
+
+    public boolean has(NodeName host) {
+        return hosts.stream().anyMatch(voter -> voter.host().equals(host));
+    }
+
+    public Votes without(Collection<NodeName> gone) {
+        return new Votes(
+                hosts.stream().filter(voter -> !gone.contains(voter.host())).toList(),
+                device,
+                expected,
+                needed,
+                waitForAll,
+                tieBreaker);
+    }
+
+    /// The device counts only if each host has its vote, because each host counts for itself.
+    public int total() {
+        boolean hasDevice = !hosts.isEmpty() && hosts.stream().allMatch(Voter::hasDevice);
+        return hosts.stream().mapToInt(Voter::votes).sum() + (hasDevice ? device : 0);
+    }
+
+    public boolean isQuorum() {
+        return total() >= needed;
+    }
+
+    /// Whether the figures leave it open if this is a quorum.
+    public boolean isTie() {
+        return tieBreaker && !isQuorum() && 2 * total() == expected;
+    }
+}

@@ -1,0 +1,113 @@
+package io.systole.control.request;
+
+import io.systole.cib.document.Element;
+import io.systole.control.ActiveOnHost;
+import io.systole.control.ClusterView;
+import io.systole.control.Drain;
+import io.systole.control.HostState;
+import io.systole.control.Migration;
+import io.systole.control.Snapshot;
+import io.systole.control.Wish;
+import io.systole.control.quorum.Shutdown;
+import io.systole.control.text.HostStateText;
+import io.systole.control.text.ShutdownText;
+import io.systole.model.NodeName;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/// How the drain of hosts, or its end, will turn out, and how far it has come.
+final class DrainOutlook {
+    /// One transition may make room for the next.
+    private static final int ROUNDS = 8;
+
+    private DrainOutlook() {}
+
+    /// Why hosts will not get empty, if that is certain.
+    static Optional<String> obstacles(ChangePlan plan, List<NodeName> hosts) {
+        Snapshot cluster = plan.before().with(plan.changed());
+        boolean mayStay =
+                !plan.impact().stays().isEmpty()
+                        || cluster.observe().primitives().stream().anyMatch(it -> !it.managed());
+        if (!mayStay) return Optional.empty();
+        for (int round = 0; round < ROUNDS && cluster.schedule().graph().hasWork(); round++)
+            cluster = cluster.afterTransition(List.of());
+        var end = ClusterView.atRest(cluster);
+        var obstacles = new ArrayList<String>();
+        for (NodeName host : hosts)
+            if (end.host(host) instanceof HostState.Blocked blocked && blocked.nextTry().isEmpty())
+                obstacles.add(HostStateText.blocked(host, blocked));
+        return obstacles.isEmpty() ? Optional.empty() : Optional.of(String.join("\n", obstacles));
+    }
+
+    /// About the hosts that can't be shut down when they are empty.
+    static List<String> quorum(ChangePlan plan, List<NodeName> hosts) {
+        var notes = new ArrayList<String>();
+        var view = ClusterView.unsettled(plan.before().with(plan.changed()));
+        for (NodeName host : hosts) {
+            Shutdown shutdown = view.shutdown(host);
+            if (!shutdown.isHarmless())
+                notes.add(
+                        "%s %s. %s"
+                                .formatted(
+                                        host,
+                                        ShutdownText.brief(shutdown),
+                                        ShutdownText.note(host, shutdown).orElseThrow()));
+        }
+        return notes;
+    }
+
+    /// About what ran on the hosts, and is not brought back.
+    static List<String> leftElsewhere(ChangePlan plan, List<NodeName> hosts) {
+        Element document = plan.before().document();
+        var notes = new ArrayList<String>();
+        for (NodeName host : hosts)
+            for (String resource : Drain.ran(document, host)) {
+                if (Migration.isUnderWay(plan.changed(), resource)) continue;
+                List<NodeName> places = ActiveOnHost.hosts(document, resource);
+                if (places.isEmpty()
+                        || places.contains(host)
+                        || plan.leaves(resource, places.getFirst())) continue;
+                boolean isPinned =
+                        Wish.of(document, resource, plan.before().now()).stream()
+                                .anyMatch(wish -> wish.kind() == Wish.Kind.PIN);
+                notes.add(
+                        "%s is left on %s: ".formatted(resource, places.getFirst())
+                                + (isPinned
+                                        ? "it is pinned."
+                                        : "it can't come back without an interruption. To accept that: systole relocate %s %s"
+                                                .formatted(resource, host)));
+            }
+        return notes;
+    }
+
+    static Progress progress(ClusterView view, List<NodeName> hosts) {
+        var ready = new ArrayList<String>();
+        var blocked = new ArrayList<String>();
+        var waiting = new ArrayList<String>();
+        boolean isUnderWay = false;
+        for (NodeName host : hosts) {
+            switch (view.host(host)) {
+                case HostState.Off() when view.shutdown(host).isHarmless() ->
+                        ready.add(host + " is safe to power off.");
+                case HostState.Empty(), HostState.Off() ->
+                        ready.add(ShutdownText.ofEmpty(host, view.shutdown(host)));
+                case HostState.Draining _ -> isUnderWay = true;
+                case HostState.Blocked it ->
+                        (it.nextTry().isPresent() ? waiting : blocked)
+                                .add(HostStateText.blocked(host, it));
+                case HostState.Lost() -> blocked.add(host + " is lost.");
+                case HostState.Active(), HostState.Refilling _ ->
+                        blocked.add(host + " is in service: its drain was ended meanwhile.");
+            }
+        }
+        if (isUnderWay) return new Progress.UnderWay("");
+        if (!waiting.isEmpty())
+            return new Progress.UnderWay(String.join("\n", waiting) + " The scheduler will retry.");
+        if (!blocked.isEmpty()) return new Progress.Blocked(String.join("\n", blocked));
+        ready.add("Next, after the work: " + new Request.UndrainHosts(hosts, false).command());
+        return hosts.stream().allMatch(host -> view.shutdown(host).isHarmless())
+                ? new Progress.Done(String.join("\n", ready))
+                : new Progress.MustStayOn(String.join("\n", ready));
+    }
+}

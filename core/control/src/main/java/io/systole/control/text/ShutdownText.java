@@ -1,0 +1,77 @@
+package io.systole.control.text;
+
+import io.systole.control.quorum.QuorumLoss;
+import io.systole.control.quorum.Shutdown;
+import io.systole.model.NodeName;
+import java.util.List;
+import java.util.Optional;
+
+/// Whether a host may be shut down, in words.
+public final class ShutdownText {
+    private ShutdownText() {}
+
+    /// About a host on which nothing runs.
+    public static String ofEmpty(NodeName host, Shutdown shutdown) {
+        String verdict =
+                switch (shutdown) {
+                    case Shutdown.Harmless _ ->
+                            " is empty. Shut it down: when it has left the cluster, it is safe to power off.";
+                    case Shutdown.CostsQuorum _ -> " is empty, but must stay on for the quorum.";
+                    case Shutdown.Tie(), Shutdown.Unknown() ->
+                            " is empty, but it is not known whether the quorum holds without it.";
+                };
+        return host + verdict + note(host, shutdown).map(it -> " " + it).orElse("");
+    }
+
+    /// `may be shut down`
+    public static String brief(Shutdown shutdown) {
+        return switch (shutdown) {
+            case Shutdown.Harmless _ -> "may be shut down";
+            case Shutdown.CostsQuorum _ -> "must stay on for the quorum";
+            case Shutdown.Tie(), Shutdown.Unknown() -> "may be needed for the quorum";
+        };
+    }
+
+    /// Why it must stay on, or what to mind while it is off.
+    public static Optional<String> note(NodeName host, Shutdown shutdown) {
+        return switch (shutdown) {
+            case Shutdown.Harmless(var waitsForAll) ->
+                    waitsForAll
+                            ? Optional.of(
+                                    "While %s is off, restart no other host: it may wait for %s before it runs anything (wait_for_all)."
+                                            .formatted(host, host))
+                            : Optional.empty();
+            case Shutdown.CostsQuorum cost -> Optional.of(count(host, cost));
+            case Shutdown.Tie() ->
+                    Optional.of(
+                            "Without %s half of the votes are left, and auto_tie_breaker_node in corosync.conf decides."
+                                    .formatted(host));
+            case Shutdown.Unknown() ->
+                    Optional.of(
+                            "Corosync has not told its votes. Count them as root on a host: corosync-quorumtool -s");
+        };
+    }
+
+    private static String count(NodeName host, Shutdown.CostsQuorum cost) {
+        List<String> others = cost.others().stream().map(NodeName::value).toList();
+        return "Without %s%s the cluster has %d %s and needs %d: %s. First bring %s back into service."
+                .formatted(
+                        host,
+                        others.isEmpty() ? "" : " and " + String.join(", ", others),
+                        cost.left(),
+                        cost.left() == 1 ? "vote" : "votes",
+                        cost.needed(),
+                        consequence(cost.then()),
+                        others.isEmpty() ? "what is missing" : String.join(" or ", others));
+    }
+
+    /// What follows from the loss of the quorum.
+    public static String consequence(QuorumLoss then) {
+        return switch (then) {
+            case STOP -> "all VMs would be stopped";
+            case FREEZE -> "no VM would be recovered any more";
+            case FENCE -> "the other hosts would be fenced";
+            case IGNORE -> "the other hosts would go on";
+        };
+    }
+}

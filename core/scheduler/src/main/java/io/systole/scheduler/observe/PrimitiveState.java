@@ -1,0 +1,53 @@
+package io.systole.scheduler.observe;
+
+import io.systole.model.NodeName;
+import io.systole.model.Role;
+import io.systole.model.TaskName;
+import io.systole.scheduler.inventory.Primitive;
+import io.systole.scheduler.situation.Activity;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/// What the scheduler knows of a primitive, or of one instance of a clone.
+///
+/// @param id          as configured, without the number of an instance
+/// @param nodes       where it is or may be active
+/// @param pending     the operation in progress
+/// @param failed      a failure must be recovered
+/// @param managed     the cluster may act on it
+/// @param migratable  its configuration allows live migration
+/// @param uncertain   after a failed migration the hosts are still being asked where it runs
+public record PrimitiveState(
+        String id,
+        List<NodeName> nodes,
+        Optional<Pending> pending,
+        boolean failed,
+        boolean disabled,
+        boolean managed,
+        boolean migratable,
+        boolean uncertain,
+        List<FailedMigration> failedMigrations) {
+
+    public record Pending(TaskName task, NodeName node) {}
+
+    /// @param times   in a row
+    /// @param nextTry from when the target may be tried again
+    public record FailedMigration(NodeName to, int times, Instant nextTry) {}
+
+    static PrimitiveState of(Primitive primitive, Activity activity) {
+        return new PrimitiveState(
+                primitive.baseId(),
+                ResourceObserver.names(activity.active()),
+                activity.pending().map(it -> new Pending(it.task(), it.node().name())),
+                activity.failed(),
+                primitive.targetRole() == Role.STOPPED,
+                activity.managed() && !activity.blocked(),
+                activity.migratable() || primitive.metaIsTrue("allow-migrate"),
+                activity.isLocationUncertain(),
+                activity.failedTargets().stream()
+                        .map(it ->
+                                new FailedMigration(it.target().name(), it.failures(), it.until()))
+                        .toList());
+    }
+}

@@ -1,0 +1,79 @@
+package io.systole.pacemaker.tools;
+
+import io.systole.control.quorum.Votes;
+import io.systole.model.NodeName;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/// Asks Corosync for its votes.
+public final class CorosyncVotes {
+    private static final Duration LIMIT = Duration.ofSeconds(10);
+
+    /// With addresses, because looking up names may take long.
+    private static final List<String> COMMAND = List.of("corosync-quorumtool", "-s", "-i");
+
+    /// `2  1  A,V,NMW 10.0.0.2`: id, votes, and what the quorum device does for this member. The device itself has the id 0.
+    private static final Pattern MEMBER = Pattern.compile("(?m)^ *(\\d+) +(\\d{1,9}) +(\\S+)");
+
+    private CorosyncVotes() {}
+
+    /// @param ids of the hosts in the CIB, which are Corosync's
+    public static Optional<Votes> ask(Programs programs, Map<NodeName, String> ids) {
+        // Pacemaker opens Corosync to the group haclient, but Corosync looks only at a process's
+        // first group.
+        return ask(programs, COMMAND, ids)
+                .or(() ->
+                        ask(
+                                programs,
+                                List.of("sg", "haclient", "-c", String.join(" ", COMMAND)),
+                                ids));
+    }
+
+    private static Optional<Votes> ask(
+            Programs programs, List<String> command, Map<NodeName, String> ids) {
+        try {
+            return read(programs.run(LIMIT, command).output(), ids);
+        } catch (ToolException unknown) {
+            return Optional.empty();
+        }
+    }
+
+    private static Optional<Votes> read(String text, Map<NodeName, String> ids) {
+        var names = new HashMap<String, NodeName>();
+        ids.forEach((host, id) -> names.put(id, host));
+        var voters = new ArrayList<Votes.Voter>();
+        int device = 0;
+        for (var member : MEMBER.matcher(text).results().toList()) {
+            int votes = Integer.parseInt(member.group(2));
+            NodeName host = names.get(member.group(1));
+            if (member.group(1).equals("0")) device = votes;
+            // It might be the very host that is asked about.
+            else if (host == null) return Optional.empty();
+            else voters.add(new Votes.Voter(host, votes, member.group(3).startsWith("A,V,")));
+        }
+        Optional<Integer> expected = figure(text, "Expected votes");
+        Optional<Integer> needed = figure(text, "Quorum");
+        if (voters.isEmpty() || expected.isEmpty() || needed.isEmpty()) return Optional.empty();
+        return Optional.of(
+                new Votes(
+                        voters,
+                        device,
+                        expected.get(),
+                        needed.get(),
+                        text.contains("WaitForAll"),
+                        text.contains("AutoTieBreaker")));
+    }
+
+    private static Optional<Integer> figure(String text, String name) {
+        return Pattern.compile("(?m)^" + name + ": +(\\d{1,9})")
+                .matcher(text)
+                .results()
+                .map(it -> Integer.valueOf(it.group(1)))
+                .findFirst();
+    }
+}
