@@ -41,7 +41,7 @@ final class Tables {
                     migrationhistory | inventory
                     situation    | inventory migrationhistory
                     drift        | inventory situation
-                    observe      | inventory situation drift
+                    observe      | inventory migrationhistory situation drift
                     constraint   | inventory situation
                     placement    | inventory situation
                     preference   | inventory migrationhistory situation constraint placement
