@@ -56,6 +56,7 @@ final class Daemon {
 
     /// Returns when everything runs.
     void start() {
+        history.open();
         LiveCluster cluster = connect();
         log.accept("Connected to the cluster. Its history is written to %s.".formatted(HISTORY));
         var driver = new RequestDriver(cluster, thisHost::isCoordinator, clock, log);

@@ -33,6 +33,15 @@ final class HistoryWriter {
         this.trouble = new Trouble(log);
     }
 
+    /// Closes the files of earlier versions to other users, without waiting for Pacemaker.
+    synchronized void open() {
+        try {
+            journal = new Journal(folder, kept);
+        } catch (IOException failure) {
+            // The first update tries again, and tells of it.
+        }
+    }
+
     synchronized void write(CibUpdate update) {
         Instant now = clock.instant();
         if (now.isBefore(nextAttempt)) return;

@@ -3,6 +3,7 @@ package io.systole.operator;
 import io.systole.http.ApiServer;
 import io.systole.http.Listener;
 import io.systole.http.ServedCluster;
+import io.systole.http.client.LocalServer;
 import io.systole.operator.certificate.OwnCertificate;
 import io.systole.operator.certificate.PemCertificate;
 import io.systole.operator.certificate.ServerCertificate;
@@ -26,7 +27,7 @@ import java.util.function.Consumer;
 /// Serves API and page: to this host's users by a socket, to all others over TLS. What can't be served yet is told once, and tried
 /// again and again: an address may come later than this daemon, and a port may become free.
 final class Service {
-    static final Path SOCKET = Path.of("/run/systole/api.sock");
+    static final Path SOCKET = LocalServer.USUAL_SOCKET;
     static final Duration PAUSE = Duration.ofSeconds(10);
 
     private static final int SECRET_BYTES = 16;

@@ -2,6 +2,8 @@ package io.systole.control;
 
 import io.systole.cib.document.Edit;
 import io.systole.cib.document.Element;
+import io.systole.control.secret.Disclosure;
+import io.systole.control.secret.Secrets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -13,19 +15,31 @@ import org.jspecify.annotations.Nullable;
 /// What differs between two configurations, a line for each setting: `node xen1: standby = on (was off)`.
 public final class ConfigurationDifference {
     /// @param text as it is shown, without what it belongs to
-    private record Setting(String text, String value) {}
+    private record Setting(String text, String name, String value) {}
 
     private final List<String> lines = new ArrayList<>();
 
-    private ConfigurationDifference() {}
+    private final Secrets secrets;
+    private final Disclosure disclosure;
 
+    private ConfigurationDifference(Secrets secrets, Disclosure disclosure) {
+        this.secrets = secrets;
+        this.disclosure = disclosure;
+    }
+
+    /// With secrets masked.
     public static List<String> between(Element before, Element after) {
+        return between(before, after, Disclosure.MASKED);
+    }
+
+    public static List<String> between(Element before, Element after, Disclosure disclosure) {
         if (CibDocument.isSame(before, after)) return List.of();
-        var difference = new ConfigurationDifference();
+        var difference = new ConfigurationDifference(Secrets.of(before, after), disclosure);
         var old = things(before);
         var now = things(after);
         old.forEach((name, thing) -> {
-            if (!now.containsKey(name)) difference.lines.add(name + " removed" + summary(thing));
+            if (!now.containsKey(name))
+                difference.lines.add(name + " removed" + difference.summary(thing));
         });
         now.forEach((name, thing) -> difference.compare(name, old.get(name), thing));
         return List.copyOf(difference.lines);
@@ -44,11 +58,22 @@ public final class ConfigurationDifference {
         return things;
     }
 
-    private static String summary(Element thing) {
+    private String shown(String name, String value) {
+        return disclosure == Disclosure.SHOWN ? value : secrets.masked(name, value);
+    }
+
+    private String shown(Setting setting) {
+        return shown(setting.name(), setting.value());
+    }
+
+    private String summary(Element thing) {
         String attributes =
                 thing.attributes().entrySet().stream()
                         .filter(attribute -> !isName(attribute.getKey()))
-                        .map(attribute -> attribute.getKey() + "=" + attribute.getValue())
+                        .map(attribute ->
+                                attribute.getKey()
+                                        + "="
+                                        + shown(attribute.getKey(), attribute.getValue()))
                         .collect(Collectors.joining(", "));
         return attributes.isEmpty() ? "" : " (" + attributes + ")";
     }
@@ -68,7 +93,7 @@ public final class ConfigurationDifference {
         before.forEach((place, setting) -> {
             if (!after.containsKey(place))
                 lines.add(
-                        "%s: %s removed (was %s)".formatted(name, setting.text(), setting.value()));
+                        "%s: %s removed (was %s)".formatted(name, setting.text(), shown(setting)));
         });
         after.forEach((place, setting) -> {
             Optional<Setting> earlier = Optional.ofNullable(before.get(place));
@@ -78,8 +103,8 @@ public final class ConfigurationDifference {
                             .formatted(
                                     name,
                                     setting.text(),
-                                    setting.value(),
-                                    earlier.map(it -> " (was " + it.value() + ")").orElse("")));
+                                    shown(setting),
+                                    earlier.map(it -> " (was " + shown(it) + ")").orElse("")));
         });
     }
 
@@ -96,13 +121,14 @@ public final class ConfigurationDifference {
         if (element.is("nvpair") && element.attribute("name").isPresent()) {
             String name = element.attribute("name", "");
             settings.put(
-                    place + "=" + name, new Setting(path + name, element.attribute("value", "")));
+                    place + "=" + name,
+                    new Setting(path + name, name, element.attribute("value", "")));
             return;
         }
         element.attributes()
                 .forEach((name, value) -> {
                     if (!isName(name))
-                        settings.put(place + "@" + name, new Setting(path + name, value));
+                        settings.put(place + "@" + name, new Setting(path + name, name, value));
                 });
         for (Element child : element.children()) {
             if (child.isComment()) continue;

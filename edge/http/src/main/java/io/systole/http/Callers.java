@@ -1,6 +1,7 @@
 package io.systole.http;
 
 import io.javalin.http.Context;
+import io.systole.control.access.UserRole;
 import io.systole.http.api.Refusal;
 import io.systole.http.api.User;
 import io.systole.http.api.Users;
@@ -33,10 +34,23 @@ final class Callers {
             case UNIX_SOCKET -> ofThisHost(peer(connection(context)));
             case TLS ->
                     users.find(
-                            Optional.ofNullable(context.cookie(COOKIE)),
-                            Optional.ofNullable(context.header("Authorization")),
-                            context.ip());
+                                    Optional.ofNullable(context.cookie(COOKIE)),
+                                    Optional.ofNullable(context.header("Authorization")),
+                                    context.ip())
+                            .flatMap(known -> ofThisHost(known.name()));
         };
+    }
+
+    /// Whether a user who was let in a while ago may still see the cluster.
+    boolean mayStillSee(Context context, User user) {
+        try {
+            return switch (Connectors.kind(connection(context).getConnector())) {
+                case LOOPBACK -> true;
+                case UNIX_SOCKET, TLS -> ofThisHost(user.name()).isPresent();
+            };
+        } catch (Refusal excluded) {
+            return false;
+        }
     }
 
     static ConnectionMetaData connection(Context context) {
@@ -51,17 +65,12 @@ final class Callers {
     }
 
     /// @throws Refusal if the user may not see the cluster
-    static User user(String name, SignIn.Role role) {
+    static User user(String name, UserRole role) {
         return switch (role) {
             case OPERATOR -> new User(name, true);
             case VIEWER -> new User(name, false);
             case EXCLUDED ->
-                    throw Refusal.of(
-                            403,
-                            "Not allowed",
-                            "The ACLs of the cluster hide a part of it from %s, and here it is shown as a whole."
-                                    .formatted(name),
-                            "Ask for a role that may read /cib, without exceptions.");
+                    throw Refusal.of(403, "Not allowed", UserRole.whyNotSee(name), UserRole.REMEDY);
         };
     }
 

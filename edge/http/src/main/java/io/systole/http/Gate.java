@@ -33,6 +33,7 @@ final class Gate {
     void handle(Context context, Route route) throws IOException, InterruptedException {
         guard(
                 context,
+                route.access(),
                 caller -> {
                     Origins.check(context);
                     var call = new ReceivedCall(context, caller, route.takes());
@@ -40,7 +41,7 @@ final class Gate {
                     if (route.access() == Access.OPERATORS) call.user().checkMayChange();
                     Answer answer = route.handler().answer(call);
                     skipBody(context);
-                    Sender.send(context, answer);
+                    Sender.send(context, answer, () -> callers.mayStillSee(context, call.user()));
                 });
     }
 
@@ -87,11 +88,12 @@ final class Gate {
                 .header("Cross-Origin-Resource-Policy", "same-origin");
     }
 
-    private void guard(Context context, Work work) throws IOException, InterruptedException {
+    private void guard(Context context, Access access, Work work)
+            throws IOException, InterruptedException {
         secure(context);
         Optional<User> caller = Optional.empty();
         try {
-            caller = callers.of(context);
+            caller = caller(context, access);
             work.run(caller);
         } catch (Refusal refusal) {
             refuse(context, caller.isPresent() ? refusal : refusal.toStranger());
@@ -105,6 +107,16 @@ final class Gate {
                                     "This request can't be answered.",
                                     "Please report it, with what the log of this server says.")
                             .problem());
+        }
+    }
+
+    /// Who has lost all rights can still sign out, or sign in as another user.
+    private Optional<User> caller(Context context, Access access) {
+        try {
+            return callers.of(context);
+        } catch (Refusal refusal) {
+            if (access == Access.EVERYBODY) return Optional.empty();
+            throw refusal;
         }
     }
 

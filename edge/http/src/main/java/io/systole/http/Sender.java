@@ -8,12 +8,15 @@ import io.systole.http.api.Answer;
 import io.systole.http.feed.EventReader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.function.BooleanSupplier;
 
 /// Sends answers.
 final class Sender {
     private Sender() {}
 
-    static void send(Context context, Answer answer) throws IOException, InterruptedException {
+    /// @param isAllowed asked before each part of an answer that does not end
+    static void send(Context context, Answer answer, BooleanSupplier isAllowed)
+            throws IOException, InterruptedException {
         context.header("Cache-Control", "no-store");
         switch (answer) {
             case Answer.Data<?>(var json) -> context.contentType("application/json").result(json);
@@ -29,9 +32,9 @@ final class Sender {
             case Answer.Done() -> context.status(204);
             case Answer.Session(var token, var inner) -> {
                 context.cookie(cookie(token, context.req().isSecure()));
-                send(context, inner);
+                send(context, inner, isAllowed);
             }
-            case Answer.Events(var reader) -> send(context, reader);
+            case Answer.Events(var reader) -> send(context, reader, isAllowed);
         }
     }
 
@@ -46,14 +49,16 @@ final class Sender {
         return cookie;
     }
 
-    /// Returns when the reader has gone, or can't follow.
-    private static void send(Context context, EventReader reader)
+    /// Returns when the reader has gone, can't follow, or has lost the right to.
+    private static void send(Context context, EventReader reader, BooleanSupplier isAllowed)
             throws IOException, InterruptedException {
         var response = context.res();
         response.setContentType("text/event-stream");
         var out = response.getOutputStream();
         try (reader) {
-            for (var text = reader.next(); text.isPresent(); text = reader.next()) {
+            for (var text = reader.next();
+                    text.isPresent() && isAllowed.getAsBoolean();
+                    text = reader.next()) {
                 out.write(text.get().getBytes(StandardCharsets.UTF_8));
                 out.flush();
             }

@@ -1,30 +1,26 @@
 package io.systole.http;
 
+import io.systole.control.access.UserRole;
+import io.systole.http.api.User;
 import java.util.Optional;
 
 /// Knows the users of the cluster, and what they may do.
 ///
 /// It is called by several threads at once, and may take its time.
 public interface SignIn {
-    enum Role {
-        /// Sees nothing: the cluster's access control lists (ACLs) hide a part of it from this user, and API and page show it as a whole.
-        EXCLUDED,
-        /// Sees everything, and changes nothing.
-        VIEWER,
-        /// May change the cluster.
-        OPERATOR
-    }
+    /// As this user the daemon of another host signs in.
+    String DAEMON = User.DAEMON;
 
     /// Knows nobody.
     SignIn NOBODY =
             new SignIn() {
                 @Override
-                public Optional<Role> withPassword(String user, String password) {
+                public Optional<UserRole> withPassword(String user, String password) {
                     return Optional.empty();
                 }
 
                 @Override
-                public Optional<Role> ofThisHost(String user) {
+                public Optional<UserRole> ofThisHost(String user) {
                     return Optional.empty();
                 }
             };
@@ -32,10 +28,10 @@ public interface SignIn {
     /// Somebody who signs in from anywhere.
     ///
     /// @return empty if the password is wrong
-    Optional<Role> withPassword(String user, String password);
+    Optional<UserRole> withPassword(String user, String password);
 
-    /// A user of this host who calls through its UNIX socket, and so needs no password.
+    /// What a user may do now who has signed in, or calls through the UNIX socket and so needs no password. Asked for each request.
     ///
-    /// @return empty if the user is not known
-    Optional<Role> ofThisHost(String user);
+    /// @return empty if the user is not let in
+    Optional<UserRole> ofThisHost(String user);
 }

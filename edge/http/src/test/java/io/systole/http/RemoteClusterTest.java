@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.cib.document.Element;
 import io.systole.control.CibDocument;
+import io.systole.control.secret.Disclosure;
 import io.systole.http.client.RemoteCluster;
 import io.systole.http.client.RemoteException;
 import io.systole.http.client.RemoteServer;
@@ -55,7 +56,8 @@ class RemoteClusterTest {
                 server.cluster.change(
                         server.cluster.document(),
                         CibDocument.withOption(server.cluster.document(), "cluster-name", name));
-            var history = remote.configurations(FakeCluster.NOW.minusSeconds(60));
+            var history =
+                    remote.configurations(FakeCluster.NOW.minusSeconds(60), Disclosure.MASKED);
             assertEquals(
                     List.of(
                             "cluster_property_set cib-bootstrap-options: cluster-name = ufficio (was bureau)"),

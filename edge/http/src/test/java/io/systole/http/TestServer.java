@@ -1,5 +1,6 @@
 package io.systole.http;
 
+import io.systole.control.access.UserRole;
 import io.systole.http.json.JsonReader;
 import io.systole.http.json.MalformedJson;
 import io.systole.model.NodeName;
@@ -21,6 +22,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 
@@ -31,6 +33,15 @@ final class TestServer implements AutoCloseable {
     private static final char[] PASSWORD = "changeit".toCharArray();
 
     final FakeCluster cluster = new FakeCluster();
+    final Map<String, UserRole> roles =
+            new ConcurrentHashMap<>(
+                    Map.of(
+                            "anna",
+                            UserRole.OPERATOR,
+                            "otto",
+                            UserRole.VIEWER,
+                            "emil",
+                            UserRole.EXCLUDED));
     final HttpClient client;
     final String url;
     private final ApiServer server;
@@ -51,20 +62,15 @@ final class TestServer implements AutoCloseable {
         url = scheme + "://localhost:" + server.port();
     }
 
-    private static final class FakeSignIn implements SignIn {
+    private final class FakeSignIn implements SignIn {
         @Override
-        public Optional<Role> withPassword(String user, String password) {
+        public Optional<UserRole> withPassword(String user, String password) {
             return password.equals("secret") ? ofThisHost(user) : Optional.empty();
         }
 
         @Override
-        public Optional<Role> ofThisHost(String user) {
-            return switch (user) {
-                case "anna" -> Optional.of(Role.OPERATOR);
-                case "otto" -> Optional.of(Role.VIEWER);
-                case "emil" -> Optional.of(Role.EXCLUDED);
-                default -> Optional.empty();
-            };
+        public Optional<UserRole> ofThisHost(String user) {
+            return Optional.ofNullable(roles.get(user));
         }
     }
 

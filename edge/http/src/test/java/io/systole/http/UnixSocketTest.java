@@ -3,6 +3,7 @@ package io.systole.http;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.systole.control.access.UserRole;
 import io.systole.model.Policy;
 import java.net.ConnectException;
 import java.net.InetAddress;
@@ -26,13 +27,13 @@ class UnixSocketTest {
     /// Knows the user who runs this test.
     private static final class ThisUser implements SignIn {
         @Override
-        public Optional<Role> withPassword(String user, String password) {
+        public Optional<UserRole> withPassword(String user, String password) {
             return Optional.empty();
         }
 
         @Override
-        public Optional<Role> ofThisHost(String user) {
-            return user.equals(USER) ? Optional.of(Role.OPERATOR) : Optional.empty();
+        public Optional<UserRole> ofThisHost(String user) {
+            return user.equals(USER) ? Optional.of(UserRole.OPERATOR) : Optional.empty();
         }
     }
 

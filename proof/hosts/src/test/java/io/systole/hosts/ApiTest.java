@@ -23,7 +23,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /// The daemons of three hosts serve the API: to root by a socket, and over TLS to members of haclient. By the cluster's ACLs Anna may
-/// change it, and Carl only see it.
+/// change it, and Carl only see it. Dora may see all but passwords, Emil has no role, and Finn loses his.
 @RealHosts
 class ApiTest {
     private static final String ANNA = "anna:sesame";
@@ -33,7 +33,10 @@ class ApiTest {
             """
             <acls>
               <acl_role id="change"><acl_permission id="change-all" kind="write" xpath="/cib"/></acl_role>
-              <acl_role id="see"><acl_permission id="see-all" kind="read" xpath="/cib"/></acl_role>
+              <acl_role id="see"><acl_permission id="see-all" kind="read" object-type="cib"/></acl_role>
+              <acl_role id="hide"><acl_permission id="hide-it" kind="deny" xpath="//nvpair[@name=&quot;password&quot;]"/></acl_role>
+              <acl_target id="dora"><role id="see"/><role id="hide"/></acl_target>
+              <acl_target id="finn"><role id="change"/></acl_target>
               <acl_target id="anna"><role id="change"/></acl_target>
               <acl_target id="carl"><role id="see"/></acl_target>
             </acls>
@@ -44,15 +47,16 @@ class ApiTest {
 
     @BeforeAll
     static void start() {
-        cluster = ClusterSetup.of("xen1", "xen2", "xen3").start();
+        cluster = ClusterSetup.textbook("xen1", "xen2", "xen3").start();
         cluster.add(guest("vm1"), guest("vm2"), order("vm1", "vm2"));
         Host any = cluster.host("xen1");
         any.run("cibadmin --modify --allow-create --scope acls --xml-text '%s'".formatted(ACLS));
         any.run("crm_attribute --name enable-acl --update true");
         for (Host host : cluster.hosts()) {
-            for (String user : List.of("--groups haclient anna", "--groups haclient carl", "bert"))
-                host.run("useradd --no-create-home " + user);
-            for (String user : List.of("anna", "bert", "carl"))
+            host.run("useradd --no-create-home bert");
+            for (String user : List.of("anna", "carl", "dora", "emil", "finn"))
+                host.run("useradd --no-create-home --groups haclient " + user);
+            for (String user : List.of("anna", "bert", "carl", "finn"))
                 host.run("echo %s:sesame | chpasswd".formatted(user));
             DAEMONS.put(host.name(), Systoled.on(host));
         }
@@ -96,6 +100,63 @@ class ApiTest {
         var refused = api.call("POST", "/v1/resources/vm1/stop", "");
         assertFalse(refused.succeeded());
         assertTrue(refused.output().contains("carl may see the cluster, but not change it."));
+    }
+
+    private static String typed(String user, String arguments, int exitCode) {
+        var command = requireNonNull(DAEMONS.get("xen1")).systoleAs(user, arguments);
+        assertEquals(
+                exitCode,
+                command.exitCode(),
+                () -> user + ", " + arguments + ": " + command.output());
+        return command.output();
+    }
+
+    @Test
+    void theCommandLineObeysTheListsAndKeepsSecrets() {
+        Host host = cluster.host("xen1");
+        for (String password : List.of("hunter-old", "hunter-new"))
+            host.run("crm_attribute --name password --update " + password);
+        String shown = typed("carl", "config history --show-secrets", 0);
+        assertTrue(shown.contains("password = hunter-new (was hunter-old)"), shown);
+        String masked = typed("carl", "config history", 0);
+        assertTrue(
+                masked.contains("password = ****** (was ******)") && !masked.contains("hunter"),
+                masked);
+        for (String user : List.of("dora", "emil"))
+            assertFalse(typed(user, "config history --show-secrets", 77).contains("hunter"));
+        typed("carl", "fence xen3 --yes", 77);
+        typed("carl", "cleanup vm1", 77);
+        assertEquals(List.of(), cluster.host("xen3").powerCuts());
+        assertEquals(
+                "600",
+                host.run("stat --format %a /var/lib/systole/journal/* | sort --unique").strip());
+
+        host.run("mv /run/systole/api.sock /run/systole/away");
+        try {
+            typed("dora", "status", 77);
+            typed("carl", "cleanup vm1", 77);
+            typed("anna", "pin vm1 " + cluster.where("vm1") + " --no-wait", 0);
+        } finally {
+            host.run("mv /run/systole/away /run/systole/api.sock");
+        }
+        typed("anna", "unpin vm1", 0);
+    }
+
+    @Test
+    void aRightThatIsTakenAwayIsGoneAtOnce() {
+        Host host = cluster.host("xen2");
+        Api api = Api.from(host, host, "finn:sesame");
+        assertTrue(isServing(api));
+        host.run("gpasswd --delete finn haclient");
+        assertFalse(isServing(api));
+        host.run("gpasswd --add finn haclient");
+        try (var events = api.events("")) {
+            until("the state is told", () -> events.hasTold("vm1"));
+            host.run("cibadmin --delete --xml-text '<acl_target id=\"finn\"/>'");
+            until("the events end", events::hasEnded);
+            assertFalse(events.hasTold("acl_target"));
+        }
+        assertFalse(api.call("POST", "/v1/resources/vm1/cleanup", "").succeeded());
     }
 
     /// The client of a drain loses its daemon, and the cluster its coordinator, in the middle of a migration.

@@ -98,10 +98,12 @@ final class Tables {
                     Table.of(
                             "control",
                             """
+                            secret  |
                             quorum  |
-                            .       | quorum
+                            .       | quorum secret
+                            access  | .
                             text    | . quorum
-                            history | .
+                            history | . secret
                             status  | . quorum text
                             request | . quorum text status
                             checkup | . text status
@@ -158,7 +160,7 @@ final class Tables {
                     transition | . xml
                     scheduler  | . observe obstacle explain outage
                     simulator  | . audit
-                    control    | . quorum text history status request checkup
+                    control    | . secret access quorum text history status request checkup
                     http       | . client
                     pacemaker  | . libqb wire tools handover watch progress live journal
                     """);

@@ -44,7 +44,8 @@ final class ConfigDiffCommand extends ClusterCommand {
                         .map(name -> PastConfigurations.find(history, name))
                         .orElseGet(() -> history.changes().getLast());
         List<String> lines =
-                ConfigurationDifference.between(history.document(earlier), history.document(later));
+                ConfigurationDifference.between(
+                        history.document(earlier), history.document(later), source.disclosure());
         out().print(
                         source.layout.tell(
                                 () -> lines,

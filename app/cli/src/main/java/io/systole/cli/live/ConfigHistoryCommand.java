@@ -16,7 +16,7 @@ final class ConfigHistoryCommand extends ClusterCommand {
                     "64:wrong usage",
                     "66:there is no such configuration",
                     "69:no server answers, or there is no history on this host",
-                    "77:only root and members of the group haclient may read it");
+                    "77:not allowed: not in the group haclient, or the ACLs hide a part of the cluster");
 
     private static final String USUAL_TIME = "30d";
 

@@ -48,7 +48,8 @@ final class ConfigRollbackCommand extends ClusterCommand {
                 new RestoreConfiguration(earlier.number(), history.document(earlier), present);
         var execution = new RequestExecution(cluster, change, this);
         for (String line :
-                ConfigurationDifference.between(present, request.in(present, cluster.now())))
+                ConfigurationDifference.between(
+                        present, request.in(present, cluster.now()), source.disclosure()))
             execution.tell(line);
         boolean isQuestion =
                 !change.plan.isGiven()

@@ -1,17 +1,26 @@
 package io.systole.cli.live;
 
+import io.systole.cli.command.Failure;
 import io.systole.cli.command.Layout;
 import io.systole.cli.command.Options;
 import io.systole.cli.command.Options.Value;
+import io.systole.control.access.AccessRights;
 import io.systole.control.history.PastDecisions;
+import io.systole.control.secret.Disclosure;
+import io.systole.http.client.LocalServer;
 import io.systole.http.client.RemoteCluster;
 import io.systole.pacemaker.journal.Journal;
+import io.systole.pacemaker.journal.JournalCopy;
+import io.systole.pacemaker.journal.JournalReader;
+import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Instant;
 
 /// What all commands need to know that tell the past: how to tell it, and who knows it.
 final class HistoryOptions {
     final Layout.Choice layout;
     private final Value<Path> journal;
+    private final Options.Flag secrets;
 
     HistoryOptions(Options options) {
         this(options, Layout.option(options));
@@ -19,6 +28,9 @@ final class HistoryOptions {
 
     HistoryOptions(Options options, Layout.Choice layout) {
         this.layout = layout;
+        secrets =
+                options.named("--show-secrets")
+                        .flag("Show passwords and other secrets, in place of ******.");
         journal =
                 options.named("--journal")
                         .value(
@@ -33,15 +45,36 @@ final class HistoryOptions {
         return journal.given().isPresent();
     }
 
+    Disclosure disclosure() {
+        return Disclosure.shownIf(secrets.isGiven());
+    }
+
+    /// Only root and hacluster can read this host's files. Others ask its daemon, which knows their rights.
     JournalHistory journal() {
-        return new JournalHistory(journal.given().orElse(Journal.USUAL_FOLDER).toAbsolutePath());
+        Path folder = journal.given().orElse(Journal.USUAL_FOLDER).toAbsolutePath();
+        boolean isRead =
+                isJournalNamed() || AccessRights.isAlmighty(System.getProperty("user.name"));
+        return new JournalHistory(
+                folder,
+                isRead ? new JournalReader(folder) : new JournalCopy(HistoryOptions::fromDaemon),
+                disclosure());
+    }
+
+    private static byte[] fromDaemon(Instant from, Instant until) {
+        try {
+            return new LocalServer(LocalServer.USUAL_SOCKET).journal(from, until);
+        } catch (IOException absent) {
+            throw new Failure(
+                    Failure.UNAVAILABLE,
+                    "The service systoled does not answer on this host (systemctl status systoled). Without it only root can read the history.");
+        }
     }
 
     /// A server is asked where one is named; else this host has written it down.
     PastDecisions decisions(ClusterCommand command) {
         boolean isServed = !isJournalNamed() && command.access() instanceof RemoteAccess;
         return isServed && command.connect().cluster() instanceof RemoteCluster remote
-                ? remote.past()
+                ? remote.past(disclosure())
                 : journal();
     }
 }

@@ -10,8 +10,8 @@ import io.systole.control.history.Movement;
 import io.systole.control.history.PastDecision;
 import io.systole.control.history.PastDecisions;
 import io.systole.control.history.PastDocuments;
+import io.systole.control.secret.Disclosure;
 import io.systole.model.Policy;
-import io.systole.pacemaker.journal.JournalReader;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
@@ -31,11 +31,13 @@ final class JournalHistory implements PastDecisions {
             List.of(Duration.ofDays(2), Duration.ofDays(14), Duration.ofDays(91));
 
     private final Path folder;
-    private final JournalReader journal;
+    private final PastDocuments journal;
+    private final Disclosure disclosure;
 
-    JournalHistory(Path folder) {
+    JournalHistory(Path folder, PastDocuments journal, Disclosure disclosure) {
         this.folder = folder;
-        this.journal = new JournalReader(folder);
+        this.journal = journal;
+        this.disclosure = disclosure;
     }
 
     @FunctionalInterface
@@ -68,7 +70,7 @@ final class JournalHistory implements PastDecisions {
                             .decisions()
                             .stream()
                             .filter(decision -> decision.number().equals(number))
-                            .map(JournalHistory::explain)
+                            .map(this::explain)
                             .toList();
             if (!found.isEmpty()) return found;
         }
@@ -77,7 +79,7 @@ final class JournalHistory implements PastDecisions {
 
     /// @param present the document as it is now, if the cluster can be asked
     ConfigurationHistory configurations(Instant from, Instant until, Optional<Element> present) {
-        return read(past -> ConfigurationHistory.of(past, from, until, present));
+        return read(past -> ConfigurationHistory.of(past, from, until, present, disclosure));
     }
 
     private <T> T read(Reader<T> reader) {
@@ -96,7 +98,8 @@ final class JournalHistory implements PastDecisions {
         } catch (AccessDeniedException refused) {
             throw new Failure(
                     Failure.NOT_ALLOWED,
-                    "Only root and members of the group haclient may read the history.");
+                    "You may not read the history in %s. Root may, and members of the group haclient get this host's without --journal."
+                            .formatted(folder));
         } catch (IOException broken) {
             throw new Failure(
                     Failure.IO,
@@ -107,16 +110,12 @@ final class JournalHistory implements PastDecisions {
 
     @Override
     public Element document() {
-        try {
-            return journal.at(now())
-                    .map(entry -> entry.update().document())
-                    .orElseGet(() -> Element.of("cib"));
-        } catch (IOException broken) {
-            return Element.of("cib");
-        }
+        return read(past -> past.at(now()))
+                .map(entry -> entry.update().document())
+                .orElseGet(() -> Element.of("cib"));
     }
 
-    private static ExplainedDecision explain(PastDecision decision) {
-        return ExplainedDecision.of(decision, named -> named.orElse(Policy.PACEMAKER));
+    private ExplainedDecision explain(PastDecision decision) {
+        return ExplainedDecision.of(decision, named -> named.orElse(Policy.PACEMAKER), disclosure);
     }
 }

@@ -31,24 +31,29 @@ final class LiveAccess implements ClusterAccess {
 
     @Override
     public OperatedCluster connect() {
+        var user = new LocalUser(tools);
+        user.checkMaySee();
         try {
             // Pacemaker's own scheduler ignores the policy in the document.
             boolean isStock = isStockDeciding();
             return new OperatedCluster(
-                    LiveCluster.connect(),
-                    new RealTime(),
+                    LiveCluster.connect().guardedBy(user::checkMayChange),
+                    new RealTime(user),
                     named -> isStock ? Policy.PACEMAKER : named.orElse(Policy.PACEMAKER));
         } catch (ToolException failure) {
-            boolean isAbsent =
-                    failure.reason() == Reason.NO_CLUSTER
-                            || failure.reason() == Reason.NOT_INSTALLED;
-            if (isAbsent)
-                throw new Failure(
-                        Failure.UNAVAILABLE,
-                        "No cluster answers on this host: go to one where Pacemaker runs (systemctl start pacemaker), or try the same"
-                                + " commands in `systole dev --interactive`.");
-            throw SchedulerCommand.failure(failure);
+            throw failure(failure);
         }
+    }
+
+    static Failure failure(ToolException failure) {
+        boolean isAbsent =
+                failure.reason() == Reason.NO_CLUSTER || failure.reason() == Reason.NOT_INSTALLED;
+        if (isAbsent)
+            return new Failure(
+                    Failure.UNAVAILABLE,
+                    "No cluster answers on this host: go to one where Pacemaker runs (systemctl start pacemaker), or try the same"
+                            + " commands in `systole dev --interactive`.");
+        return SchedulerCommand.failure(failure);
     }
 
     private boolean isStockDeciding() throws ToolException {
@@ -86,7 +91,7 @@ final class LiveAccess implements ClusterAccess {
         return tools.startsWithHost("systoled");
     }
 
-    private record RealTime() implements ClusterTime {
+    private record RealTime(LocalUser user) implements ClusterTime {
         @Override
         public Instant instant() {
             return Instant.now();
@@ -95,6 +100,7 @@ final class LiveAccess implements ClusterAccess {
         @Override
         public void pause() throws InterruptedException {
             Thread.sleep(MOMENT);
+            user.checkMaySee();
         }
     }
 }

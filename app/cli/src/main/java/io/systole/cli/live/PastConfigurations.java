@@ -24,7 +24,7 @@ final class PastConfigurations {
         if (!source.isJournalNamed()
                 && cluster.isPresent()
                 && cluster.get().cluster() instanceof RemoteCluster remote)
-            return remote.configurations(from.apply(remote.instant()));
+            return remote.configurations(from.apply(remote.instant()), source.disclosure());
         Instant now = Instant.now();
         return source.journal()
                 .configurations(from.apply(now), now, cluster.map(OperatedCluster::document));

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.cli.Main;
+import io.systole.control.secret.Disclosure;
 import io.systole.http.client.RemoteCluster;
 import io.systole.http.client.RemoteServer;
 import java.net.URI;
@@ -16,14 +17,18 @@ class DevServerTest {
     private static String firstConfiguration(String url) {
         var server = new RemoteServer(URI.create(url), Optional.empty(), _ -> false);
         try (var cluster = RemoteCluster.connect(server)) {
-            return cluster.configurations(Instant.EPOCH).changes().getFirst().number();
+            return cluster.configurations(Instant.EPOCH, Disclosure.MASKED)
+                    .changes()
+                    .getFirst()
+                    .number();
         }
     }
 
     private static String lastDecision(String url) {
         var server = new RemoteServer(URI.create(url), Optional.empty(), _ -> false);
         try (var cluster = RemoteCluster.connect(server)) {
-            var drainAndRefill = cluster.past().since(Instant.EPOCH, _ -> true).decisions();
+            var drainAndRefill =
+                    cluster.past(Disclosure.MASKED).since(Instant.EPOCH, _ -> true).decisions();
             assertTrue(drainAndRefill.size() >= 2, drainAndRefill.toString());
             return drainAndRefill.getLast().number();
         }

@@ -1,5 +1,6 @@
 package io.systole.operator.peer;
 
+import io.systole.http.SignIn;
 import java.util.Optional;
 
 /// What a daemon tells the others.
@@ -9,7 +10,7 @@ import java.util.Optional;
 /// @param secret      a caller who knows it belongs to the cluster
 public record Peer(String address, String fingerprint, String secret) {
     /// As this user a daemon signs in at another. No host has one of this name.
-    public static final String USER = "@systoled";
+    public static final String USER = SignIn.DAEMON;
 
     String text() {
         return String.join(" ", address, fingerprint, secret);

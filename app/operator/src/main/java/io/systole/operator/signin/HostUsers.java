@@ -3,7 +3,10 @@ package io.systole.operator.signin;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.systole.cib.document.Element;
+import io.systole.control.access.AccessRights;
+import io.systole.control.access.UserRole;
 import io.systole.http.SignIn;
+import io.systole.pacemaker.tools.HostGroups;
 import java.io.IOException;
 import java.net.StandardProtocolFamily;
 import java.net.UnixDomainSocketAddress;
@@ -12,6 +15,7 @@ import java.nio.channels.Channels;
 import java.nio.channels.SocketChannel;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -31,13 +35,11 @@ public final class HostUsers implements SignIn {
 
     /// One at a time: each check starts a program.
     @Override
-    public synchronized Optional<Role> withPassword(String user, String password) {
+    public synchronized Optional<UserRole> withPassword(String user, String password) {
         // It would be read as something else.
         boolean isReadable = (user + password).chars().noneMatch(Character::isISOControl);
         try {
-            return isReadable && isRight(user, password)
-                    ? Optional.of(rights(user))
-                    : Optional.empty();
+            return isReadable && isRight(user, password) ? rights(user) : Optional.empty();
         } catch (IOException absent) {
             log.accept(
                     "%s can't sign in, as no password can be checked (%s). Is its service there (systemctl enable --now systole-check-password.socket)?"
@@ -56,21 +58,22 @@ public final class HostUsers implements SignIn {
         }
     }
 
-    /// Only members of the group can open the socket of the API.
+    /// A process keeps the groups that it was started with, so they are looked up anew.
     @Override
-    public Optional<Role> ofThisHost(String user) {
+    public Optional<UserRole> ofThisHost(String user) {
         try {
-            return Optional.of(rights(user));
+            return rights(user);
         } catch (IOException unknown) {
             log.accept("The groups of %s can't be found out: %s".formatted(user, unknown));
             return Optional.empty();
         }
     }
 
-    private Role rights(String user) throws IOException {
-        Element now = document.get();
-        return AccessRights.restrict(now, user)
-                ? AccessRights.of(now, user, HostGroups.of(user))
-                : Role.OPERATOR;
+    private Optional<UserRole> rights(String user) throws IOException {
+        if (AccessRights.isAlmighty(user)) return Optional.of(UserRole.OPERATOR);
+        Set<String> groups = HostGroups.of(user);
+        return groups.contains(HostGroups.OPERATORS)
+                ? Optional.of(AccessRights.of(document.get(), user, groups))
+                : Optional.empty();
     }
 }

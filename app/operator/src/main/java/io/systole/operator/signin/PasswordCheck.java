@@ -2,6 +2,7 @@ package io.systole.operator.signin;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.systole.pacemaker.tools.HostGroups;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;

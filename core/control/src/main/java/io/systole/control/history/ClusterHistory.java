@@ -97,6 +97,7 @@ public record ClusterHistory(List<PastDecision> decisions, List<Gap> gaps) {
                                 .map(loss -> movement.after(loss.host(), loss.at()))
                                 .orElse(movement));
             }
+            movements.replaceAll(movement -> movement.withoutSecrets(before));
             movements.sort(Comparator.comparing(Movement::began).thenComparing(Movement::resource));
             return new PastDecision(number, at, before, previous, movements);
         }

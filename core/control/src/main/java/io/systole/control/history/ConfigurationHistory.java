@@ -4,6 +4,7 @@ import io.systole.cib.document.Element;
 import io.systole.cib.patch.Version;
 import io.systole.control.CibDocument;
 import io.systole.control.ConfigurationDifference;
+import io.systole.control.secret.Disclosure;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -36,9 +37,13 @@ public record ConfigurationHistory(List<Change> changes, Function<Change, Elemen
     ///
     /// @param present the document as it is now, if the cluster can be asked
     public static ConfigurationHistory of(
-            PastDocuments past, Instant from, Instant until, Optional<Element> present)
+            PastDocuments past,
+            Instant from,
+            Instant until,
+            Optional<Element> present,
+            Disclosure disclosure)
             throws IOException {
-        var pass = new Pass();
+        var pass = new Pass(disclosure);
         past.between(from, until, pass::accept);
         present.ifPresent(it -> {
             pass.accept(new Entry(until, new CibUpdate(it, Optional.empty())));
@@ -65,6 +70,12 @@ public record ConfigurationHistory(List<Change> changes, Function<Change, Elemen
         /// Each after the change of the same position.
         private final List<Element> documents = new ArrayList<>();
 
+        private final Disclosure disclosure;
+
+        Pass(Disclosure disclosure) {
+            this.disclosure = disclosure;
+        }
+
         ConfigurationHistory history() {
             List<Change> all = List.copyOf(changes);
             return new ConfigurationHistory(all, change -> documents.get(all.indexOf(change)));
@@ -89,7 +100,7 @@ public record ConfigurationHistory(List<Change> changes, Function<Change, Elemen
                             changes.isEmpty()
                                     ? List.of()
                                     : ConfigurationDifference.between(
-                                            documents.getLast(), document)));
+                                            documents.getLast(), document, disclosure)));
             documents.add(document);
         }
 

@@ -3,6 +3,7 @@ package io.systole.control.history;
 import io.systole.cib.xml.CibReader;
 import io.systole.control.ConfigurationDifference;
 import io.systole.control.RequestedConstraints;
+import io.systole.control.secret.Disclosure;
 import io.systole.model.Policy;
 import io.systole.scheduler.Scheduler;
 import io.systole.scheduler.explain.Why;
@@ -34,7 +35,9 @@ public record ExplainedDecision(
     ///
     /// @param choice takes the policy that the document named, and returns the one that decided
     public static ExplainedDecision of(
-            PastDecision decision, Function<Optional<Policy>, Policy> choice) {
+            PastDecision decision,
+            Function<Optional<Policy>, Policy> choice,
+            Disclosure disclosure) {
         var cib = CibReader.understand(decision.before());
         Policy policy = choice.apply(Scheduler.policyOf(cib, decision.at()));
         Map<String, List<Why>> reasons =
@@ -57,7 +60,8 @@ public record ExplainedDecision(
                 decision.at(),
                 policy,
                 movements,
-                ConfigurationDifference.between(decision.previous(), decision.before()));
+                ConfigurationDifference.between(
+                        decision.previous(), decision.before(), disclosure));
     }
 
     private static List<String> because(

@@ -1,5 +1,7 @@
 package io.systole.control.history;
 
+import io.systole.cib.document.Element;
+import io.systole.control.secret.Secrets;
 import io.systole.model.NodeName;
 import java.time.Duration;
 import java.time.Instant;
@@ -47,6 +49,18 @@ public record Movement(
                         ? new Result.Done(Duration.between(lostAt, began).plus(took))
                         : result;
         return new Movement(resource, Manner.RESTARTED, Optional.of(lostHost), to, lostAt, since);
+    }
+
+    /// An agent may quote its parameters when it fails.
+    Movement withoutSecrets(Element document) {
+        if (!(result instanceof Result.Failed(var reason, var took))) return this;
+        return new Movement(
+                resource,
+                manner,
+                from,
+                to,
+                began,
+                new Result.Failed(Secrets.of(document).maskedIn(reason), took));
     }
 
     public boolean concerns(String resourceOrHost) {

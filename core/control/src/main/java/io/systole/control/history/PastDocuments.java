@@ -1,5 +1,6 @@
 package io.systole.control.history;
 
+import io.systole.control.secret.Disclosure;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.time.Instant;
@@ -15,5 +16,6 @@ public interface PastDocuments {
     void between(Instant from, Instant until, Consumer<Entry> reader) throws IOException;
 
     /// Writes down all that is known of a time, for another host that has missed it. Nothing where there are no other hosts.
-    default void copy(Instant from, Instant until, OutputStream to) throws IOException {}
+    default void copy(Instant from, Instant until, Disclosure disclosure, OutputStream to)
+            throws IOException {}
 }

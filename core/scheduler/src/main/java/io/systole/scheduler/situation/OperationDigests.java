@@ -19,6 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Compares the current parameters of an operation with those it was run with.
@@ -133,6 +134,17 @@ public final class OperationDigests {
         var fresh = new Calculated(content, Optional.of(entry));
         calculated.put(key, fresh);
         return fresh;
+    }
+
+    /// All digests that the entry would have if its operation were run now.
+    public List<String> expected(Primitive resource, Node node, HistoryEntry entry) {
+        var now =
+                new Calculated(
+                        calculate(resource, node, entry, Optional.empty()).content,
+                        Optional.of(entry));
+        return Stream.of(now.full(), now.restart.orElse(now.full()), now.secure())
+                .flatMap(it -> Stream.of(it.current(), it.old()))
+                .toList();
     }
 
     /// For an operation without history.

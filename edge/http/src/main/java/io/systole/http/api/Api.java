@@ -37,8 +37,9 @@ public final class Api {
         routes.addAll(ResourceRoutes.of(cluster, feed, changes, questions));
         routes.addAll(FencingRoutes.of(cluster, feed));
         routes.addAll(HistoryRoutes.of(feed, past, questions));
-        routes.addAll(ConfigurationRoutes.of(cluster, feed));
-        routes.addAll(PastConfigurationRoutes.of(feed, past, questions));
+        var former = new PastConfigurationRoutes(feed, past, questions);
+        routes.addAll(ConfigurationRoutes.of(cluster, feed, questions, former::document));
+        routes.addAll(former.routes());
         routes.add(
                 Route.getText(
                         "/metrics",

@@ -1,5 +1,6 @@
 package io.systole.http.api;
 
+import io.systole.control.secret.Disclosure;
 import java.util.Optional;
 
 /// A request that has come in.
@@ -27,6 +28,11 @@ public interface Call {
     /// Why the user wants the change, to be kept with it.
     default Optional<String> reason() {
         return query(Route.REASON).filter(reason -> !reason.isBlank());
+    }
+
+    /// Whoever is let in may read the whole document, and so may ask for its secrets.
+    default Disclosure disclosure() {
+        return Disclosure.shownIf(isSet(Route.SECRETS));
     }
 
     Optional<String> header(String name);

@@ -8,6 +8,7 @@ import io.systole.cib.xml.CibWriter;
 import io.systole.cib.xml.XmlTreeReader;
 import io.systole.control.CibDocument;
 import io.systole.control.Cluster;
+import io.systole.control.secret.MaskedDocument;
 import io.systole.http.api.Answer.Done;
 import io.systole.http.api.Answer.Text;
 import io.systole.http.api.Route.Access;
@@ -18,6 +19,7 @@ import java.io.StringReader;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /// The documents of the cluster, as Pacemaker has them.
@@ -27,20 +29,34 @@ final class ConfigurationRoutes {
 
     private final Cluster cluster;
     private final ClusterFeed feed;
+    private final Questions questions;
+    private final Function<String, Optional<Element>> past;
 
-    private ConfigurationRoutes(Cluster cluster, ClusterFeed feed) {
+    private ConfigurationRoutes(
+            Cluster cluster,
+            ClusterFeed feed,
+            Questions questions,
+            Function<String, Optional<Element>> past) {
         this.cluster = cluster;
         this.feed = feed;
+        this.questions = questions;
+        this.past = past;
     }
 
-    static List<Route> of(Cluster cluster, ClusterFeed feed) {
-        var routes = new ConfigurationRoutes(cluster, feed);
+    /// @param past finds a document by the number of its configuration
+    static List<Route> of(
+            Cluster cluster,
+            ClusterFeed feed,
+            Questions questions,
+            Function<String, Optional<Element>> past) {
+        var routes = new ConfigurationRoutes(cluster, feed, questions, past);
         return List.of(
                 Route.getText(
-                        "/v1/configuration",
-                        XML,
-                        "The configuration, as Pacemaker has it",
-                        _ -> routes.configuration()),
+                                "/v1/configuration",
+                                XML,
+                                "The configuration, as Pacemaker has it",
+                                routes::configuration)
+                        .with(Route.SECRETS),
                 new Route(
                         Verb.PUT,
                         "/v1/configuration",
@@ -51,17 +67,24 @@ final class ConfigurationRoutes {
                         new Content.Nothing(),
                         routes::replace),
                 Route.getText(
-                        "/v1/document",
-                        XML,
-                        "Configuration and status, as Pacemaker has them",
-                        _ -> routes.document()));
+                                "/v1/document",
+                                XML,
+                                "Configuration and status, as Pacemaker has them",
+                                routes::document)
+                        .with(Route.SECRETS));
     }
 
-    private Answer document() {
+    private Answer document(Call call) throws InterruptedException {
         var now = feed.present();
+        Element shown =
+                switch (call.disclosure()) {
+                    case SHOWN -> now.document();
+                    case MASKED ->
+                            questions.work(() -> MaskedDocument.of(now.document(), now.now()));
+                };
         return new Text(
                 XML,
-                CibWriter.write(now.document()),
+                CibWriter.write(shown),
                 Map.of(
                         TAG,
                         quoted(Version.of(now.document()).toString()),
@@ -69,11 +92,11 @@ final class ConfigurationRoutes {
                         now.now().toString()));
     }
 
-    private Answer configuration() {
+    private Answer configuration(Call call) {
         Element document = cluster.document();
         return new Text(
                 XML,
-                CibWriter.write(document.child("configuration").orElseThrow()),
+                PastConfigurationRoutes.xml(document, document, call.disclosure()),
                 Map.of(TAG, tag(document)));
     }
 
@@ -98,7 +121,7 @@ final class ConfigurationRoutes {
                                         "Another change might get lost.",
                                         "Send the ETag of the configuration that was changed as If-Match."));
         if (!expected.equals(tag(basis))) throw outdated();
-        Element given = read(call.body(), basis);
+        Element given = unmasked(read(call.body(), basis), basis);
         Element changed =
                 call.reason()
                         .map(reason -> CibDocument.withOption(given, CibDocument.REASON, reason))
@@ -110,6 +133,19 @@ final class ConfigurationRoutes {
         }
         if (!tag(cluster.document()).equals(expected)) throw outdated();
         throw Refusal.of(409, "Refused", "The cluster refused it: " + refusal.get());
+    }
+
+    private Element unmasked(Element given, Element basis) {
+        return switch (MaskedDocument.unmasked(given, basis, past)) {
+            case MaskedDocument.Unmasked.Whole(var document) -> document;
+            case MaskedDocument.Unmasked.Unknown(var ids) ->
+                    throw Refusal.of(
+                            422,
+                            "The configuration can't be used",
+                            "A secret is masked in %s, and it is not known which value the mask stands for."
+                                    .formatted(String.join(", ", ids)),
+                            "Write the true value there, or read the configuration with showSecrets=true.");
+        };
     }
 
     private static Refusal outdated() {

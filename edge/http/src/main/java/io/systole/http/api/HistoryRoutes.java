@@ -9,6 +9,7 @@ import io.systole.control.history.ClusterHistory.Gap;
 import io.systole.control.history.ExplainedDecision;
 import io.systole.control.history.PastDecision;
 import io.systole.control.history.PastDocuments;
+import io.systole.control.secret.Disclosure;
 import io.systole.http.api.Answer.Data;
 import io.systole.http.feed.ClusterFeed;
 import io.systole.http.feed.Decision;
@@ -88,16 +89,17 @@ final class HistoryRoutes {
                                 routes::decisions)
                         .with("before", "limit"),
                 Route.get(
-                        "/v1/decisions/{number}",
-                        Explained.class,
-                        "A decision with its reasons",
-                        routes::decision),
+                                "/v1/decisions/{number}",
+                                Explained.class,
+                                "A decision with its reasons",
+                                routes::decision)
+                        .with(Route.SECRETS),
                 Route.getText(
                                 "/v1/journal",
                                 "application/octet-stream",
                                 "For hosts that were off: all that this one knows of a time",
                                 routes::journal)
-                        .with("from", "until"));
+                        .with("from", "until", Route.SECRETS));
     }
 
     // ---- Moves.
@@ -156,9 +158,10 @@ final class HistoryRoutes {
 
     private Data<Explained> decision(Call call) throws InterruptedException {
         String number = call.part("number");
+        Disclosure disclosure = call.disclosure();
         return questions.ask(
                 feed.latest().document(),
-                "decision " + number,
+                "decision %s %s".formatted(number, disclosure),
                 () ->
                         find(
                                         search(
@@ -167,7 +170,8 @@ final class HistoryRoutes {
                                         number)
                                 .map(it ->
                                         Explained.of(
-                                                ExplainedDecision.of(it, feed.present().choice())))
+                                                ExplainedDecision.of(
+                                                        it, feed.present().choice(), disclosure)))
                                 .orElseThrow(() ->
                                         Refusal.of(
                                                 404,
@@ -195,7 +199,9 @@ final class HistoryRoutes {
     private Answer journal(Call call) {
         Instant until = time(call, "until").orElseGet(() -> feed.present().now());
         Instant from = time(call, "from").orElseGet(() -> until.minus(Duration.ofDays(1)));
-        return new Answer.Bytes(out -> past.copy(from, until, out));
+        Disclosure disclosure =
+                call.user().name().equals(User.DAEMON) ? Disclosure.SHOWN : call.disclosure();
+        return new Answer.Bytes(out -> past.copy(from, until, disclosure, out));
     }
 
     // ---- The documents.

@@ -1,10 +1,13 @@
 package io.systole.http.api;
 
 import io.systole.cib.document.Element;
+import io.systole.cib.patch.Version;
 import io.systole.cib.xml.CibWriter;
 import io.systole.control.history.ConfigurationHistory;
 import io.systole.control.history.ConfigurationHistory.Change;
 import io.systole.control.history.PastDocuments;
+import io.systole.control.secret.Disclosure;
+import io.systole.control.secret.MaskedDocument;
 import io.systole.http.api.Answer.Data;
 import io.systole.http.api.Answer.Text;
 import io.systole.http.feed.ClusterFeed;
@@ -31,62 +34,80 @@ final class PastConfigurationRoutes {
     private final PastDocuments past;
     private final Questions questions;
 
-    private PastConfigurationRoutes(ClusterFeed feed, PastDocuments past, Questions questions) {
+    PastConfigurationRoutes(ClusterFeed feed, PastDocuments past, Questions questions) {
         this.feed = feed;
         this.past = past;
         this.questions = questions;
     }
 
-    static List<Route> of(ClusterFeed feed, PastDocuments past, Questions questions) {
-        var routes = new PastConfigurationRoutes(feed, past, questions);
+    List<Route> routes() {
         return List.of(
                 Route.get(
                                 PATH,
                                 Configurations.class,
                                 "How the configuration has changed, and who changed it",
-                                routes::configurations)
-                        .with("from"),
+                                this::configurations)
+                        .with("from", Route.SECRETS),
                 Route.getText(
-                        PATH + "/{number}",
-                        XML,
-                        "A past configuration, as Pacemaker had it",
-                        routes::configuration));
+                                PATH + "/{number}",
+                                XML,
+                                "A past configuration, as Pacemaker had it",
+                                this::configuration)
+                        .with(Route.SECRETS));
     }
 
     private Data<Configurations> configurations(Call call) throws InterruptedException {
         Optional<Instant> from = HistoryRoutes.time(call, "from");
+        Disclosure disclosure = call.disclosure();
         return questions.ask(
                 feed.latest().document(),
-                "configurations " + from,
-                () -> new Configurations(read(from).changes()));
+                "configurations " + from + disclosure,
+                () -> new Configurations(read(from, disclosure).changes()));
     }
 
     private Answer configuration(Call call) throws InterruptedException {
         String number = call.part("number");
         Element document =
-                questions.work(() -> {
-                    ConfigurationHistory history = read(Optional.empty());
-                    return history.find(number)
-                            .map(history::document)
-                            .orElseThrow(() ->
-                                    Refusal.of(
-                                            404,
-                                            "Unknown configuration",
-                                            "There is no configuration '%s'.".formatted(number),
-                                            PATH + " lists them."));
-                });
-        return new Text(
-                XML, CibWriter.write(document.child("configuration").orElseThrow()), Map.of());
+                questions
+                        .work(() -> document(number))
+                        .orElseThrow(() ->
+                                Refusal.of(
+                                        404,
+                                        "Unknown configuration",
+                                        "There is no configuration '%s'.".formatted(number),
+                                        PATH + " lists them."));
+        return new Text(XML, xml(document, feed.present().document(), call.disclosure()), Map.of());
     }
 
-    private ConfigurationHistory read(Optional<Instant> from) {
+    /// The configuration of a past document, or of the present one.
+    static String xml(Element document, Element present, Disclosure disclosure) {
+        Version version = Version.of(document);
+        return CibWriter.write(
+                switch (disclosure) {
+                    case SHOWN -> document.child("configuration").orElseThrow();
+                    case MASKED ->
+                            MaskedDocument.configuration(
+                                    document,
+                                    version.adminEpoch() + "." + version.epoch(),
+                                    present);
+                });
+    }
+
+    /// With its secrets.
+    Optional<Element> document(String number) {
+        ConfigurationHistory history = read(Optional.empty(), Disclosure.MASKED);
+        return history.find(number).map(history::document);
+    }
+
+    private ConfigurationHistory read(Optional<Instant> from, Disclosure disclosure) {
         var now = feed.present();
         try {
             return ConfigurationHistory.of(
                     past,
                     from.orElseGet(() -> now.now().minus(REACH)),
                     now.now(),
-                    Optional.of(now.document()));
+                    Optional.of(now.document()),
+                    disclosure);
         } catch (IOException broken) {
             throw new UncheckedIOException("The history can't be read", broken);
         }

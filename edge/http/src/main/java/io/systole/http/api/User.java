@@ -1,11 +1,15 @@
 package io.systole.http.api;
 
+import io.systole.control.access.UserRole;
 import java.util.Optional;
 
 /// Somebody who may see the cluster.
 ///
 /// @param mayChange else only see it
 public record User(String name, boolean mayChange) {
+    /// The name of the daemons of other hosts.
+    public static final String DAEMON = "@systoled";
+
     /// @throws Refusal if the user may not
     public void checkMayChange() {
         whyNotChange()
@@ -15,8 +19,6 @@ public record User(String name, boolean mayChange) {
     }
 
     Optional<String> whyNotChange() {
-        return mayChange
-                ? Optional.empty()
-                : Optional.of(name + " may see the cluster, but not change it.");
+        return mayChange ? Optional.empty() : Optional.of(UserRole.whyNotChange(name));
     }
 }

@@ -14,6 +14,7 @@ import io.systole.control.history.ConfigurationHistory.Change;
 import io.systole.control.history.PastDecisions;
 import io.systole.control.quorum.Votes;
 import io.systole.control.request.ClusterTime;
+import io.systole.control.secret.Disclosure;
 import io.systole.control.text.Json;
 import io.systole.http.client.RemoteException.Reason;
 import io.systole.model.NodeName;
@@ -38,6 +39,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /// A cluster behind the API of one of its hosts. To be used by any thread.
+///
+/// It reads documents with their secrets, as a program on a host does. They are masked where they are shown.
 public final class RemoteCluster implements Cluster, ClusterTime, AutoCloseable {
     private static final Duration MOMENT = Duration.ofMillis(200);
     private static final Duration BEFORE_ANOTHER_TRY = Duration.ofSeconds(1);
@@ -96,7 +99,7 @@ public final class RemoteCluster implements Cluster, ClusterTime, AutoCloseable 
     }
 
     private Reading read() {
-        var response = server.get("/v1/document");
+        var response = server.get("/v1/document?" + query(Disclosure.SHOWN));
         Instant time =
                 response.headers().firstValue("Systole-Time").map(Instant::parse).orElseThrow();
         return new Reading(parsed(response.body()), time, System.nanoTime());
@@ -150,13 +153,14 @@ public final class RemoteCluster implements Cluster, ClusterTime, AutoCloseable 
 
     // ---- The past.
 
-    public PastDecisions past() {
-        return new RemoteHistory(this, server);
+    public PastDecisions past(Disclosure disclosure) {
+        return new RemoteHistory(this, server, disclosure);
     }
 
-    public ConfigurationHistory configurations(Instant from) {
+    public ConfigurationHistory configurations(Instant from, Disclosure disclosure) {
         var changes = new ArrayList<Change>();
-        if (server.json("/v1/configurations?from=" + from).get("configurations")
+        if (server.json("/v1/configurations?from=" + from + "&" + query(disclosure))
+                        .get("configurations")
                 instanceof List<?> all)
             for (Object change : all) changes.add(change((Map<?, ?>) change));
         return new ConfigurationHistory(changes, this::configuration);
@@ -172,8 +176,14 @@ public final class RemoteCluster implements Cluster, ClusterTime, AutoCloseable 
     }
 
     private Element configuration(Change after) {
-        var response = server.get("/v1/configurations/" + escaped(after.number()));
-        return Element.of("cib").adding(parsed(response.body()));
+        var response =
+                server.get(
+                        "/v1/configurations/"
+                                + escaped(after.number())
+                                + "?"
+                                + query(Disclosure.SHOWN));
+        // The status tells which parameters the agents call private.
+        return document().changingChild("configuration", _ -> parsed(response.body()));
     }
 
     // ---- Changes.
@@ -194,6 +204,10 @@ public final class RemoteCluster implements Cluster, ClusterTime, AutoCloseable 
     @Override
     public Optional<String> cleanUp(String resource) {
         return server.post("/v1/resources/%s/cleanup".formatted(escaped(resource)), "");
+    }
+
+    static String query(Disclosure disclosure) {
+        return "showSecrets=" + (disclosure == Disclosure.SHOWN);
     }
 
     private static String escaped(String name) {

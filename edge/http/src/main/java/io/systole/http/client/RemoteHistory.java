@@ -9,6 +9,7 @@ import io.systole.control.history.Movement;
 import io.systole.control.history.Movement.Manner;
 import io.systole.control.history.Movement.Result;
 import io.systole.control.history.PastDecisions;
+import io.systole.control.secret.Disclosure;
 import io.systole.http.client.RemoteException.Reason;
 import io.systole.model.NodeName;
 import io.systole.model.Policy;
@@ -26,7 +27,8 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /// The past of a cluster behind an API.
-record RemoteHistory(RemoteCluster cluster, RemoteServer server) implements PastDecisions {
+record RemoteHistory(RemoteCluster cluster, RemoteServer server, Disclosure disclosure)
+        implements PastDecisions {
     /// As many as the API tells at once.
     private static final int PAGE = 500;
 
@@ -82,7 +84,7 @@ record RemoteHistory(RemoteCluster cluster, RemoteServer server) implements Past
     public List<ExplainedDecision> find(String number) {
         String path = "/v1/decisions/" + URLEncoder.encode(number, StandardCharsets.UTF_8);
         try {
-            return List.of(decision(server.json(path)));
+            return List.of(decision(server.json(path + "?" + RemoteCluster.query(disclosure))));
         } catch (RemoteException refused) {
             if (refused.reason() == Reason.UNKNOWN) return List.of();
             throw refused;

@@ -10,10 +10,13 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermission;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
 import java.time.Period;
 import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// Writes down each change of the document. To be used by one thread; [JournalReader] reads meanwhile.
@@ -25,6 +28,10 @@ public final class Journal implements AutoCloseable {
     public static final Path USUAL_FOLDER = Path.of("/var/lib/systole/journal");
 
     public static final Period USUALLY_KEPT = Period.ofDays(90);
+
+    /// The documents contain passwords.
+    private static final Set<PosixFilePermission> PRIVATE =
+            PosixFilePermissions.fromString("rw-------");
 
     private final JournalFiles files;
     private final Period kept;
@@ -39,6 +46,10 @@ public final class Journal implements AutoCloseable {
         Files.createDirectories(folder);
         this.files = new JournalFiles(folder);
         this.kept = kept;
+        // Earlier versions let the group read them.
+        for (Path old : files.all().values())
+            if (!Files.getPosixFilePermissions(old).equals(PRIVATE))
+                Files.setPosixFilePermissions(old, PRIVATE);
     }
 
     /// After an exception the next update begins a new file.
@@ -68,7 +79,9 @@ public final class Journal implements AutoCloseable {
         files.forgetBefore(today.atOffset(ZoneOffset.UTC).minus(kept).toInstant());
         FileChannel opened =
                 FileChannel.open(
-                        files.file(at), StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
+                        files.file(at),
+                        Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE),
+                        PosixFilePermissions.asFileAttribute(PRIVATE));
         file = opened;
         tomorrow = today.plus(1, ChronoUnit.DAYS);
         return opened;

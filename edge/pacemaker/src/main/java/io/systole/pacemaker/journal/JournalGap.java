@@ -5,7 +5,6 @@ import io.systole.control.history.Entry;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -54,11 +53,9 @@ public record JournalGap(Instant from, Version before, Instant until, Version af
     ///
     /// @param other what [JournalReader#copy] has written there for the time from `earliest` to `latest`
     public void fill(Path folder, Period kept, InputStream other) throws IOException {
-        Path borrowed = Files.createTempDirectory("systole-history");
-        Path file = new JournalFiles(borrowed).file(earliest());
+
         try (var journal = new Journal(folder, kept)) {
-            Files.copy(other, file);
-            new JournalReader(borrowed)
+            new JournalCopy((_, _) -> other.readAllBytes())
                     .between(
                             earliest(),
                             latest(),
@@ -67,9 +64,6 @@ public record JournalGap(Instant from, Version before, Instant until, Version af
                             });
         } catch (UncheckedIOException full) {
             throw full.getCause();
-        } finally {
-            Files.deleteIfExists(file);
-            Files.delete(borrowed);
         }
     }
 

@@ -2,10 +2,13 @@ package io.systole.pacemaker.journal;
 
 import io.systole.cib.document.Element;
 import io.systole.cib.patch.Patch;
+import io.systole.cib.xml.CibWriter;
 import io.systole.cib.xml.XmlTreeReader;
 import io.systole.control.history.CibUpdate;
 import io.systole.control.history.Entry;
 import io.systole.control.history.PastDocuments;
+import io.systole.control.secret.Disclosure;
+import io.systole.control.secret.MaskedDocument;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.StringReader;
@@ -63,16 +66,41 @@ public final class JournalReader implements PastDocuments {
         return gaps;
     }
 
-    /// [JournalGap#fill] reads it.
+    /// [JournalCopy] reads it.
     @Override
-    public void copy(Instant from, Instant until, OutputStream to) throws IOException {
+    public void copy(Instant from, Instant until, Disclosure disclosure, OutputStream to)
+            throws IOException {
+        if (disclosure == Disclosure.MASKED) {
+            copyMasked(from, until, to);
+            return;
+        }
         for (Path file : files.between(from, until).values())
             for (Frame frame : Frame.all(Files.readAllBytes(file))) to.write(frame.bytes().array());
     }
 
-    private static final class Last implements Consumer<Entry> {
+    /// Whole documents only: a patch does not tell which of its values are secret.
+    private void copyMasked(Instant from, Instant until, OutputStream to) throws IOException {
+        var entries = new ArrayList<Entry>();
+        between(from, until, entries::add);
+        try (var packing = new Packing()) {
+            for (Entry entry : entries) {
+                String text =
+                        CibWriter.write(MaskedDocument.of(entry.update().document(), entry.at()));
+                to.write(
+                        new Frame(
+                                        entry.at(),
+                                        entry.update().version(),
+                                        true,
+                                        packing.pack(text, true))
+                                .bytes()
+                                .array());
+            }
+        }
+    }
+
+    static final class Last implements Consumer<Entry> {
         private final Instant moment;
-        private Optional<Entry> entry = Optional.empty();
+        Optional<Entry> entry = Optional.empty();
 
         Last(Instant moment) {
             this.moment = moment;
@@ -85,9 +113,13 @@ public final class JournalReader implements PastDocuments {
     }
 
     private static void read(Path file, Consumer<Entry> reader) throws IOException {
+        read(Frame.all(Files.readAllBytes(file)), file.toString(), reader);
+    }
+
+    static void read(List<Frame> frames, String file, Consumer<Entry> reader) throws IOException {
         try (var packing = new Packing()) {
             Optional<Element> document = Optional.empty();
-            for (Frame frame : Frame.all(Files.readAllBytes(file))) {
+            for (Frame frame : frames) {
                 Element written = parsed(packing.unpack(frame.packed(), frame.isWhole()), file);
                 Optional<CibUpdate> update =
                         frame.isWhole()
@@ -110,8 +142,8 @@ public final class JournalReader implements PastDocuments {
                                 : Optional.empty());
     }
 
-    private static Element parsed(String text, Path file) throws IOException {
-        return switch (XmlTreeReader.parseWithComments(new StringReader(text), file.toString())) {
+    private static Element parsed(String text, String file) throws IOException {
+        return switch (XmlTreeReader.parseWithComments(new StringReader(text), file)) {
             case XmlTreeReader.Parsed.Tree(var root) -> root;
             case XmlTreeReader.Parsed.Broken(var problem) ->
                     throw new IOException(problem.toString());

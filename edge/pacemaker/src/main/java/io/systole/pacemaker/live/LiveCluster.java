@@ -10,6 +10,7 @@ import io.systole.control.MigrationProgress;
 import io.systole.control.PastFencing;
 import io.systole.control.history.CibUpdate;
 import io.systole.control.quorum.Votes;
+import io.systole.control.secret.Secrets;
 import io.systole.model.NodeName;
 import io.systole.pacemaker.progress.ReportedMigrations;
 import io.systole.pacemaker.tools.CorosyncVotes;
@@ -50,6 +51,7 @@ public final class LiveCluster implements Cluster, AutoCloseable {
     private final List<Consumer<Element>> listeners = new CopyOnWriteArrayList<>();
     private final DaemonReports.Cache reports = new DaemonReports.Cache();
     private final CibWatch watch;
+    private volatile Runnable guard = () -> {};
 
     private LiveCluster(Consumer<CibUpdate> recorder) {
         this.recorder = recorder;
@@ -72,6 +74,12 @@ public final class LiveCluster implements Cluster, AutoCloseable {
                 Reason.NO_CLUSTER,
                 "No cluster answers on this host: %s. Is Pacemaker running (systemctl status pacemaker)? Only root and members of the group haclient may ask it."
                         .formatted(trouble));
+    }
+
+    /// @param check runs before each change, fencing and clean-up, and throws to prevent it
+    public LiveCluster guardedBy(Runnable check) {
+        guard = check;
+        return this;
     }
 
     private void updated(CibUpdate update) {
@@ -107,6 +115,7 @@ public final class LiveCluster implements Cluster, AutoCloseable {
 
     /// Returns when the change can be seen in the document.
     private Optional<String> change(Element basis, Element changed, Optional<String> user) {
+        guard.run();
         for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
             Element now = document();
             if (!CibDocument.isSame(basis, now))
@@ -121,7 +130,10 @@ public final class LiveCluster implements Cluster, AutoCloseable {
                 latest.await(it -> Version.of(it).compareTo(version.next()) >= 0, ARRIVAL);
                 return Optional.empty();
             } catch (ToolException problem) {
-                if (problem.reason() != Reason.OUTDATED) return Optional.of(problem.getMessage());
+                if (problem.reason() != Reason.OUTDATED)
+                    return Optional.of(
+                            Secrets.of(now, changed)
+                                    .maskedIn(String.valueOf(problem.getMessage())));
                 latest.await(it -> !Version.of(it).equals(version), ARRIVAL);
             }
         }
@@ -191,7 +203,8 @@ public final class LiveCluster implements Cluster, AutoCloseable {
         void make() throws ToolException;
     }
 
-    private static Optional<String> refusal(Request request) {
+    private Optional<String> refusal(Request request) {
+        guard.run();
         try {
             request.make();
             return Optional.empty();

@@ -10,6 +10,7 @@ import io.systole.cib.patch.Patch;
 import io.systole.cib.xml.XmlTreeReader;
 import io.systole.control.history.CibUpdate;
 import io.systole.control.history.ClusterHistory;
+import io.systole.control.secret.Disclosure;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -18,6 +19,7 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -188,7 +190,7 @@ class JournalTest {
         assertEquals(minute(6), gap.until());
 
         var copy = new ByteArrayOutputStream();
-        new JournalReader(otherFolder).copy(gap.earliest(), gap.latest(), copy);
+        new JournalReader(otherFolder).copy(gap.earliest(), gap.latest(), Disclosure.SHOWN, copy);
         gap.fill(folder, Journal.USUALLY_KEPT, new ByteArrayInputStream(copy.toByteArray()));
 
         assertEquals(List.of(), reader.gaps());
@@ -209,5 +211,18 @@ class JournalTest {
             journal.write(minute(2), new CibUpdate(known.document(), Optional.empty()));
         }
         assertEquals(List.of(), ClusterHistory.of(reader, NOON, minute(60)).decisions());
+    }
+
+    @Test
+    void onlyItsOwnerCanReadAJournalAlsoAnOldOne() throws IOException {
+        Path old = Files.createFile(folder.resolve("2026-01-04T12-00-00.000Z.journal"));
+        Files.setPosixFilePermissions(old, PosixFilePermissions.fromString("rw-r-----"));
+        try (var journal = journal()) {
+            journal.write(NOON, latest);
+        }
+        for (Path file : List.of(old, folder.resolve("2026-01-05T12-00-00.000Z.journal")))
+            assertEquals(
+                    "rw-------",
+                    PosixFilePermissions.toString(Files.getPosixFilePermissions(file)));
     }
 }

@@ -2,6 +2,7 @@ package io.systole.hosts.operator;
 
 import static io.systole.hosts.cluster.Await.until;
 
+import io.systole.hosts.machine.Command;
 import io.systole.hosts.machine.Host;
 import io.systole.operator.signin.PasswordCheck;
 import java.util.ArrayList;
@@ -65,6 +66,13 @@ public final class Systoled implements AutoCloseable {
     /// What the command line answers on this host.
     public String systole(String arguments) {
         return host.run(command(io.systole.cli.Main.class) + " " + arguments);
+    }
+
+    /// The same for another user than root.
+    public Command systoleAs(String user, String arguments) {
+        return host.attempt(
+                "setpriv --reuid %1$s --regid %1$s --init-groups %2$s %3$s"
+                        .formatted(user, command(io.systole.cli.Main.class), arguments));
     }
 
     private String command(Class<?> program) {

@@ -1,8 +1,7 @@
-package io.systole.operator.signin;
+package io.systole.control.access;
 
 import io.systole.cib.document.Element;
 import io.systole.control.CibDocument;
-import io.systole.http.SignIn.Role;
 import io.systole.model.LenientParser;
 import java.util.List;
 import java.util.Set;
@@ -10,33 +9,43 @@ import java.util.stream.Collectors;
 
 /// What the cluster's access control lists (ACLs) let a user do.
 ///
-/// API and page show a cluster as a whole. So a user is refused if the lists hide a part of it, for example passwords. A user who
+/// Command line, API and page show a cluster as a whole. So a user is refused if the lists hide a part of it, for example passwords. A user who
 /// may change only a part of it changes nothing here: each change raises the version of the whole document.
-final class AccessRights {
-    private static final Set<String> ALL = Set.of("/cib", "//cib");
+public final class AccessRights {
+    private static final Set<String> ALL = Set.of("/cib", "//cib", "/*");
 
     /// Pacemaker does not apply the lists to them.
     private static final Set<String> ALMIGHTY = Set.of("root", "hacluster");
 
     private AccessRights() {}
 
+    public static boolean isAlmighty(String user) {
+        return ALMIGHTY.contains(user);
+    }
+
     /// Whether the lists are in use, and hold for this user.
     static boolean restrict(Element document, String user) {
-        return !ALMIGHTY.contains(user)
+        return !isAlmighty(user)
                 && CibDocument.option(document, "enable-acl")
                         .filter(LenientParser::isTrue)
                         .isPresent();
     }
 
+    /// @param document whole, or as Pacemaker shows it to this user
     /// @param groups of the user
-    static Role of(Element document, String user, Set<String> groups) {
+    public static UserRole of(Element document, String user, Set<String> groups) {
+        if (isAlmighty(user)) return UserRole.OPERATOR;
+        // Each document has this section, unless the lists hide it.
+        if (document.child("configuration").flatMap(it -> it.child("crm_config")).isEmpty())
+            return UserRole.EXCLUDED;
+        if (!restrict(document, user)) return UserRole.OPERATOR;
         List<Element> permissions = permissions(document, user, groups);
         boolean seesAll =
                 permissions.stream().noneMatch(it -> isOf(it, "deny"))
                         && permissions.stream().anyMatch(AccessRights::isAll);
-        if (!seesAll) return Role.EXCLUDED;
+        if (!seesAll) return UserRole.EXCLUDED;
         boolean mayChangeAll = permissions.stream().anyMatch(it -> isOf(it, "write") && isAll(it));
-        return mayChangeAll ? Role.OPERATOR : Role.VIEWER;
+        return mayChangeAll ? UserRole.OPERATOR : UserRole.VIEWER;
     }
 
     private static boolean isOf(Element permission, String kind) {
@@ -44,7 +53,9 @@ final class AccessRights {
     }
 
     private static boolean isAll(Element permission) {
-        return ALL.contains(permission.attribute("xpath", ""));
+        return ALL.contains(permission.attribute("xpath", "").strip())
+                || (permission.attribute("object-type", "").equals("cib")
+                        && permission.attribute("attribute").isEmpty());
     }
 
     private static List<Element> permissions(Element document, String user, Set<String> groups) {
@@ -56,8 +67,8 @@ final class AccessRights {
         Set<String> roles =
                 lists.stream()
                         .filter(list ->
-                                list.is("acl_target") && name(list).equals(user)
-                                        || list.is("acl_group") && groups.contains(name(list)))
+                                (list.is("acl_target") && name(list).equals(user))
+                                        || (list.is("acl_group") && groups.contains(name(list))))
                         .flatMap(list -> list.children("role"))
                         .map(Element::id)
                         .collect(Collectors.toSet());

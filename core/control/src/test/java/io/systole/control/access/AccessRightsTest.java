@@ -1,4 +1,4 @@
-package io.systole.operator.signin;
+package io.systole.control.access;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.cib.document.Element;
 import io.systole.cib.xml.XmlTreeReader;
-import io.systole.http.SignIn.Role;
 import java.io.StringReader;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -25,7 +24,9 @@ class AccessRightsTest {
                 <acl_target id='carl'><role id='see'/><role id='configure'/></acl_target>
                 <acl_target id='dora'><role id='all'/><role id='no-secrets'/></acl_target>
                 <acl_target id='emil'><role id='configure'/></acl_target>
-                <acl_group id='staff'><role id='see'/></acl_group>
+                <acl_target id='gina'><role id='by-type'/></acl_target>
+                  <acl_role id='by-type'><acl_permission kind='write' object-type='cib'/></acl_role>
+                  <acl_group id='staff'><role id='see'/></acl_group>
                 <acl_role id='all'><acl_permission kind='write' xpath='/cib'/></acl_role>
                 <acl_role id='see'><acl_permission kind='read' xpath='/cib'/></acl_role>
                 <acl_role id='configure'><acl_permission kind='write' xpath='//configuration'/></acl_role>
@@ -44,9 +45,11 @@ class AccessRightsTest {
         "carl, VIEWER",
         "dora, EXCLUDED",
         "emil, EXCLUDED",
-        "fred, VIEWER"
+        "fred, VIEWER",
+        "gina, OPERATOR",
+        "hugo, EXCLUDED"
     })
-    void whoMaySeeAllIsLetInAndWhoMayChangeAllMayChange(String user, Role role) {
+    void whoMaySeeAllIsLetInAndWhoMayChangeAllMayChange(String user, UserRole role) {
         Set<String> groups = user.equals("fred") ? Set.of("haclient", "staff") : Set.of("haclient");
         assertEquals(role, AccessRights.of(document("true"), user, groups), user);
     }
@@ -57,5 +60,13 @@ class AccessRightsTest {
         assertFalse(AccessRights.restrict(document("true"), "hacluster"));
         assertFalse(AccessRights.restrict(document("true"), "root"));
         assertFalse(AccessRights.restrict(document("false"), "anna"));
+    }
+
+    @Test
+    void whoCannotSeeWhetherTheListsHoldIsExcluded() {
+        Element shown =
+                Element.of("cib")
+                        .adding(Element.of("configuration").adding(Element.of("resources")));
+        assertEquals(UserRole.EXCLUDED, AccessRights.of(shown, "anna", Set.of("haclient")));
     }
 }

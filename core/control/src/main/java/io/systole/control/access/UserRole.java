@@ -1,0 +1,23 @@
+package io.systole.control.access;
+
+/// What a user may do.
+public enum UserRole {
+    /// Sees nothing: the cluster's access control lists (ACLs) hide a part of it from this user, and Systole shows it as a whole.
+    EXCLUDED,
+    /// Sees everything, and changes nothing.
+    VIEWER,
+    /// May change the cluster.
+    OPERATOR;
+
+    /// What an excluded user can do.
+    public static final String REMEDY = "Ask for a role that may read /cib, without exceptions.";
+
+    public static String whyNotSee(String user) {
+        return "The ACLs of the cluster hide a part of it from %s, and here it is shown as a whole."
+                .formatted(user);
+    }
+
+    public static String whyNotChange(String user) {
+        return user + " may see the cluster, but not change it.";
+    }
+}

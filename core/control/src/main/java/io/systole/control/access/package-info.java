@@ -1,0 +1,5 @@
+/// Who may see a cluster, and who may change it.
+@NullMarked
+package io.systole.control.access;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,54 @@
+package io.systole.scheduler;
+
+import io.systole.cib.Cib;
+import io.systole.model.Policy;
+import io.systole.scheduler.drift.UnfencingDigests;
+import io.systole.scheduler.inventory.Inventory;
+import io.systole.scheduler.situation.Situation;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+
+/// How the digests of recorded operations change when values of parameters are replaced.
+public final class ReplacedDigests {
+    private static final Pattern DIGEST = Pattern.compile("[0-9a-f]{32}");
+
+    private ReplacedDigests() {}
+
+    /// For each digest that fits the first document, the one that fits the second.
+    public static Map<String, String> between(Cib original, Cib replaced, Instant now) {
+        var others = expected(replaced, now);
+        var digests = new LinkedHashMap<String, String>();
+        expected(original, now)
+                .forEach((place, own) -> {
+                    List<String> other = others.getOrDefault(place, own);
+                    for (int at = 0; at < Math.min(own.size(), other.size()); at++)
+                        digests.put(own.get(at), other.get(at));
+                });
+        return digests;
+    }
+
+    private static Map<String, List<String>> expected(Cib cib, Instant now) {
+        var situation = Situation.interpret(Inventory.expand(cib, now, Policy.PACEMAKER));
+        var digests = new LinkedHashMap<String, List<String>>();
+        for (var history : situation.histories())
+            for (var entry : history.entries())
+                digests.put(
+                        history.node().name() + " " + entry.attribute("id", ""),
+                        situation.digests().expected(history.resource(), history.node(), entry));
+        var unfencing = new UnfencingDigests(situation);
+        for (var node : situation.inventory().nodes()) {
+            var summary = unfencing.of(node);
+            digests.put(
+                    node.name().value(),
+                    DIGEST.matcher(summary.all() + summary.secure())
+                            .results()
+                            .map(MatchResult::group)
+                            .toList());
+        }
+        return digests;
+    }
+}

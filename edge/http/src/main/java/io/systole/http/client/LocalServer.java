@@ -1,0 +1,88 @@
+package io.systole.http.client;
+
+import io.systole.control.secret.Disclosure;
+import io.systole.http.client.RemoteException.Reason;
+import io.systole.http.json.JsonReader;
+import io.systole.http.json.MalformedJson;
+import java.io.IOException;
+import java.net.UnixDomainSocketAddress;
+import java.nio.channels.Channels;
+import java.nio.channels.SocketChannel;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+
+/// The daemon of this host, which knows by its socket who asks. The JDK's HTTP client can't use such a socket.
+public record LocalServer(Path socket) {
+    public static final Path USUAL_SOCKET = Path.of("/run/systole/api.sock");
+
+    private static final long PATIENCE_SECONDS = 30;
+
+    /// @throws RemoteException if the user may not even see the cluster
+    public boolean mayChange() throws IOException {
+        return Boolean.TRUE.equals(json(get("/v1/session")).get("mayChange"));
+    }
+
+    /// A copy of the journal of a time, with its secrets.
+    ///
+    /// @throws RemoteException if the user may not see the cluster
+    public byte[] journal(Instant from, Instant until) throws IOException {
+        return get(
+                "/v1/journal?from=%s&until=%s&%s"
+                        .formatted(from, until, RemoteCluster.query(Disclosure.SHOWN)));
+    }
+
+    private byte[] get(String path) throws IOException {
+        String answer = new String(exchange(path), StandardCharsets.ISO_8859_1);
+        int end = answer.indexOf("\r\n\r\n");
+        if (end < 0) throw new IOException("systoled gave no answer");
+        byte[] body = answer.substring(end + 4).getBytes(StandardCharsets.ISO_8859_1);
+        return switch (answer.split(" ", 3)[1]) {
+            case "200" -> body;
+            case "401" ->
+                    throw new RemoteException(
+                            Reason.NOT_ALLOWED,
+                            "Only root and members of the group haclient may do this.");
+            case "403" ->
+                    throw new RemoteException(
+                            Reason.NOT_ALLOWED,
+                            json(body).get("detail") + " " + json(body).get("remedy"));
+            default -> throw new IOException(String.valueOf(json(body).get("detail")));
+        };
+    }
+
+    /// In HTTP 1.0 an answer comes in one piece, and ends with the connection.
+    private byte[] exchange(String path) throws IOException {
+        try (var channel = SocketChannel.open(UnixDomainSocketAddress.of(socket))) {
+            CompletableFuture.delayedExecutor(PATIENCE_SECONDS, TimeUnit.SECONDS)
+                    .execute(() -> giveUp(channel));
+            Channels.newOutputStream(channel)
+                    .write(
+                            ("GET " + path + " HTTP/1.0\r\nHost: localhost\r\n\r\n")
+                                    .getBytes(StandardCharsets.UTF_8));
+            return Channels.newInputStream(channel).readAllBytes();
+        }
+    }
+
+    private static void giveUp(SocketChannel channel) {
+        try {
+            channel.close();
+        } catch (IOException gone) {
+            // Then nobody waits for it any more.
+        }
+    }
+
+    private static Map<?, ?> json(byte[] body) throws IOException {
+        try {
+            return JsonReader.read(new String(body, StandardCharsets.UTF_8))
+                            instanceof Map<?, ?> members
+                    ? members
+                    : Map.of();
+        } catch (MalformedJson wrong) {
+            throw new IOException("the answer of systoled can't be read", wrong);
+        }
+    }
+}

@@ -1,0 +1,44 @@
+package io.systole.pacemaker.journal;
+
+import io.systole.control.history.Entry;
+import io.systole.control.history.PastDocuments;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/// A journal that somebody else reads for us: the daemon of this host, or that of another.
+public record JournalCopy(Source source) implements PastDocuments {
+    @FunctionalInterface
+    public interface Source {
+        /// What [JournalReader#copy] writes.
+        byte[] copy(Instant from, Instant until) throws IOException;
+    }
+
+    @Override
+    public Optional<Entry> at(Instant moment) throws IOException {
+        return at(moment, source.copy(moment, moment));
+    }
+
+    private static Optional<Entry> at(Instant moment, byte[] copy) throws IOException {
+        var last = new JournalReader.Last(moment);
+        JournalReader.read(
+                Frame.all(copy).stream().takeWhile(frame -> !frame.at().isAfter(moment)).toList(),
+                "the copy",
+                last);
+        return last.entry;
+    }
+
+    @Override
+    public void between(Instant from, Instant until, Consumer<Entry> reader) throws IOException {
+        byte[] copy = source.copy(from, until);
+        at(from, copy).ifPresent(reader);
+        JournalReader.read(
+                Frame.all(copy),
+                "the copy",
+                entry -> {
+                    if (entry.at().isAfter(from) && !entry.at().isAfter(until))
+                        reader.accept(entry);
+                });
+    }
+}
