@@ -1,5 +1,8 @@
 package io.systole.scheduler;
 
+import java.util.List;
+import io.systole.scheduler.check.CheckedGraph;
+import io.systole.scheduler.check.Breach;
 import io.systole.cib.Cib;
 import io.systole.model.Policy;
 import io.systole.scheduler.graph.ControllerGraph;
@@ -10,27 +13,28 @@ import java.time.Instant;
 public final class LiveScheduler {
     private LiveScheduler() {}
 
-    /// @param schedule what is to be done, and why
-    /// @param graph    its graph in the form that the controller needs
-    public record Decision(Schedule schedule, TransitionGraph graph) {}
+    /// @param schedule  what is to be done, and why
+    /// @param graph     its graph in the form that the controller needs
+    /// @param prevented harm for which the plan check has left steps out of the graph
+    /// @param accepted  harm that remains in it, because a recovery needs those steps
+    public record Decision(Schedule schedule, TransitionGraph graph, List<Breach> prevented, List<Breach> accepted) {}
 
     /// @param transition the number of the transition, a new one for each decision
     /// @param featureSet the version of the controller
     public static Decision decide(
             Cib cib, Instant now, Policy policy, int transition, String featureSet) {
         Schedule schedule = Scheduler.scheduleLive(cib, now, policy);
-        TransitionGraph graph =
-                switch (policy) {
-                    case PACEMAKER -> schedule.graph();
-                    case CONTINUITY ->
-                            ControllerGraph.withFencingFirst(graphOrCleanUp(schedule), now);
-                };
-        return new Decision(schedule, ControllerGraph.of(graph, transition, featureSet));
-    }
+        CheckedGraph checked = switch (policy) {
+case PACEMAKER -> new CheckedGraph(schedule.graph(), List.of(), List.of());
+case CONTINUITY -> schedule.checkedGraph(); };
+TransitionGraph graph = switch (policy) {
+case PACEMAKER -> checked.graph();
+case CONTINUITY -> ControllerGraph.withFencingFirst(schedule.graph().hasWork() ? checked.graph() : cleanUp(schedule), now); };
+return new Decision(schedule, ControllerGraph.of(graph, transition, featureSet), checked.prevented(), checked.accepted());
+}
 
-    private static TransitionGraph graphOrCleanUp(Schedule schedule) {
-        if (schedule.graph().hasWork()) return schedule.graph();
-        var cleanUp = Scheduler.cleanUp(schedule.situation(), schedule.assignment());
-        return cleanUp.isEmpty() ? schedule.graph() : cleanUp;
+private static TransitionGraph cleanUp(Schedule schedule) {
+var cleanUp = Scheduler.cleanUp(schedule.situation(), schedule.assignment());
+return cleanUp.isEmpty() ? schedule.graph() : cleanUp;
     }
 }

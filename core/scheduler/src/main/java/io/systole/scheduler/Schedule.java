@@ -1,5 +1,10 @@
 package io.systole.scheduler;
 
+import java.util.List;
+import io.systole.scheduler.constraint.Constraints;
+import io.systole.scheduler.check.CheckedGraph;
+import io.systole.scheduler.check.PlanCheck;
+import io.systole.scheduler.check.Breach;
 import io.systole.scheduler.explain.Explanation;
 import io.systole.scheduler.graph.GraphPictureWriter;
 import io.systole.scheduler.outage.ImpactReport;
@@ -15,17 +20,18 @@ import org.jspecify.annotations.Nullable;
 /// A plan as a transition graph, with its reasons and its impact.
 public final class Schedule {
     private final Situation situation;
+private final Constraints constraints;
     private final CandidatePlan candidate;
     private final Supplier<TransitionGraph> graphSupplier;
     private final Explanation explanation;
     private @Nullable TransitionGraph graph;
 
     Schedule(
-            Situation situation,
+            Situation situation, Constraints constraints,
             CandidatePlan candidate,
             Supplier<TransitionGraph> graphSupplier,
             Explanation explanation) {
-        this.situation = situation;
+        this.situation = situation; this.constraints = constraints;
         this.candidate = candidate;
         this.graphSupplier = graphSupplier;
         this.explanation = explanation;
@@ -35,6 +41,16 @@ public final class Schedule {
     public TransitionGraph graph() {
         if (graph == null) graph = graphSupplier.get();
         return graph;
+    }
+
+    /// The harm that the graph may do. Under `continuity` there is none, unless the planner has a fault.
+    public List<Breach> breaches() {
+        return PlanCheck.breaches(situation, constraints, graph());
+    }
+
+    /// The graph without the steps that may do harm.
+    CheckedGraph checkedGraph() {
+        return CheckedGraph.of(situation, constraints, graph());
     }
 
     /// The graph as a diagram, with the actions that were left out of it.

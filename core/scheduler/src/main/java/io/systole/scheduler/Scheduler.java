@@ -96,7 +96,7 @@ public final class Scheduler {
                     case CONTINUITY -> withoutStuckActions(settled, situation, constraints, drift);
                 };
         return new Schedule(
-                situation,
+                situation, constraints,
                 candidate,
                 () -> GraphWriter.write(candidate.plan(), situation, candidate.assignment()),
                 Explanation.of(

@@ -43,6 +43,8 @@ final class Tables {
                     drift        | inventory situation
                     observe      | inventory migrationhistory situation drift
                     constraint   | inventory situation
+                    check        | inventory migrationhistory situation constraint
+                    need         | inventory situation constraint
                     placement    | inventory situation
                     preference   | inventory migrationhistory situation constraint placement
                     capacity     | inventory situation placement
@@ -57,10 +59,10 @@ final class Tables {
                     notification | inventory situation placement plan
                     remote       | inventory situation placement plan
                     fencing      | inventory situation placement plan drift
-                    ordering     | inventory migrationhistory situation constraint placement plan
+                    ordering     | inventory migrationhistory situation constraint need placement plan
                     graph        | inventory situation placement plan
                     outage       | inventory migrationhistory situation constraint drift placement plan
-                    hold         | inventory migrationhistory situation constraint drift placement plan outage
+                    hold         | inventory migrationhistory situation constraint need drift placement plan outage
                     obstacle     | inventory situation placement plan
                     explain      | inventory situation drift observe placement plan obstacle
                     .            | *

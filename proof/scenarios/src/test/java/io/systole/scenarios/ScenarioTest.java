@@ -1,5 +1,6 @@
 package io.systole.scenarios;
 
+import static java.util.stream.Collectors.joining;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
@@ -55,7 +56,11 @@ class ScenarioTest {
         return switch (CibReader.read(cluster.document(), scenario.name())) {
             case ReadResult.Refused(var problems) -> throw new AssertionError(problems.toString());
             case ReadResult.Read(var cib) ->
-                    PlanText.tell(Scheduler.schedule(cib, NOW, cluster.policy()));
+                    {
+var schedule = Scheduler.schedule(cib, NOW, cluster.policy());
+var harm = schedule.breaches().stream().map(it -> "\nharm: " + it.words());
+yield PlanText.tell(schedule) + harm.collect(joining());
+}
         };
     }
 }

@@ -8,10 +8,10 @@ record Breach(Promise promise, String resource, String how) {
         DEPENDANTS_KEEP_RUNNING(
                 "a resource is not interrupted if its dependencies stay or migrate live"),
         EVACUATED("a healthy resource leaves a reachable node before that is fenced"),
-        NEVER_TWICE("nothing runs twice, in whatever order the plan is carried out"),
+        HARMLESS("the plan check finds nothing"),
         APART("resources that must not share a node never do"),
         CAPACITY("no node ever exceeds its capacity"),
-        DEPENDENCY_KEPT("a dependency is not stopped while a resource on its node uses it"),
+        
         COMPLETE("every plan can be completed");
 
         private final String text;

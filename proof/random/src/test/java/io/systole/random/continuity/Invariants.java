@@ -60,7 +60,8 @@ public final class Invariants {
         this.judge = new ImpactJudge(facts, changes, schedule);
         facts.primitives().forEach(this::checkInterruption);
         new SafetyChecks(facts, changes, breaches::add).check();
-        checkCompletion();
+        for (var harm : schedule.breaches()) breaches.add(new Breach(Promise.HARMLESS, harm.step().key(), harm.words()));
+checkCompletion();
     }
 
     public static Invariants check(Cib cib, Instant now, Schedule schedule) {

@@ -18,73 +18,28 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/// Checks what must not happen while a plan is carried out, in any order that the graph allows.
+/// Checks separation and capacity while a plan is carried out, in any order that the graph allows.
 final class SafetyChecks {
     private final DocumentFacts facts;
     private final PlannedChanges changes;
     private final Consumer<Breach> found;
-    private final ResourceDependencies needs;
+    
 
     SafetyChecks(DocumentFacts facts, PlannedChanges changes, Consumer<Breach> found) {
         this.facts = facts;
         this.changes = changes;
         this.found = found;
-        this.needs = new ResourceDependencies(facts);
+        
     }
 
     void check() {
-        for (Primitive resource : facts.primitives()) {
-            boolean counts =
-                    resource.isUnique() && !resource.isFenceDevice() && !resource.isConnection();
-            if (counts) neverTwice(resource);
-        }
-        facts.primitives().forEach(this::keepsDependencies);
+        
         for (Primitive resource : facts.primitives())
             for (Colocation colocation : facts.constraints().withThis(resource))
                 checkSeparation(colocation);
         if (facts.situation().inventory().options().placement() != PlacementStrategy.DEFAULT) {
             for (Node node : facts.situation().inventory().nodes()) checkCapacity(node);
         }
-    }
-
-    // ---- Never twice.
-
-    /// A resource may start only after it has left every other node, in every order.
-    private void neverTwice(Primitive resource) {
-        if (facts.of(resource).pending().isPresent() || resource.isRemoved()) return;
-        for (Step start : changes.all(resource, Task.START)) {
-            for (Node home : facts.of(resource).active()) {
-                if (PlannedChanges.isOn(start, home) || !isChecked(resource, home)) continue;
-                if (leaves(resource, home).stream().noneMatch(it -> changes.isBefore(it, start)))
-                    found.accept(
-                            new Breach(
-                                    Promise.NEVER_TWICE,
-                                    resource.id(),
-                                    "is active on %s and may start on %s before it has left"
-                                            .formatted(home, start.target().orElseThrow().name())));
-            }
-        }
-        var starts = new ArrayList<>(changes.all(resource, Task.START));
-        for (Step one : starts)
-            for (Step other : starts)
-                if (one.id() < other.id())
-                    found.accept(
-                            new Breach(Promise.NEVER_TWICE, resource.id(), "is started twice"));
-    }
-
-    /// If fencing is disabled, or the resource does not require it, its owner has accepted that it may still run on a lost node.
-    private boolean isChecked(Primitive resource, Node home) {
-        boolean sound = facts.isReachable(home) && !facts.situation().of(home).unclean();
-        return home.isClusterNode() && (sound || facts.mustBeFenced(resource));
-    }
-
-    /// The steps that end its presence on the node, each by itself.
-    private List<Step> leaves(Primitive resource, Node node) {
-        var ends = new ArrayList<Step>();
-        changes.find(resource, Task.STOP, node).ifPresent(ends::add);
-        changes.find(resource, Task.MIGRATE_TO, node).ifPresent(ends::add);
-        changes.fencing(node).ifPresent(ends::add);
-        return ends;
     }
 
     /// The steps by which it arrives on the node: from the first one on it needs capacity there and may meet others.
@@ -105,39 +60,6 @@ final class SafetyChecks {
             ends.addAll(changes.all(resource, Task.MIGRATE_FROM));
         changes.fencing(node).ifPresent(ends::add);
         return ends;
-    }
-
-    // ---- Dependencies.
-
-    /// Stopping a file system ends whatever uses it, so its users must have left before, in every order. If the dependency leaves
-    /// the node for good, that is a matter of colocations, not of orderings.
-    private void keepsDependencies(Primitive user) {
-        var home = facts.home(user);
-        var activity = facts.of(user);
-        if (home.isEmpty() || !activity.managed() || activity.blocked()) return;
-        if (activity.role() == Role.UNPROMOTED)
-            return; // some needs are only those of a promoted instance
-        var gone = new ArrayList<>(goneFrom(user, home.get()));
-        changes.find(user, Task.DEMOTE, home.get()).ifPresent(gone::add);
-        for (var need : needs.of(user)) {
-            boolean canDoWithout =
-                    need.of().size() > need.atLeast()
-                            || facts.constraints().onMove(need.by(), user) == OnMove.KEEP;
-            if (canDoWithout) continue;
-            for (Primitive used : need.of()) {
-                boolean isBeside = facts.of(used).active().equals(List.of(home.get()));
-                if (!isBeside || !changes.all(used, Task.MIGRATE_FROM).isEmpty()) continue;
-                var stop = changes.find(used, Task.STOP, home.get());
-                if (stop.isEmpty() || !changes.includes(used, Task.START, home.get())) continue;
-                if (gone.stream().noneMatch(it -> changes.isBefore(it, stop.get())))
-                    found.accept(
-                            new Breach(
-                                    Promise.DEPENDENCY_KEPT,
-                                    user.id(),
-                                    "uses %s (%s), which is stopped on %s while it runs"
-                                            .formatted(used.id(), need.by(), home.get())));
-            }
-        }
     }
 
     // ---- Apart.

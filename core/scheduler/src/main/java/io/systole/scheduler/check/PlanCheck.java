@@ -1,0 +1,146 @@
+package io.systole.scheduler.check;
+
+import io.systole.model.Task;
+import io.systole.scheduler.check.Copies.Copy;
+import io.systole.scheduler.check.Requirements.Kind;
+import io.systole.scheduler.check.Requirements.Requirement;
+import io.systole.scheduler.constraint.Constraints;
+import io.systole.scheduler.situation.Situation;
+import io.systole.transition.Step;
+import io.systole.transition.TransitionGraph;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/// Checks three promises, for every order in which the steps of a graph may run and every step that may fail:
+///
+/// 1. Nothing is stopped or demoted beneath a resource that goes on and needs it.
+/// 2. Nothing starts or arrives before what it needs is ready.
+/// 3. Nothing is active twice.
+public final class PlanCheck {
+    private final Situation situation;
+    private final Copies copies;
+    private final StepOrder order;
+    private final List<Breach> breaches = new ArrayList<>();
+
+    private PlanCheck(Situation situation, TransitionGraph graph) {
+        this.situation = situation;
+        this.copies = new Copies(situation, graph);
+        this.order = new StepOrder(graph);
+    }
+
+    public static List<Breach> breaches(Situation situation, Constraints constraints, TransitionGraph graph) {
+        if (!graph.hasWork()) return List.of();
+        var check = new PlanCheck(situation, graph);
+        var requirements = new Requirements(situation.inventory(), constraints);
+        for (Copy copy : check.copies.all()) {
+            for (Requirement need : requirements.of(copy.resource)) {
+                var used = need.anyOf().stream().flatMap(id -> check.copies.of(id).stream()).toList();
+                check.keeps(copy, need, used);
+                check.startsWhenReady(copy, need, used);
+                check.arrivesWhenReady(copy, need, used);
+            }
+            check.isAlone(copy);
+        }
+        return List.copyOf(check.breaches);
+    }
+
+    private void keeps(Copy user, Requirement need, List<Copy> used) {
+        if (need.kind() == Kind.TO_START || !user.isUp(need.whenPromoted()) || !mayGoOn(user)) return;
+        for (Copy copy : used) {
+            if (!copy.isUp(need.promoted())) continue;
+            copy.down(need.promoted())
+                    .filter(step -> isMissed(copy, step, user, need, used))
+                    .ifPresent(step -> breaches.add(
+                            new Breach.TakenAway(step, user.resource.baseId(), user.node.name(), need.constraint())));
+        }
+    }
+
+    /// A shutdown is consent to the end of what the cluster can't stop itself.
+    private boolean mayGoOn(Copy user) {
+        var node = situation.of(user.node);
+        var activity = situation.of(user.resource);
+        if (node.shuttingDown() && (!activity.managed() || activity.blocked())) return false;
+        return node.isClean() || (node.online() && user.departure().isPresent());
+    }
+
+    private boolean isMissed(Copy copy, Step down, Copy user, Requirement need, List<Copy> used) {
+        Optional<Step> end = user.down(need.whenPromoted());
+        if (order.precedes(end, down)) return false;
+        boolean isBeneath = copy.node == user.node && need.anyOf().size() == 1 && !order.precedes(user.departure(), down);
+        boolean hasFailed = situation.of(copy.resource).failed();
+        if (need.kind() == Kind.BESIDE)
+            return isBeneath && end.isEmpty() && !hasFailed && copy.up(need.promoted()).isEmpty()
+                    && !areReady(beside(user, used), need, down);
+        return isBeneath || (!hasFailed && !areReady(used, need, down));
+    }
+
+    private void startsWhenReady(Copy user, Requirement need, List<Copy> used) {
+        var start = user.up(need.whenPromoted());
+        // A start that is under way is only repeated.
+        boolean isUp = user.isUp(need.whenPromoted()) && user.down(need.whenPromoted()).isEmpty();
+        if (start.isEmpty() || isUp || need.kind() == Kind.BESIDE) return;
+        if (!areReady(used, need, start.get()) || (need.minimum() == 1 && comesLate(user, need, used, start.get())))
+            notReady(start.get(), user, need);
+    }
+
+    /// What exists only once can't be on both nodes of a migration: it follows, or migrates itself.
+    private void arrivesWhenReady(Copy user, Requirement need, List<Copy> used) {
+        if (user.arrival().isEmpty() || need.whenPromoted() || need.kind() == Kind.TO_START) return;
+        Step step = user.arrival().get();
+        boolean isCloned = used.stream().anyMatch(it -> it.resource.instanceNumber().isPresent() && !it.resource.isBundled());
+        boolean isMissing =
+                need.kind() == Kind.BESIDE
+                        ? isCloned && !areReady(beside(user, used), need, step) && beside(user, used).stream().allMatch(it -> it.arrival().isEmpty())
+                        : comesLate(user, need, used, step);
+        if (isMissing) notReady(step, user, need);
+    }
+
+    /// Whether the copy on the user's node may be still starting.
+    private boolean comesLate(Copy user, Requirement need, List<Copy> used, Step step) {
+        return need.anyOf().size() == 1
+                && need.kind() == Kind.TO_RUN
+                && beside(user, used).stream().map(it -> it.up(need.promoted())).anyMatch(up -> up.isPresent() && !order.precedes(up, step));
+    }
+
+    private void notReady(Step step, Copy user, Requirement need) {
+        breaches.add(new Breach.NotReady(step, String.join(" or ", need.anyOf()), need.promoted(), user.node.name(), need.constraint()));
+    }
+
+    private static List<Copy> beside(Copy user, List<Copy> used) {
+        return used.stream().filter(it -> it.node == user.node).toList();
+    }
+
+    /// Whether enough copies are surely up while the step runs.
+    private boolean areReady(List<Copy> used, Requirement need, Step step) {
+        int ready = 0;
+        for (Copy copy : used) {
+            boolean lasts = need.kind() == Kind.TO_START
+                    || copy.down(need.promoted()).map(down -> order.precedes(Optional.of(step), down)).orElse(true);
+            if ((copy.isUp(need.promoted()) && lasts) || order.precedes(copy.up(need.promoted()), step)) ready++;
+            if (ready >= need.minimum()) return true;
+        }
+        return false;
+    }
+
+    /// Fence devices and connections do no harm twice, and anonymous instances are meant to run side by side.
+    private void isAlone(Copy copy) {
+        var resource = copy.resource;
+        var start = copy.up(false);
+        if (start.isEmpty() || !resource.isUnique() || resource.isFenceDevice() || resource.isConnection()) return;
+        for (Copy other : copies.of(Requirements.idOf(resource))) {
+            if (other == copy || other.resource != resource) continue;
+            boolean comes = other.up(false).isPresent() || other.arrival().isPresent();
+            if (comes || (other.isUp(false) && !hasEnded(other, start.get())))
+                breaches.add(new Breach.ActiveTwice(start.get(), other.node.name()));
+        }
+    }
+
+    /// Without fencing, or with `requires=quorum`, the administrator accepts that it may still run on a lost node.
+    private boolean hasEnded(Copy copy, Step step) {
+        if (order.precedes(copy.down(false), step) || order.precedes(copies.fencing(copy.node), step)) return true;
+        var node = situation.of(copy.node);
+        boolean needsFencing = situation.inventory().options().fencingEnabled() && copy.resource.options().requires().needsFencing();
+        return !node.isClean() && !(node.unclean() && needsFencing);
+    }
+}

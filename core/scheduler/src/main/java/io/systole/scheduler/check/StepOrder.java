@@ -1,0 +1,45 @@
+package io.systole.scheduler.check;
+
+import io.systole.transition.Step;
+import io.systole.transition.TransitionGraph;
+import io.systole.transition.TransitionGraph.Synapse;
+import io.systole.transition.TransitionRun;
+import java.util.ArrayDeque;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// What a graph guarantees about the order of its steps, whichever of them fail.
+final class StepOrder {
+    private final Map<Integer, Synapse> synapses = new HashMap<>();
+    private final Map<Integer, BitSet> succeeded = new HashMap<>();
+
+    StepOrder(TransitionGraph graph) {
+        for (Synapse synapse : graph.synapses()) synapses.put(synapse.step().id(), synapse);
+    }
+
+    /// Whether there is such a step, and it has succeeded whenever the later one begins.
+    boolean precedes(Optional<Step> earlier, Step later) {
+        return earlier.isPresent()
+                && succeeded.computeIfAbsent(later.id(), this::succeededBefore).get(earlier.get().id());
+    }
+
+    private BitSet succeededBefore(int step) {
+        var found = new BitSet();
+        var seen = new BitSet();
+        var open = new ArrayDeque<>(List.of(step));
+        while (!open.isEmpty()) {
+            Synapse synapse = synapses.get(open.poll());
+            if (synapse == null) continue;
+            for (int input : synapse.inputs()) {
+                // A step of highest priority begins after a failed input, too.
+                if (synapse.priority() < TransitionRun.HIGHEST_PRIORITY) found.set(input);
+                if (!seen.get(input)) open.add(input);
+                seen.set(input);
+            }
+        }
+        return found;
+    }
+}
