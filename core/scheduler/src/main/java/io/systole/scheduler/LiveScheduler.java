@@ -1,13 +1,13 @@
 package io.systole.scheduler;
 
-import java.util.List;
-import io.systole.scheduler.check.CheckedGraph;
-import io.systole.scheduler.check.Breach;
 import io.systole.cib.Cib;
 import io.systole.model.Policy;
+import io.systole.scheduler.check.Breach;
+import io.systole.scheduler.check.CheckedGraph;
 import io.systole.scheduler.graph.ControllerGraph;
 import io.systole.transition.TransitionGraph;
 import java.time.Instant;
+import java.util.List;
 
 /// Schedules for a live cluster, whose transitions Pacemaker's own controller runs.
 public final class LiveScheduler {
@@ -17,24 +17,41 @@ public final class LiveScheduler {
     /// @param graph     its graph in the form that the controller needs
     /// @param prevented harm for which the plan check has left steps out of the graph
     /// @param accepted  harm that remains in it, because a recovery needs those steps
-    public record Decision(Schedule schedule, TransitionGraph graph, List<Breach> prevented, List<Breach> accepted) {}
+    public record Decision(
+            Schedule schedule,
+            TransitionGraph graph,
+            List<Breach> prevented,
+            List<Breach> accepted) {}
 
     /// @param transition the number of the transition, a new one for each decision
     /// @param featureSet the version of the controller
     public static Decision decide(
             Cib cib, Instant now, Policy policy, int transition, String featureSet) {
         Schedule schedule = Scheduler.scheduleLive(cib, now, policy);
-        CheckedGraph checked = switch (policy) {
-case PACEMAKER -> new CheckedGraph(schedule.graph(), List.of(), List.of());
-case CONTINUITY -> schedule.checkedGraph(); };
-TransitionGraph graph = switch (policy) {
-case PACEMAKER -> checked.graph();
-case CONTINUITY -> ControllerGraph.withFencingFirst(schedule.graph().hasWork() ? checked.graph() : cleanUp(schedule), now); };
-return new Decision(schedule, ControllerGraph.of(graph, transition, featureSet), checked.prevented(), checked.accepted());
-}
+        CheckedGraph checked =
+                switch (policy) {
+                    case PACEMAKER -> new CheckedGraph(schedule.graph(), List.of(), List.of());
+                    case CONTINUITY -> schedule.checkedGraph();
+                };
+        TransitionGraph graph =
+                switch (policy) {
+                    case PACEMAKER -> checked.graph();
+                    case CONTINUITY ->
+                            ControllerGraph.withFencingFirst(
+                                    schedule.graph().hasWork()
+                                            ? checked.graph()
+                                            : cleanUp(schedule),
+                                    now);
+                };
+        return new Decision(
+                schedule,
+                ControllerGraph.of(graph, transition, featureSet),
+                checked.prevented(),
+                checked.accepted());
+    }
 
-private static TransitionGraph cleanUp(Schedule schedule) {
-var cleanUp = Scheduler.cleanUp(schedule.situation(), schedule.assignment());
-return cleanUp.isEmpty() ? schedule.graph() : cleanUp;
+    private static TransitionGraph cleanUp(Schedule schedule) {
+        var cleanUp = Scheduler.cleanUp(schedule.situation(), schedule.assignment());
+        return cleanUp.isEmpty() ? schedule.graph() : cleanUp;
     }
 }

@@ -1,10 +1,9 @@
 package io.systole.scheduler;
 
-import java.util.List;
-import io.systole.scheduler.constraint.Constraints;
+import io.systole.scheduler.check.Breach;
 import io.systole.scheduler.check.CheckedGraph;
 import io.systole.scheduler.check.PlanCheck;
-import io.systole.scheduler.check.Breach;
+import io.systole.scheduler.constraint.Constraints;
 import io.systole.scheduler.explain.Explanation;
 import io.systole.scheduler.graph.GraphPictureWriter;
 import io.systole.scheduler.outage.ImpactReport;
@@ -13,6 +12,7 @@ import io.systole.scheduler.situation.Situation;
 import io.systole.transition.GraphPicture;
 import io.systole.transition.TransitionGraph;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -20,18 +20,20 @@ import org.jspecify.annotations.Nullable;
 /// A plan as a transition graph, with its reasons and its impact.
 public final class Schedule {
     private final Situation situation;
-private final Constraints constraints;
+    private final Constraints constraints;
     private final CandidatePlan candidate;
     private final Supplier<TransitionGraph> graphSupplier;
     private final Explanation explanation;
     private @Nullable TransitionGraph graph;
 
     Schedule(
-            Situation situation, Constraints constraints,
+            Situation situation,
+            Constraints constraints,
             CandidatePlan candidate,
             Supplier<TransitionGraph> graphSupplier,
             Explanation explanation) {
-        this.situation = situation; this.constraints = constraints;
+        this.situation = situation;
+        this.constraints = constraints;
         this.candidate = candidate;
         this.graphSupplier = graphSupplier;
         this.explanation = explanation;

@@ -96,7 +96,8 @@ public final class Scheduler {
                     case CONTINUITY -> withoutStuckActions(settled, situation, constraints, drift);
                 };
         return new Schedule(
-                situation, constraints,
+                situation,
+                constraints,
                 candidate,
                 () -> GraphWriter.write(candidate.plan(), situation, candidate.assignment()),
                 Explanation.of(

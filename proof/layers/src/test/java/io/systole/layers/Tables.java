@@ -160,7 +160,7 @@ final class Tables {
                     """
                     cib        | . document config status rule xml check patch
                     transition | . xml
-                    scheduler  | . observe obstacle explain outage
+                    scheduler  | . observe check obstacle explain outage
                     simulator  | . audit
                     control    | . secret access quorum text history status request checkup
                     http       | . client

@@ -55,12 +55,11 @@ class ScenarioTest {
         var cluster = ScenarioCluster.of(scenario.statements());
         return switch (CibReader.read(cluster.document(), scenario.name())) {
             case ReadResult.Refused(var problems) -> throw new AssertionError(problems.toString());
-            case ReadResult.Read(var cib) ->
-                    {
-var schedule = Scheduler.schedule(cib, NOW, cluster.policy());
-var harm = schedule.breaches().stream().map(it -> "\nharm: " + it.words());
-yield PlanText.tell(schedule) + harm.collect(joining());
-}
+            case ReadResult.Read(var cib) -> {
+                var schedule = Scheduler.schedule(cib, NOW, cluster.policy());
+                var harm = schedule.breaches().stream().map(it -> "\nharm: " + it.words());
+                yield PlanText.tell(schedule) + harm.collect(joining());
+            }
         };
     }
 }

@@ -23,10 +23,15 @@ public sealed interface Breach {
         String when =
                 switch (this) {
                     case TakenAway(_, var user, var node, var constraint) ->
-                            "while %s runs on %s and needs it (%s)".formatted(user, node, constraint);
+                            "while %s runs on %s and needs it (%s)"
+                                    .formatted(user, node, constraint);
                     case NotReady(_, var needed, var promoted, var node, var constraint) ->
                             "before %s is %s for it on %s (%s)"
-                                    .formatted(needed, promoted ? "promoted" : "ready", node, constraint);
+                                    .formatted(
+                                            needed,
+                                            promoted ? "promoted" : "ready",
+                                            node,
+                                            constraint);
                     case ActiveTwice(_, var other) -> "while it is active on " + other;
                 };
         return "the %s of %s on %s may come %s"

@@ -18,7 +18,8 @@ public record CheckedGraph(TransitionGraph graph, List<Breach> prevented, List<B
     }
 
     /// Checks again after each removal: a resource that no longer leaves keeps what it needs.
-    public static CheckedGraph of(Situation situation, Constraints constraints, TransitionGraph planned) {
+    public static CheckedGraph of(
+            Situation situation, Constraints constraints, TransitionGraph planned) {
         var prevented = new ArrayList<Breach>();
         TransitionGraph graph = planned;
         while (true) {

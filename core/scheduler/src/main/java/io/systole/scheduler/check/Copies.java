@@ -48,7 +48,8 @@ final class Copies {
 
         /// Its stop, or the end of its promotion. The stop that cleans up after a migration ends nothing.
         Optional<Step> down(boolean promoted) {
-            if (promoted && steps.containsKey(Task.DEMOTE)) return Optional.of(steps.get(Task.DEMOTE));
+            if (promoted && steps.containsKey(Task.DEMOTE))
+                return Optional.of(steps.get(Task.DEMOTE));
             return Optional.ofNullable(steps.get(Task.STOP)).filter(_ -> departure.isEmpty());
         }
 
@@ -91,18 +92,22 @@ final class Copies {
             case Task.START, Task.STOP, Task.PROMOTE, Task.DEMOTE ->
                     copy(step, node).ifPresent(it -> it.steps.put(step.operation(), step));
             case Task.MIGRATE_TO ->
-                    copy(step, step.meta("migrate_target")).ifPresent(it -> it.arrival = Optional.of(step));
+                    copy(step, step.meta("migrate_target"))
+                            .ifPresent(it -> it.arrival = Optional.of(step));
             case Task.MIGRATE_FROM ->
-                    copy(step, step.meta("migrate_source")).ifPresent(it -> it.departure = Optional.of(step));
+                    copy(step, step.meta("migrate_source"))
+                            .ifPresent(it -> it.departure = Optional.of(step));
             default -> {
-                if (step.isFencing() && !step.isUnfencing()) node.ifPresent(it -> fencing.put(it, step));
+                if (step.isFencing() && !step.isUnfencing())
+                    node.ifPresent(it -> fencing.put(it, step));
             }
         }
     }
 
     private Optional<Copy> copy(Step step, Optional<String> node) {
         return resourceOf(step)
-                .flatMap(resource -> node.map(nodes::get).map(it -> copy(resource, it, Role.STOPPED)));
+                .flatMap(resource ->
+                        node.map(nodes::get).map(it -> copy(resource, it, Role.STOPPED)));
     }
 
     private Copy copy(Primitive resource, Node node, Role role) {
@@ -110,7 +115,9 @@ final class Copies {
                 new Place(name(resource), node),
                 _ -> {
                     var copy = new Copy(resource, node, role);
-                    byConfiguredId.computeIfAbsent(Requirements.idOf(resource), _ -> new ArrayList<>(2)).add(copy);
+                    byConfiguredId
+                            .computeIfAbsent(Requirements.idOf(resource), _ -> new ArrayList<>(2))
+                            .add(copy);
                     return copy;
                 });
     }
@@ -123,11 +130,12 @@ final class Copies {
     /// Of an anonymous clone: the instance on the step's node, or else the first.
     Optional<Primitive> resourceOf(Step step) {
         return step.resource()
-                .flatMap(name -> step.target()
-                        .map(target -> nodes.get(target.name()))
-                        .map(node -> copies.get(new Place(name.id(), node)))
-                        .map(copy -> copy.resource)
-                        .or(() -> Optional.ofNullable(resources.get(name.id()))));
+                .flatMap(name ->
+                        step.target()
+                                .map(target -> nodes.get(target.name()))
+                                .map(node -> copies.get(new Place(name.id(), node)))
+                                .map(copy -> copy.resource)
+                                .or(() -> Optional.ofNullable(resources.get(name.id()))));
     }
 
     Collection<Copy> all() {

@@ -1,6 +1,5 @@
 package io.systole.scheduler.check;
 
-import io.systole.model.Task;
 import io.systole.scheduler.check.Copies.Copy;
 import io.systole.scheduler.check.Requirements.Kind;
 import io.systole.scheduler.check.Requirements.Requirement;
@@ -19,23 +18,27 @@ import java.util.Optional;
 /// 3. Nothing is active twice.
 public final class PlanCheck {
     private final Situation situation;
+    private final Constraints constraints;
     private final Copies copies;
     private final StepOrder order;
     private final List<Breach> breaches = new ArrayList<>();
 
-    private PlanCheck(Situation situation, TransitionGraph graph) {
+    private PlanCheck(Situation situation, Constraints constraints, TransitionGraph graph) {
         this.situation = situation;
+        this.constraints = constraints;
         this.copies = new Copies(situation, graph);
         this.order = new StepOrder(graph);
     }
 
-    public static List<Breach> breaches(Situation situation, Constraints constraints, TransitionGraph graph) {
+    public static List<Breach> breaches(
+            Situation situation, Constraints constraints, TransitionGraph graph) {
         if (!graph.hasWork()) return List.of();
-        var check = new PlanCheck(situation, graph);
+        var check = new PlanCheck(situation, constraints, graph);
         var requirements = new Requirements(situation.inventory(), constraints);
         for (Copy copy : check.copies.all()) {
             for (Requirement need : requirements.of(copy.resource)) {
-                var used = need.anyOf().stream().flatMap(id -> check.copies.of(id).stream()).toList();
+                var used =
+                        need.anyOf().stream().flatMap(id -> check.copies.of(id).stream()).toList();
                 check.keeps(copy, need, used);
                 check.startsWhenReady(copy, need, used);
                 check.arrivesWhenReady(copy, need, used);
@@ -46,14 +49,31 @@ public final class PlanCheck {
     }
 
     private void keeps(Copy user, Requirement need, List<Copy> used) {
-        if (need.kind() == Kind.TO_START || !user.isUp(need.whenPromoted()) || !mayGoOn(user)) return;
+        if (!user.isUp(need.whenPromoted()) || !mayGoOn(user)) return;
         for (Copy copy : used) {
             if (!copy.isUp(need.promoted())) continue;
             copy.down(need.promoted())
                     .filter(step -> isMissed(copy, step, user, need, used))
-                    .ifPresent(step -> breaches.add(
-                            new Breach.TakenAway(step, user.resource.baseId(), user.node.name(), need.constraint())));
+                    .filter(_ -> !mustStop(copy))
+                    .ifPresent(step ->
+                            breaches.add(
+                                    new Breach.TakenAway(
+                                            step,
+                                            user.resource.baseId(),
+                                            user.node.name(),
+                                            need.constraint())));
         }
+    }
+
+    /// Without quorum or its ticket it may be started elsewhere at any moment.
+    private boolean mustStop(Copy copy) {
+        boolean lacksQuorum =
+                !situation.quorate()
+                        && switch (situation.inventory().options().noQuorum()) {
+                            case STOP, DEMOTE, FENCE -> true;
+                            case FREEZE, IGNORE -> false;
+                        };
+        return lacksQuorum || constraints.lacksTicket(copy.resource);
     }
 
     /// A shutdown is consent to the end of what the cluster can't stop itself.
@@ -67,12 +87,21 @@ public final class PlanCheck {
     private boolean isMissed(Copy copy, Step down, Copy user, Requirement need, List<Copy> used) {
         Optional<Step> end = user.down(need.whenPromoted());
         if (order.precedes(end, down)) return false;
-        boolean isBeneath = copy.node == user.node && need.anyOf().size() == 1 && !order.precedes(user.departure(), down);
-        boolean hasFailed = situation.of(copy.resource).failed();
-        if (need.kind() == Kind.BESIDE)
-            return isBeneath && end.isEmpty() && !hasFailed && copy.up(need.promoted()).isEmpty()
-                    && !areReady(beside(user, used), need, down);
-        return isBeneath || (!hasFailed && !areReady(used, need, down));
+        boolean isBeneath = copy.node == user.node && !order.precedes(user.departure(), down);
+        boolean isNeedless = end.isEmpty() && !situation.of(copy.resource).failed();
+        return switch (need.kind()) {
+            case TO_START -> false;
+            case TO_RUN ->
+                    isBeneath
+                            ? !areReady(beside(user, used), need, down)
+                            : isNeedless && !areReady(used, need, down);
+            case ENOUGH -> isNeedless && !areReady(used, need, down);
+            case BESIDE ->
+                    isBeneath
+                            && isNeedless
+                            && copy.up(need.promoted()).isEmpty()
+                            && !areReady(beside(user, used), need, down);
+        };
     }
 
     private void startsWhenReady(Copy user, Requirement need, List<Copy> used) {
@@ -80,31 +109,40 @@ public final class PlanCheck {
         // A start that is under way is only repeated.
         boolean isUp = user.isUp(need.whenPromoted()) && user.down(need.whenPromoted()).isEmpty();
         if (start.isEmpty() || isUp || need.kind() == Kind.BESIDE) return;
-        if (!areReady(used, need, start.get()) || (need.minimum() == 1 && comesLate(user, need, used, start.get())))
+        if (!areReady(used, need, start.get()) || comesLate(user, need, used, start.get()))
             notReady(start.get(), user, need);
     }
 
-    /// What exists only once can't be on both nodes of a migration: it follows, or migrates itself.
+    /// Partners that migrate to the same node stay up on the way, and may arrive in any order.
     private void arrivesWhenReady(Copy user, Requirement need, List<Copy> used) {
-        if (user.arrival().isEmpty() || need.whenPromoted() || need.kind() == Kind.TO_START) return;
+        if (user.arrival().isEmpty() || need.whenPromoted()) return;
         Step step = user.arrival().get();
-        boolean isCloned = used.stream().anyMatch(it -> it.resource.instanceNumber().isPresent() && !it.resource.isBundled());
+        var there = beside(user, used);
         boolean isMissing =
                 need.kind() == Kind.BESIDE
-                        ? isCloned && !areReady(beside(user, used), need, step) && beside(user, used).stream().allMatch(it -> it.arrival().isEmpty())
+                        ? !areReady(there, need, step)
+                                && there.stream().allMatch(it -> it.arrival().isEmpty())
                         : comesLate(user, need, used, step);
         if (isMissing) notReady(step, user, need);
     }
 
     /// Whether the copy on the user's node may be still starting.
     private boolean comesLate(Copy user, Requirement need, List<Copy> used, Step step) {
-        return need.anyOf().size() == 1
-                && need.kind() == Kind.TO_RUN
-                && beside(user, used).stream().map(it -> it.up(need.promoted())).anyMatch(up -> up.isPresent() && !order.precedes(up, step));
+        return need.kind() == Kind.TO_RUN
+                && !areReady(beside(user, used), need, step)
+                && beside(user, used).stream()
+                        .map(it -> it.up(need.promoted()))
+                        .anyMatch(up -> up.isPresent() && !order.precedes(up, step));
     }
 
     private void notReady(Step step, Copy user, Requirement need) {
-        breaches.add(new Breach.NotReady(step, String.join(" or ", need.anyOf()), need.promoted(), user.node.name(), need.constraint()));
+        breaches.add(
+                new Breach.NotReady(
+                        step,
+                        String.join(" or ", need.anyOf()),
+                        need.promoted(),
+                        user.node.name(),
+                        need.constraint()));
     }
 
     private static List<Copy> beside(Copy user, List<Copy> used) {
@@ -115,9 +153,13 @@ public final class PlanCheck {
     private boolean areReady(List<Copy> used, Requirement need, Step step) {
         int ready = 0;
         for (Copy copy : used) {
-            boolean lasts = need.kind() == Kind.TO_START
-                    || copy.down(need.promoted()).map(down -> order.precedes(Optional.of(step), down)).orElse(true);
-            if ((copy.isUp(need.promoted()) && lasts) || order.precedes(copy.up(need.promoted()), step)) ready++;
+            boolean lasts =
+                    need.kind() == Kind.TO_START
+                            || copy.down(need.promoted())
+                                    .map(down -> order.precedes(Optional.of(step), down))
+                                    .orElse(true);
+            if ((copy.isUp(need.promoted()) && lasts)
+                    || order.precedes(copy.up(need.promoted()), step)) ready++;
             if (ready >= need.minimum()) return true;
         }
         return false;
@@ -127,7 +169,10 @@ public final class PlanCheck {
     private void isAlone(Copy copy) {
         var resource = copy.resource;
         var start = copy.up(false);
-        if (start.isEmpty() || !resource.isUnique() || resource.isFenceDevice() || resource.isConnection()) return;
+        if (start.isEmpty()
+                || !resource.isUnique()
+                || resource.isFenceDevice()
+                || resource.isConnection()) return;
         for (Copy other : copies.of(Requirements.idOf(resource))) {
             if (other == copy || other.resource != resource) continue;
             boolean comes = other.up(false).isPresent() || other.arrival().isPresent();
@@ -138,9 +183,12 @@ public final class PlanCheck {
 
     /// Without fencing, or with `requires=quorum`, the administrator accepts that it may still run on a lost node.
     private boolean hasEnded(Copy copy, Step step) {
-        if (order.precedes(copy.down(false), step) || order.precedes(copies.fencing(copy.node), step)) return true;
+        if (order.precedes(copy.down(false), step)
+                || order.precedes(copies.fencing(copy.node), step)) return true;
         var node = situation.of(copy.node);
-        boolean needsFencing = situation.inventory().options().fencingEnabled() && copy.resource.options().requires().needsFencing();
+        boolean needsFencing =
+                situation.inventory().options().fencingEnabled()
+                        && copy.resource.options().requires().needsFencing();
         return !node.isClean() && !(node.unclean() && needsFencing);
     }
 }

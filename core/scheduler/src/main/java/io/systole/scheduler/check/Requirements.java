@@ -15,7 +15,6 @@ import io.systole.scheduler.inventory.Inventory;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.inventory.Resource;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -31,6 +30,8 @@ final class Requirements {
         TO_START,
         /// Needed all the time: the copy on the same node if there is one, otherwise any.
         TO_RUN,
+        /// Needed all the time, on any nodes: `require-all=false`, `clone-min`.
+        ENOUGH,
         /// Needed on the same node. Says nothing about the order of starts and stops.
         BESIDE
     }
@@ -39,10 +40,23 @@ final class Requirements {
     /// @param promoted     they must be promoted
     /// @param whenPromoted only a promoted user needs them
     record Requirement(
-            String constraint, Kind kind, List<String> anyOf, int minimum, boolean promoted, boolean whenPromoted) {}
+            String constraint,
+            Kind kind,
+            List<String> anyOf,
+            int minimum,
+            boolean promoted,
+            boolean whenPromoted) {
+        Requirement toStart() {
+            return new Requirement(
+                    constraint, Kind.TO_START, anyOf, minimum, promoted, whenPromoted);
+        }
+    }
 
     private final Constraints constraints;
     private final Map<String, Set<Requirement>> byUser = new HashMap<>();
+
+    /// Pairs of the later and the earlier resource of an ordering.
+    private final Set<List<Resource>> keptDuringMove = new HashSet<>();
 
     /// By orderings of any kind.
     private final Map<String, Set<String>> startsAfter = new HashMap<>();
@@ -73,22 +87,50 @@ final class Requirements {
     private void read(Ordering ordering) {
         switch (ordering) {
             case Ordering.Pair(var id, var first, var then, var force) -> {
-                for (String member : members(first)) order(id, force, first, List.of(member), 1, then);
+                if (constraints.onMove(id, then.resource()) == OnMove.KEEP)
+                    keptDuringMove.add(List.of(then.resource(), first.resource()));
+                for (String member : members(first))
+                    order(
+                            force,
+                            new Requirement(
+                                    id,
+                                    Kind.TO_RUN,
+                                    List.of(member),
+                                    1,
+                                    promotes(first),
+                                    promotes(then)),
+                            then);
             }
             case Ordering.AtLeast(var id, _, var minimum, var firsts, var thens, var force) -> {
-                var anyOf = firsts.stream().flatMap(it -> members(it).reversed().stream().limit(1)).distinct().toList();
+                var anyOf =
+                        firsts.stream()
+                                .flatMap(it -> members(it).reversed().stream().limit(1))
+                                .distinct()
+                                .toList();
                 if (anyOf.isEmpty()) return;
-                for (Event then : thens) order(id, force, firsts.getFirst(), anyOf, minimum, then);
+                for (Event then : thens)
+                    order(
+                            force,
+                            new Requirement(
+                                    id,
+                                    Kind.ENOUGH,
+                                    anyOf,
+                                    minimum,
+                                    promotes(firsts.getFirst()),
+                                    promotes(then)),
+                            then);
             }
         }
     }
 
-    private void order(String id, Force force, Event first, List<String> anyOf, int minimum, Event then) {
-        boolean lasts = force == Force.MANDATORY && constraints.onMove(id, then.resource()) != OnMove.KEEP;
-        var need = new Requirement(id, lasts ? Kind.TO_RUN : Kind.TO_START, anyOf, minimum, promotes(first), promotes(then));
+    private void order(Force force, Requirement need, Event then) {
+        boolean lasts =
+                force == Force.MANDATORY
+                        && constraints.onMove(need.constraint, then.resource()) != OnMove.KEEP;
         for (String user : members(then)) {
-            startsAfter.computeIfAbsent(user, _ -> new LinkedHashSet<>()).addAll(anyOf);
-            if (force == Force.MANDATORY || force == Force.ONE_WAY) add(user, need);
+            startsAfter.computeIfAbsent(user, _ -> new LinkedHashSet<>()).addAll(need.anyOf);
+            if (force == Force.MANDATORY || force == Force.ONE_WAY)
+                add(user, lasts ? need : need.toStart());
         }
     }
 
@@ -97,20 +139,35 @@ final class Requirements {
         for (int i = 1; i < members.size(); i++) {
             var before = List.of(members.get(i - 1));
             startsAfter.computeIfAbsent(members.get(i), _ -> new LinkedHashSet<>()).addAll(before);
-            add(members.get(i), new Requirement(group.baseId(), Kind.TO_RUN, before, 1, false, false));
+            add(
+                    members.get(i),
+                    new Requirement(group.baseId(), Kind.TO_RUN, before, 1, false, false));
         }
     }
 
     private void read(Colocation rule) {
-        if (!rule.explicit() || !rule.score().isInfinity() || !rule.attribute().equals("#uname")) return;
-        if (rule.dependentRole() == Role.UNPROMOTED || rule.primaryRole() == Role.UNPROMOTED) return;
-        if (constraints.onMove(rule.id(), rule.dependent()) == OnMove.KEEP) return;
+        if (!rule.explicit() || !rule.score().isInfinity() || !rule.attribute().equals("#uname"))
+            return;
+        if (rule.dependentRole() == Role.UNPROMOTED || rule.primaryRole() == Role.UNPROMOTED)
+            return;
+        boolean mayMove =
+                constraints.onMove(rule.id(), rule.dependent()) == OnMove.KEEP
+                        || keptDuringMove.contains(List.of(rule.dependent(), rule.primary()));
+        if (mayMove && !(rule.primary() instanceof Clone)) return;
         boolean promoted = rule.primaryRole() == Role.PROMOTED;
         boolean whenPromoted = rule.dependentRole() == Role.PROMOTED;
         for (String user : members(rule.dependent(), whenPromoted))
             for (String used : members(rule.primary(), promoted))
                 if (!startsLater(used, user))
-                    add(user, new Requirement(rule.id(), Kind.BESIDE, List.of(used), 1, promoted, whenPromoted));
+                    add(
+                            user,
+                            new Requirement(
+                                    rule.id(),
+                                    Kind.BESIDE,
+                                    List.of(used),
+                                    1,
+                                    promoted,
+                                    whenPromoted));
     }
 
     /// A resource can't need what is ordered to start after it.
@@ -124,7 +181,8 @@ final class Requirements {
     }
 
     private void add(String user, Requirement need) {
-        if (!need.anyOf.contains(user)) byUser.computeIfAbsent(user, _ -> new LinkedHashSet<>()).add(need);
+        if (!need.anyOf.contains(user))
+            byUser.computeIfAbsent(user, _ -> new LinkedHashSet<>()).add(need);
     }
 
     private static boolean promotes(Event event) {
@@ -138,10 +196,22 @@ final class Requirements {
 
     private static List<String> members(Resource resource, boolean promoted) {
         return switch (resource) {
-            case Primitive primitive -> promoted && !resource.top().options().promotable() ? List.of() : List.of(idOf(primitive));
-            case Group _ -> resource.children().stream().flatMap(it -> members(it, promoted).stream()).toList();
-            case Clone _ -> resource.children().isEmpty() ? List.of() : members(resource.children().getFirst(), promoted);
-            case Bundle bundle -> promoted ? bundle.inner().map(it -> members(it, true)).orElse(List.of()) : List.of(bundle.baseId());
+            case Primitive primitive ->
+                    promoted && !resource.top().options().promotable()
+                            ? List.of()
+                            : List.of(idOf(primitive));
+            case Group _ ->
+                    resource.children().stream()
+                            .flatMap(it -> members(it, promoted).stream())
+                            .toList();
+            case Clone _ ->
+                    resource.children().isEmpty()
+                            ? List.of()
+                            : members(resource.children().getFirst(), promoted);
+            case Bundle bundle ->
+                    promoted
+                            ? bundle.inner().map(it -> members(it, true)).orElse(List.of())
+                            : List.of(bundle.baseId());
         };
     }
 }

@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /// What a graph guarantees about the order of its steps, whichever of them fail.
 final class StepOrder {
@@ -23,10 +24,14 @@ final class StepOrder {
     /// Whether there is such a step, and it has succeeded whenever the later one begins.
     boolean precedes(Optional<Step> earlier, Step later) {
         return earlier.isPresent()
-                && succeeded.computeIfAbsent(later.id(), this::succeededBefore).get(earlier.get().id());
+                && succeeded
+                        .computeIfAbsent(later.id(), this::succeededBefore)
+                        .get(earlier.get().id());
     }
 
+    /// A failure aborts the transition. Only steps of highest priority begin after that, even if an input has failed.
     private BitSet succeededBefore(int step) {
+        boolean isAbortable = isAbortable(synapses.get(step));
         var found = new BitSet();
         var seen = new BitSet();
         var open = new ArrayDeque<>(List.of(step));
@@ -34,12 +39,15 @@ final class StepOrder {
             Synapse synapse = synapses.get(open.poll());
             if (synapse == null) continue;
             for (int input : synapse.inputs()) {
-                // A step of highest priority begins after a failed input, too.
-                if (synapse.priority() < TransitionRun.HIGHEST_PRIORITY) found.set(input);
+                if (isAbortable || isAbortable(synapse)) found.set(input);
                 if (!seen.get(input)) open.add(input);
                 seen.set(input);
             }
         }
         return found;
+    }
+
+    private static boolean isAbortable(@Nullable Synapse synapse) {
+        return synapse != null && synapse.priority() < TransitionRun.HIGHEST_PRIORITY;
     }
 }

@@ -35,9 +35,20 @@ final class StepRemoval {
         var inputs = new HashMap<Integer, List<Step>>();
         for (Synapse synapse : graph.synapses()) {
             Step step = synapse.step();
-            if (!fences(step)) inputs.put(step.id(), synapse.inputs().stream().filter(steps::containsKey).map(steps::get).toList());
-            for (int input : synapse.inputs()) waiters.computeIfAbsent(input, _ -> new ArrayList<>()).add(step);
-            copies.resourceOf(step).ifPresent(it -> byTopResource.computeIfAbsent(it.top(), _ -> new ArrayList<>()).add(step));
+            if (!fences(step))
+                inputs.put(
+                        step.id(),
+                        synapse.inputs().stream()
+                                .filter(steps::containsKey)
+                                .map(steps::get)
+                                .toList());
+            for (int input : synapse.inputs())
+                waiters.computeIfAbsent(input, _ -> new ArrayList<>()).add(step);
+            copies.resourceOf(step)
+                    .ifPresent(it ->
+                            byTopResource
+                                    .computeIfAbsent(it.top(), _ -> new ArrayList<>())
+                                    .add(step));
         }
         this.indispensable =
                 reachable(
@@ -62,7 +73,8 @@ final class StepRemoval {
 
     private List<Step> removedWith(Step step) {
         var more = new ArrayList<>(waiters.getOrDefault(step.id(), List.of()));
-        for (Step other : copies.resourceOf(step).map(it -> byTopResource.get(it.top())).orElse(List.of()))
+        for (Step other :
+                copies.resourceOf(step).map(it -> byTopResource.get(it.top())).orElse(List.of()))
             if (prepares(other, step)) more.add(other);
         return more.stream().filter(this::isVoluntary).toList();
     }
@@ -71,7 +83,10 @@ final class StepRemoval {
     private static boolean prepares(Step earlier, Step step) {
         if (!changesRole(step)) return false;
         if (earlier.operation().equals(Task.NOTIFY)) return true;
-        boolean isSame = earlier.resource().map(Step.ResourceName::id).equals(step.resource().map(Step.ResourceName::id));
+        boolean isSame =
+                earlier.resource()
+                        .map(Step.ResourceName::id)
+                        .equals(step.resource().map(Step.ResourceName::id));
         return isSame
                 && switch (earlier.operation()) {
                     case Task.STOP -> step.operation().equals(Task.START);
@@ -96,17 +111,21 @@ final class StepRemoval {
         if (!changesRole(step)) return false;
         var resource = copies.resourceOf(step);
         if (resource.isEmpty()) return false;
-        boolean comesUp = step.operation().equals(Task.START) || step.operation().equals(Task.PROMOTE);
+        boolean comesUp =
+                step.operation().equals(Task.START) || step.operation().equals(Task.PROMOTE);
         return situation.of(resource.get()).failed() || (comesUp && replacesLoss(resource.get()));
     }
 
     private boolean replacesLoss(Primitive resource) {
         boolean wasStoppedAfterFailure =
                 !situation.of(resource).isActive()
-                        && situation.inventory().nodes().stream().anyMatch(node -> situation.ownFailCount(resource, node) > 0);
+                        && situation.inventory().nodes().stream()
+                                .anyMatch(node -> situation.ownFailCount(resource, node) > 0);
         return wasStoppedAfterFailure
                 || copies.of(Requirements.idOf(resource)).stream()
-                        .anyMatch(it -> situation.of(it.resource).failed() || situation.of(it.node).unclean());
+                        .anyMatch(it ->
+                                situation.of(it.resource).failed()
+                                        || situation.of(it.node).unclean());
     }
 
     private static BitSet reachable(List<Step> from, Function<Step, List<Step>> next) {

@@ -154,6 +154,15 @@ public final class Constraints {
         return resource instanceof Primitive primitive && frozen.contains(primitive);
     }
 
+    /// Whether a missing ticket stops or demotes it.
+    public boolean lacksTicket(Resource resource) {
+        return isPromotionForbidden(resource)
+                || ticketEffects.stream()
+                        .anyMatch(it ->
+                                it instanceof TicketEffect.Ban(var banned, _) && banned == resource)
+                || resource.parent().filter(this::lacksTicket).isPresent();
+    }
+
     /// Whether a ticket needed for promotion is missing.
     public boolean isPromotionForbidden(Resource clone) {
         return unpromotable.contains(clone);

@@ -9,6 +9,7 @@ import io.systole.scheduler.situation.Situation;
 import io.systole.transition.Step;
 import io.systole.transition.TransitionGraph;
 import io.systole.transition.TransitionGraph.Synapse;
+import io.systole.transition.TransitionRun;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
@@ -19,6 +20,7 @@ public final class GraphWriter {
     private final ActionPlan plan;
     private final Assignment assignment;
     private final StepWriter steps;
+    private final int priorityLimit;
     private final BitSet written = new BitSet();
     private final BitSet accepted = new BitSet();
     private final List<Synapse> synapses = new ArrayList<>();
@@ -27,6 +29,12 @@ public final class GraphWriter {
         this.plan = plan;
         this.assignment = assignment;
         this.steps = new StepWriter(situation, assignment);
+        // With the highest priority a step would begin although one that it waits for has failed.
+        this.priorityLimit =
+                switch (situation.inventory().policy()) {
+                    case PACEMAKER -> Integer.MAX_VALUE;
+                    case CONTINUITY -> TransitionRun.HIGHEST_PRIORITY - 1;
+                };
     }
 
     public static TransitionGraph write(
@@ -52,7 +60,11 @@ public final class GraphWriter {
             accepted.set(input.action().id());
         }
         int priority =
-                Math.max(action.priority(), action.resource().map(assignment::priority).orElse(0));
+                Math.max(
+                        action.priority(),
+                        Math.min(
+                                priorityLimit,
+                                action.resource().map(assignment::priority).orElse(0)));
         synapses.add(new Synapse(synapses.size(), priority, steps.write(action, arrives), before));
     }
 

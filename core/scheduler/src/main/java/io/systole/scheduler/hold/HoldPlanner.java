@@ -1,6 +1,7 @@
 package io.systole.scheduler.hold;
 
 import io.systole.scheduler.constraint.Constraints;
+import io.systole.scheduler.need.Needs;
 import io.systole.scheduler.outage.ConstraintIndex;
 import io.systole.scheduler.outage.ImpactAnalysis;
 import io.systole.scheduler.outage.Interruption;
@@ -21,7 +22,7 @@ public final class HoldPlanner {
     private final RunningResources running;
     private final NodeShutdowns shutdowns;
     private final HeldCompanions companions;
-    private final UncertainNeeds uncertainNeeds;
+    private final Needs needs;
 
     public HoldPlanner(Situation situation, Constraints constraints) {
         this.situation = situation;
@@ -29,7 +30,7 @@ public final class HoldPlanner {
         this.running = new RunningResources(situation, constraints);
         this.shutdowns = new NodeShutdowns(situation);
         this.companions = new HeldCompanions(running);
-        this.uncertainNeeds = new UncertainNeeds(situation, constraints, running);
+        this.needs = new Needs(constraints);
     }
 
     /// The holds that do not depend on a plan.
@@ -46,7 +47,7 @@ public final class HoldPlanner {
         var bans = new ArrayList<Holds.Ban>();
         var rules = rules(review);
         for (Interruption interruption : analysis.interruptions()) {
-            uncertainNeeds.holdFor(interruption, review.holds()).ifPresent(holds::add);
+
             rules.stream()
                     .map(rule -> rule.prevent(interruption))
                     .flatMap(Optional::stream)
@@ -56,7 +57,9 @@ public final class HoldPlanner {
                         bans.addAll(prevention.bans());
                     });
         }
-        holds.addAll(new RequiredInstances(review).find(holds));
+        // Only now is it known what stays: the rules above may still move it.
+        if (review.holds().with(holds, bans).equals(review.holds()))
+            holds.addAll(new NeededResources(review, needs).holds());
         if (holds.isEmpty() && bans.isEmpty())
             holds.addAll(
                     new DeadlockResolver(situation, running).resolve(analysis.plan(), assignment));

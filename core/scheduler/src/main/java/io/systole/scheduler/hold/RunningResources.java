@@ -3,6 +3,7 @@ package io.systole.scheduler.hold;
 import io.systole.model.Role;
 import io.systole.scheduler.constraint.Colocation;
 import io.systole.scheduler.constraint.Constraints;
+import io.systole.scheduler.inventory.ClusterOptions.NoQuorum;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.inventory.Resource;
@@ -23,16 +24,28 @@ final class RunningResources {
         this.constraints = constraints;
     }
 
-    /// It has not failed, runs on one node or migrates to another, and is managed.
+    /// It is well, and meant to run.
     boolean canBeHeld(Primitive resource) {
+        return isWell(resource) && resource.targetRole() != Role.STOPPED && !resource.isRemoved();
+    }
+
+    /// It has not failed, runs on one node or migrates to another, and is managed.
+    boolean isWell(Primitive resource) {
         Activity activity = situation.of(resource);
         boolean isSomewhere =
                 activity.active().size() == 1 || activity.partialMigration().isPresent();
         if (!isSomewhere || activity.failed() || isInContainer(resource)) return false;
         if (!activity.managed() || activity.blocked() || constraints.isFrozen(resource))
             return false;
-        if (resource.targetRole() == Role.STOPPED || resource.isRemoved()) return false;
+
         return situation.of(node(resource)).isClean();
+    }
+
+    /// Without quorum or its ticket it may be started elsewhere at any moment, so no other resource can keep it up.
+    boolean mustStop(Primitive resource) {
+        var answer = situation.inventory().options().noQuorum();
+        return constraints.lacksTicket(resource)
+                || (!situation.quorate() && answer != NoQuorum.IGNORE && answer != NoQuorum.FREEZE);
     }
 
     /// What runs in the container of a bundle stays when the container does.

@@ -6,6 +6,7 @@ import io.systole.scheduler.constraint.Ordering.Event;
 import io.systole.scheduler.constraint.Ordering.Force;
 import io.systole.scheduler.inventory.Bundle;
 import io.systole.scheduler.inventory.Clone;
+import io.systole.scheduler.inventory.Group;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.inventory.Resource;
@@ -104,10 +105,22 @@ final class DependencyOrders {
         }
     }
 
+    /// An order after a cloned group, or after a bundle with notifications, would wait only for its beginning.
+    private void awaitEnd(Event first, Event then) {
+        if (first.resource() instanceof Primitive || !comesUp(first) || !comesUp(then)) return;
+        var end = first.task().equals(Task.START) ? Task.RUNNING : Task.PROMOTED;
+        order(
+                new Event(first.resource(), end),
+                then,
+                OrderFlags.of(OrderFlag.PLAIN, OrderFlag.YIELDS));
+    }
+
     private void drawForBundle(Ordering.Pair pair) {
         Event first = pair.first();
         Event then = pair.then();
         OrderFlags flags = ConstraintOrders.flags(pair.force(), first.task());
+        if (first.resource() instanceof Bundle && first.resource().options().notifies())
+            awaitEnd(first, then);
         if (comesUp(first) && comesUp(then) && !isBundled(then.resource())) {
             for (Event dependant : dependants(then)) {
                 var reliedOn = replicas.reliedOn(first, dependant);
@@ -138,6 +151,11 @@ final class DependencyOrders {
         OrderFlags flags = withYield(ConstraintOrders.flags(pair.force(), supplier.task()), pair);
         if (!(dependant.resource() instanceof Primitive runs) || !isRunning(runs)) {
             order(supplier, dependant, flags);
+            // A group that is being stopped can count as started.
+            if (supplier.resource() instanceof Group group && flags.has(OrderFlag.GATE))
+                for (Primitive member : group.members())
+                    if (assignment.node(member).isEmpty())
+                        order(new Event(member, supplier.task()), dependant, flags);
             return;
         }
         switch (servedBy(supplier, runs)) {
@@ -289,6 +307,8 @@ final class DependencyOrders {
         }
         if (needsRollingRestart) rollingRestart.draw(ordering);
         if (!waiting.isEmpty()) ConstraintOrders.drawGate(draft, ordering, waiting);
+        for (Event dependant : waiting)
+            for (Event first : ordering.firsts()) awaitEnd(first, dependant);
         for (Event dependant : kept)
             for (Event first : ordering.firsts())
                 order(first, dependant, OrderFlags.of(OrderFlag.PLAIN));

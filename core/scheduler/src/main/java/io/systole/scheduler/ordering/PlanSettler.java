@@ -3,6 +3,7 @@ package io.systole.scheduler.ordering;
 import io.systole.model.Policy;
 import io.systole.scheduler.constraint.Constraints;
 import io.systole.scheduler.inventory.Node;
+import io.systole.scheduler.need.Needs;
 import io.systole.scheduler.placement.Assignment;
 import io.systole.scheduler.plan.Action;
 import io.systole.scheduler.plan.ActionInputs;
@@ -22,7 +23,10 @@ public final class PlanSettler {
         var relations = new OrderRelations(draft, assignment);
         var orders = new LiveEquivalents(situation).expand(draft.orders());
         for (var order : orders) relations.apply(order);
-        if (policy == Policy.CONTINUITY) new LiveArrivals(draft, assignment).draw();
+        if (policy == Policy.CONTINUITY) {
+            new LiveArrivals(draft, assignment).draw();
+            new ColocatedMigrations(draft, new Needs(constraints)).draw(assignment);
+        }
 
         var blocking = new ColocationBlocking(draft, constraints, situation, assignment);
         var propagation = new RequirementPropagation(draft, situation, assignment, blocking);

@@ -51,9 +51,7 @@ final class SelfWaitingActions {
 
     private void forbidLiveMove(Action stop, Action because) {
         stop.setMigratable(false);
-        stop.suggestReason(
-                new ActionReason.Passed(
-                        ActionReason.Effect.NOT_LIVE, because.resource(), because.task()));
+        stop.suggestReason(ActionReason.Effect.NOT_LIVE, because);
         propagation.update(stop);
         propagation.updateAfter(stop);
     }

@@ -331,9 +331,14 @@ public final class PlanDraft {
     public boolean relate(Action first, Action then, OrderFlags flags) {
         if (flags.isEmpty()) return false;
         if (first.isBefore(then, flags)) return false;
+        addRelation(first, then, flags);
+        return true;
+    }
+
+    /// Adds the relation even beside a similar one, which may be dropped later.
+    public void addRelation(Action first, Action then, OrderFlags flags) {
         first.addAfter(new Relation(then, flags));
         then.addBefore(new Relation(first, flags));
-        return true;
     }
 
     public boolean relate(Action first, Action then, OrderFlag flag, OrderFlag... more) {

@@ -11,7 +11,7 @@ record Breach(Promise promise, String resource, String how) {
         HARMLESS("the plan check finds nothing"),
         APART("resources that must not share a node never do"),
         CAPACITY("no node ever exceeds its capacity"),
-        
+
         COMPLETE("every plan can be completed");
 
         private final String text;

@@ -1,5 +1,6 @@
 package io.systole.random.continuity;
 
+import io.systole.model.Role;
 import io.systole.model.Score;
 import io.systole.model.Task;
 import io.systole.scheduler.Schedule;
@@ -95,6 +96,7 @@ final class ImpactJudge {
         if (allowsInterruption(resource)) return Optional.of(Necessity.ALLOWED);
         var dependency = dependency(resource);
         if (dependency.isPresent()) return dependency;
+        if (hasLostPromoted(resource)) return Optional.of(Necessity.DEPENDENCY_GONE);
         if (hasLostPartner(resource)) return Optional.of(Necessity.PARTNER_GONE);
         if (isOrderedToStop(resource)) return Optional.of(Necessity.ORDERED_STOP);
         boolean canLeave =
@@ -189,6 +191,22 @@ final class ImpactJudge {
 
     private static boolean hasMigratable(Resource resource) {
         return resource.metaIsTrue("allow-migrate");
+    }
+
+    /// It is ordered after a promotion, and no promoted instance is left that it could use.
+    private boolean hasLostPromoted(Primitive resource) {
+        return needs.promotedFor(resource).stream()
+                .anyMatch(clone ->
+                        clone.children().stream()
+                                .noneMatch(it ->
+                                        facts.situation().of(it).role() == Role.PROMOTED
+                                                && !facts.situation().of(it).failed()
+                                                && facts.situation().of(it).active().stream()
+                                                        .anyMatch(node ->
+                                                                facts.situation().of(node).isClean()
+                                                                        && !facts.situation()
+                                                                                .of(node)
+                                                                                .shuttingDown())));
     }
 
     /// Interrupted or not running, whether it is about to start or not.

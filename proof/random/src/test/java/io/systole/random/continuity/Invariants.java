@@ -1,6 +1,8 @@
 package io.systole.random.continuity;
 
 import io.systole.cib.Cib;
+import io.systole.model.NodeName;
+import io.systole.model.Task;
 import io.systole.random.continuity.Breach.Promise;
 import io.systole.scheduler.Schedule;
 import io.systole.scheduler.inventory.Primitive;
@@ -60,8 +62,9 @@ public final class Invariants {
         this.judge = new ImpactJudge(facts, changes, schedule);
         facts.primitives().forEach(this::checkInterruption);
         new SafetyChecks(facts, changes, breaches::add).check();
-        for (var harm : schedule.breaches()) breaches.add(new Breach(Promise.HARMLESS, harm.step().key(), harm.words()));
-checkCompletion();
+        for (var harm : schedule.breaches())
+            breaches.add(new Breach(Promise.HARMLESS, harm.step().key(), harm.words()));
+        checkCompletion();
     }
 
     public static Invariants check(Cib cib, Instant now, Schedule schedule) {
@@ -74,6 +77,19 @@ checkCompletion();
 
     public List<NecessaryInterruption> necessaryInterruptions() {
         return List.copyOf(necessaryInterruptions);
+    }
+
+    /// Whether the plan stops the resource there, or can't be asked to keep it: there is no quorum, or the node shuts down
+    /// beneath a resource that the cluster must not touch.
+    public boolean mayEnd(String id, NodeName host) {
+        var situation = facts.situation();
+        var resource = (Primitive) situation.inventory().resource(id).orElseThrow();
+        var node = situation.inventory().node(host.value()).orElseThrow();
+        boolean isUntouchable = !facts.of(resource).managed() || facts.of(resource).blocked();
+        return (changes.includes(resource, Task.STOP, node)
+                        && changes.all(resource, Task.MIGRATE_FROM).isEmpty())
+                || facts.isWithoutQuorum(resource)
+                || (isUntouchable && situation.of(node).shuttingDown());
     }
 
     private void checkInterruption(Primitive resource) {

@@ -62,6 +62,17 @@ final class ResourceDependencies {
         return needs;
     }
 
+    /// The clones of which it needs a promoted instance.
+    List<Resource> promotedFor(Primitive resource) {
+        var clones = new ArrayList<Resource>();
+        for (Ordering ordering : facts.constraints().orderings())
+            if (ordering instanceof Ordering.Pair(_, var first, var then, var force)
+                    && force == Force.MANDATORY
+                    && first.task().equals(Task.PROMOTE)
+                    && concerns(then, resource)) clones.add(first.resource());
+        return clones;
+    }
+
     private static boolean isStartOrPromote(Event event) {
         return event.task().equals(Task.START) || event.task().equals(Task.PROMOTE);
     }

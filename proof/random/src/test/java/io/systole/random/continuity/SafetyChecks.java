@@ -5,7 +5,6 @@ import io.systole.model.Score;
 import io.systole.model.Task;
 import io.systole.random.continuity.Breach.Promise;
 import io.systole.scheduler.constraint.Colocation;
-import io.systole.scheduler.constraint.OnMove;
 import io.systole.scheduler.inventory.ClusterOptions.PlacementStrategy;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
@@ -23,17 +22,15 @@ final class SafetyChecks {
     private final DocumentFacts facts;
     private final PlannedChanges changes;
     private final Consumer<Breach> found;
-    
 
     SafetyChecks(DocumentFacts facts, PlannedChanges changes, Consumer<Breach> found) {
         this.facts = facts;
         this.changes = changes;
         this.found = found;
-        
     }
 
     void check() {
-        
+
         for (Primitive resource : facts.primitives())
             for (Colocation colocation : facts.constraints().withThis(resource))
                 checkSeparation(colocation);

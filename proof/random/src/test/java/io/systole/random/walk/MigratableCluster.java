@@ -8,7 +8,13 @@ import java.util.random.RandomGenerator;
 /// A random cluster of VMs that can migrate, with their dependencies and dependants, as a careful administrator might configure
 /// it. Orderings never form a cycle.
 final class MigratableCluster {
+    /// A cloned resource that a VM uses on its host.
+    ///
+    /// @param colocated the VM can't run on a host without it
+    record Disk(String machine, String resource, boolean promoted, boolean colocated) {}
+
     private final RandomGenerator random;
+    private final List<Disk> disks = new ArrayList<>();
     private final List<String> nodes = new ArrayList<>();
     private final List<String> machines = new ArrayList<>();
     private final List<String> singles = new ArrayList<>();
@@ -40,6 +46,15 @@ final class MigratableCluster {
     /// Resources that may run only once.
     List<String> singles() {
         return List.copyOf(singles);
+    }
+
+    List<Disk> disks() {
+        return List.copyOf(disks);
+    }
+
+    /// Ids of the top-level resources.
+    List<String> resources() {
+        return resources.stream().map(Element::id).toList();
     }
 
     boolean hasFencing() {
@@ -98,7 +113,7 @@ final class MigratableCluster {
     // ---- Patterns: a few resources and their constraints.
 
     private void addPattern() {
-        switch (random.nextInt(9)) {
+        switch (random.nextInt(11)) {
             case 0 -> locate(add(machine()));
             case 1 -> {
                 String first = add(machine());
@@ -107,13 +122,7 @@ final class MigratableCluster {
                 if (oneIn(3)) together(then, first);
                 locate(first);
             }
-            case 2 -> {
-                String storage = clone(service(), "interleave", one("true", "false"));
-                String vm = add(machine());
-                order(storage, vm);
-                if (!oneIn(3)) together(vm, storage);
-                if (oneIn(2)) order(vm, add(machine()));
-            }
+            case 2, 8, 9 -> addMachinesOnStorage();
             case 3 -> {
                 String group = group(machine(), machine());
                 if (oneIn(2)) order(group, add(oneIn(2) ? machine() : service()));
@@ -149,6 +158,48 @@ final class MigratableCluster {
                 String vm = add(machine());
                 enough(List.of(first, second), vm);
             }
+        }
+    }
+
+    /// A clone, a cloned group or a promotable clone, to which VMs are tied by an ordering, a colocation or both.
+    private void addMachinesOnStorage() {
+        boolean promotable = oneIn(4);
+        var parts = !promotable && oneIn(3) ? List.of(service(), service()) : List.of(service());
+        parts.forEach(part -> singles.remove(part.id()));
+        boolean anyInstance = !promotable && oneIn(6);
+        var meta =
+                Element.of("meta_attributes", "id", id("set"))
+                        .adding(pair("interleave", one("true", "false")));
+        if (oneIn(3)) meta = meta.adding(pair("clone-max", "2"));
+        if (anyInstance) meta = meta.adding(pair("clone-min", "1"));
+        if (promotable)
+            meta =
+                    meta.adding(pair("promotable", "true"))
+                            .adding(pair("promoted-max", one("1", "2", "2")))
+                            .adding(pair("notify", one("true", "false")));
+        String storage =
+                add(
+                        Element.of("clone", "id", "cl" + ++ids)
+                                .adding(meta)
+                                .adding(parts.size() == 1 ? parts.getFirst() : grouped(parts)));
+        for (int left = oneIn(3) ? 2 : 1; left > 0; left--) {
+            String vm = add(machine());
+            boolean ordered = !oneIn(4);
+            boolean colocated = !ordered || !oneIn(3);
+            if (ordered)
+                constraints.add(
+                        Element.of("rsc_order", "id", id("order"), "first", storage, "then", vm)
+                                .with("first-action", promotable ? "promote" : "start")
+                                .with("then-action", "start"));
+            else if (oneIn(3)) order(storage, vm);
+            if (colocated)
+                constraints.add(
+                        colocation(vm, storage, "INFINITY")
+                                .with("with-rsc-role", promotable ? "Promoted" : "Started"));
+            if (colocated || !anyInstance)
+                for (Element part : parts)
+                    disks.add(new Disk(vm, part.id(), promotable, colocated));
+            if (oneIn(3)) order(vm, add(machine()));
         }
     }
 
@@ -207,17 +258,13 @@ final class MigratableCluster {
     }
 
     private String group(Element... members) {
-        var group = Element.of("group", "id", "grp" + ++ids);
-        for (Element member : members) group = group.adding(member);
-        return add(group);
+        return add(grouped(List.of(members)));
     }
 
-    private String clone(Element inside, String name, String value) {
-        singles.remove(inside.id());
-        var meta = Element.of("meta_attributes", "id", id("set")).adding(pair(name, value));
-        if (oneIn(3)) meta = meta.adding(pair("clone-max", "2"));
-        if (oneIn(5)) meta = meta.adding(pair("clone-min", "1"));
-        return add(Element.of("clone", "id", "cl" + ++ids).adding(meta).adding(inside));
+    private Element grouped(List<Element> members) {
+        var group = Element.of("group", "id", "grp" + ++ids);
+        for (Element member : members) group = group.adding(member);
+        return group;
     }
 
     // ---- Constraints.

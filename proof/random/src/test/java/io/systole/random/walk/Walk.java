@@ -7,8 +7,11 @@ import io.systole.control.ClusterView;
 import io.systole.control.Drain;
 import io.systole.control.FollowUp;
 import io.systole.control.Migration;
+import io.systole.control.ResourceSettings;
+import io.systole.control.Wish;
 import io.systole.model.NodeName;
 import io.systole.model.Policy;
+import io.systole.model.Role;
 import io.systole.model.Task;
 import io.systole.random.continuity.Invariants;
 import io.systole.rehearsal.AgentCall;
@@ -58,7 +61,7 @@ final class Walk {
 
         /// The same for all breaches of one kind: without the names of this cluster.
         String kind() {
-            return what.replaceAll("(the plan: \\[[A-Z_]+).*", "$1]")
+            return what.replaceAll("(the plan: \\[[^,\\]]+).*", "$1]")
                     .replaceAll("\\b(vm|svc|grp|cl)[0-9]+", "R")
                     .replaceAll("\\bn[0-9]+", "N")
                     .replaceAll("(with|order)-[0-9]+", "rule")
@@ -97,6 +100,11 @@ final class Walk {
 
     /// Resources that have crashed or failed since their last start.
     private final Set<String> faulty = new HashSet<>();
+
+    private final Set<String> everFailed = new HashSet<>();
+
+    /// Hosts that have lost their power, which the plan under way may not know.
+    private final Set<NodeName> disturbed = new HashSet<>();
 
     private Optional<Invariants> lastCheck = Optional.empty();
     private Element planned = Element.of("cib");
@@ -180,6 +188,7 @@ final class Walk {
 
     private Optional<Fault> fault(AgentCall call, NodeName host) {
         if (call.is(Task.STOP)) checkStop(call.resource(), host);
+        checkDisks(call, host);
         boolean mayFail =
                 cluster.transitions() > 3
                         && cluster.transitions() - transitionsAtEvent < FAULTY_TRANSITIONS;
@@ -193,6 +202,7 @@ final class Walk {
                                 call.resource(),
                                 host,
                                 fault.map(it -> ": " + it).orElse("")));
+        if (fault.isPresent()) everFailed.add(call.resource());
         boolean changesHealth = call.is(Task.START) || call.is(Task.STOP) || call.is(Task.MONITOR);
         if (fault.isPresent() && (changesHealth || isCrash(fault.get())))
             faulty.add(call.resource());
@@ -235,13 +245,47 @@ final class Walk {
                                 .formatted(resource, host, exception.need()));
     }
 
+    /// By what really runs, not by the plan. Storage that has failed may have to be recovered beneath its VM.
+    private void checkDisks(AgentCall call, NodeName host) {
+        for (var disk : configuration.disks()) {
+            if (everFailed.contains(disk.resource())
+                    || !cluster.running().runs(disk.machine(), host)) continue;
+            boolean takesAway =
+                    call.resource().equals(disk.resource())
+                            && (call.is(Task.STOP) || call.is(Task.DEMOTE))
+                            && serves(disk, host);
+            if (takesAway && !mayLoseDisks(disk.machine(), host))
+                broken(
+                        "%s of %s beneath %s on %s"
+                                .formatted(call.action(), disk.resource(), disk.machine(), host));
+            boolean leaves =
+                    call.resource().equals(disk.machine())
+                            && call.is(Task.MIGRATE_TO)
+                            && disk.colocated();
+            var target = call.partner().filter(it -> leaves && !disturbed.contains(it));
+            if (target.isPresent() && !serves(disk, target.get()))
+                broken(
+                        "%s migrates to %s without %s"
+                                .formatted(disk.machine(), target.get(), disk.resource()));
+        }
+    }
+
+    private boolean serves(MigratableCluster.Disk disk, NodeName host) {
+        Role role = cluster.running().role(disk.resource(), host);
+        return disk.promoted() ? role == Role.PROMOTED : role != Role.STOPPED;
+    }
+
+    private boolean mayLoseDisks(String machine, NodeName host) {
+        return lastCheck.filter(it -> it.mayEnd(machine, host)).isPresent();
+    }
+
     // ---- Events.
 
     private void event() {
         Host host = one(cluster.hosts());
         NodeName name = host.name();
         long up = cluster.hosts().stream().filter(Host::isUp).count();
-        switch (random.nextInt(14)) {
+        switch (random.nextInt(18)) {
             case 0, 1, 2 -> {
                 record(() -> "event: drain " + name);
                 change(document -> Drain.begin(document, name, cluster.now()));
@@ -263,6 +307,7 @@ final class Walk {
                 if (!host.isUp() || up <= 1) return;
                 record(() -> "event: " + name + " loses its power");
                 cluster.losePower(name);
+                disturbed.add(name);
                 shutdownSince = Optional.empty();
             }
             case 9 -> {
@@ -282,6 +327,24 @@ final class Walk {
             case 12 -> {
                 record(() -> "event: the controller of " + name + " dies");
                 cluster.killController(name);
+            }
+            case 13, 14 -> {
+                String resource = one(configuration.resources());
+                record(() -> "event: ban " + resource + " from " + name);
+                change(document ->
+                        new Wish(Wish.Kind.AVOID, name, Optional.empty()).in(document, resource));
+            }
+            case 15 -> {
+                String resource = one(configuration.resources());
+                record(() -> "event: unmanage " + resource);
+                change(document -> ResourceSettings.managed(document, resource, false));
+            }
+            case 16 -> {
+                record(() -> "event: manage all, and end all bans");
+                for (String resource : configuration.resources())
+                    change(document ->
+                            ResourceSettings.managed(
+                                    Wish.removed(document, resource), resource, true));
             }
             default -> {
                 String any = one(configuration.singles());

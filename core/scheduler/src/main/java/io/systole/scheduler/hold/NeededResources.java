@@ -1,0 +1,171 @@
+package io.systole.scheduler.hold;
+
+import io.systole.model.Role;
+import io.systole.model.Task;
+import io.systole.scheduler.constraint.Ordering;
+import io.systole.scheduler.inventory.Bundle;
+import io.systole.scheduler.inventory.Clone;
+import io.systole.scheduler.inventory.Node;
+import io.systole.scheduler.inventory.Primitive;
+import io.systole.scheduler.inventory.Resource;
+import io.systole.scheduler.migrationhistory.RequiredNode;
+import io.systole.scheduler.need.Need;
+import io.systole.scheduler.need.Needs;
+import io.systole.scheduler.placement.Hold;
+import io.systole.scheduler.placement.Hold.Strength;
+import io.systole.scheduler.plan.PlannedAction;
+import io.systole.scheduler.situation.Situation;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/// Holds what a plan would take away from a resource that goes on.
+///
+/// Asks only whether the plan leaves the resource where it is, and never why: it may wait for another attempt to migrate,
+/// be looked for, held, blocked or unmanaged.
+final class NeededResources {
+    private final PlanReview review;
+    private final Situation situation;
+    private final Needs needs;
+    private final Map<Primitive, List<PlannedAction>> actions = new HashMap<>();
+    private final Map<Primitive, Hold> found = new LinkedHashMap<>();
+    private final ArrayDeque<Primitive> open = new ArrayDeque<>();
+
+    NeededResources(PlanReview review, Needs needs) {
+        this.review = review;
+        this.situation = review.situation();
+        this.needs = needs;
+        for (PlannedAction action : review.analysis().plan().chosen())
+            action.primitive()
+                    .ifPresent(
+                            it -> actions.computeIfAbsent(it, _ -> new ArrayList<>()).add(action));
+    }
+
+    List<Hold> holds() {
+        if (actions.keySet().stream().noneMatch(it -> goesDown(it, true))) return List.of();
+        for (Resource resource : situation.inventory().all())
+            if (resource instanceof Primitive primitive) open.add(primitive);
+        while (!open.isEmpty()) {
+            Primitive user = open.poll();
+            for (Node node : remainsOn(user)) {
+                for (Need need : needs.of(user))
+                    if (!need.whenPromoted() || staysPromoted(user))
+                        for (Primitive lost : lostOn(node, need)) hold(lost, user, node);
+                for (var minimum : needs.minimaOf(user))
+                    for (Resource lost : lostOf(minimum))
+                        lost.forEachPrimitive(part -> hold(part, user, node));
+            }
+        }
+        return List.copyOf(found.values());
+    }
+
+    /// The nodes on which it runs or may run, and which the plan does not take it off.
+    private Set<Node> remainsOn(Primitive user) {
+        var activity = situation.of(user);
+        var nodes = new LinkedHashSet<>(activity.active());
+        activity.requiredNode()
+                .filter(RequiredNode::forbidsActions)
+                .ifPresent(it -> nodes.addAll(it.nodesToProbe()));
+        nodes.removeIf(node -> !situation.of(node).isClean());
+        if (!found.containsKey(user))
+            for (PlannedAction action : actions.getOrDefault(user, List.of()))
+                if (action.is(Task.STOP)) action.node().ifPresent(nodes::remove);
+        return nodes;
+    }
+
+    private boolean staysPromoted(Primitive user) {
+        return situation.of(user).role() == Role.PROMOTED
+                && (found.containsKey(user) || !has(user, Task.DEMOTE));
+    }
+
+    /// The parts of the needed resource that serve this node and would go down.
+    private List<Primitive> lostOn(Node node, Need need) {
+        var up = partsUp(need.resource(), need.promoted());
+        var beside = up.stream().filter(it -> situation.of(it).active().contains(node)).toList();
+        List<Primitive> used =
+                switch (need.kind()) {
+                    // A colocation does not forbid a restart in place.
+                    case COLOCATION ->
+                            beside.stream().filter(it -> !comesBack(it, node, need)).toList();
+                    case ORDERING -> {
+                        if (!(need.resource() instanceof Clone
+                                || need.resource() instanceof Bundle)) yield up;
+                        boolean noneLasts =
+                                up.stream().allMatch(it -> goesDown(it, need.promoted()));
+                        yield beside.isEmpty() && noneLasts
+                                ? up.reversed().stream().limit(1).toList()
+                                : beside;
+                    }
+                };
+        return used.stream().filter(it -> goesDown(it, need.promoted())).toList();
+    }
+
+    /// As many as the minimum would lack. If more than the minimum run afterwards, they move one after another.
+    private List<Resource> lostOf(Ordering.AtLeast ordering) {
+        var leaving = new ArrayList<Resource>();
+        int lacking = ordering.minimum();
+        for (var first : ordering.firsts()) {
+            boolean promoted = first.task().equals(Task.PROMOTE);
+            var up = partsUp(first.resource(), promoted);
+            if (up.stream().anyMatch(it -> goesDown(it, promoted))) {
+                if (up.stream().allMatch(review.running()::isWell)) leaving.add(first.resource());
+            } else if (!up.isEmpty()) lacking--;
+        }
+        long moving =
+                leaving.stream()
+                        .filter(it ->
+                                partsUp(it, false).stream().allMatch(part -> has(part, Task.START)))
+                        .count();
+        return lacking <= 0 || moving > lacking
+                ? List.of()
+                : leaving.stream().limit(lacking).toList();
+    }
+
+    private List<Primitive> partsUp(Resource resource, boolean promoted) {
+        var up = new ArrayList<Primitive>();
+        resource.forEachPrimitive(part -> {
+            var activity = situation.of(part);
+            if (activity.isActive() && (!promoted || activity.role() == Role.PROMOTED))
+                up.add(part);
+        });
+        return up;
+    }
+
+    private boolean goesDown(Primitive resource, boolean fromPromoted) {
+        return !found.containsKey(resource)
+                && (review.analysis().interrupts(resource)
+                        || (fromPromoted && has(resource, Task.DEMOTE)));
+    }
+
+    private boolean comesBack(Primitive resource, Node node, Need need) {
+        return has(resource, need.promoted() ? Task.PROMOTE : Task.START)
+                && review.assignment().node(resource).filter(node::equals).isPresent();
+    }
+
+    private boolean has(Primitive resource, Task task) {
+        return actions.getOrDefault(resource, List.of()).stream().anyMatch(it -> it.is(task));
+    }
+
+    /// If holding it on its node was not enough, the next hold also exempts it from orderings.
+    private void hold(Primitive needed, Primitive user, Node node) {
+        if (!review.running().isWell(needed) || review.running().mustStop(needed)) return;
+        boolean isHeld = review.holds().of(needed).filter(it -> !it.isTemporary()).isPresent();
+        Hold ofUser = review.holds().of(user).orElse(found.get(user));
+        found.put(
+                needed,
+                new Hold(
+                        needed,
+                        review.running().node(needed),
+                        isHeld ? Strength.KEEP_RUNNING : Strength.KEEP_NODE,
+                        situation.of(user).isLocationUncertain()
+                                ? user + " needs it, and where that runs is still being found out"
+                                : user + " stays on " + node + " and needs it",
+                        ofUser == null ? "it goes when " + user + " has left" : ofUser.remedy()));
+        open.add(needed);
+    }
+}

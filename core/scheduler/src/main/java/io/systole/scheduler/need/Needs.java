@@ -1,0 +1,149 @@
+package io.systole.scheduler.need;
+
+import io.systole.model.Role;
+import io.systole.model.Task;
+import io.systole.scheduler.constraint.Colocation;
+import io.systole.scheduler.constraint.Constraints;
+import io.systole.scheduler.constraint.OnMove;
+import io.systole.scheduler.constraint.Ordering;
+import io.systole.scheduler.constraint.Ordering.Event;
+import io.systole.scheduler.inventory.Clone;
+import io.systole.scheduler.inventory.Group;
+import io.systole.scheduler.inventory.Primitive;
+import io.systole.scheduler.inventory.Resource;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/// Finds what a resource needs: by mandatory symmetric orderings, by mandatory colocations, and by its place in a group.
+/// With `on-move=keep` it can do without, except for a clone that it must run with.
+public final class Needs {
+    private final Constraints constraints;
+    private final Map<Resource, List<Ordering.Pair>> byThen = new HashMap<>();
+    private final List<Ordering.AtLeast> minima = new ArrayList<>();
+    private final Map<Primitive, List<Need>> known = new HashMap<>();
+
+    public Needs(Constraints constraints) {
+        this.constraints = constraints;
+        for (Ordering ordering : constraints.orderings())
+            if (ordering instanceof Ordering.Pair pair
+                    && comesUp(pair.first())
+                    && comesUp(pair.then()))
+                byThen.computeIfAbsent(pair.then().resource(), _ -> new ArrayList<>()).add(pair);
+            else if (ordering instanceof Ordering.AtLeast some
+                    && some.force() == Ordering.Force.MANDATORY
+                    && some.firsts().stream().allMatch(Needs::comesUp)) minima.add(some);
+    }
+
+    /// The orderings by which it needs some of several resources, on any nodes.
+    public List<Ordering.AtLeast> minimaOf(Primitive user) {
+        var parts = withParents(user);
+        return minima.stream()
+                .filter(order ->
+                        order.thens().stream()
+                                .anyMatch(then ->
+                                        then.task().equals(Task.START)
+                                                && parts.contains(then.resource())
+                                                && !canDoWithout(
+                                                        order.constraintId(), then.resource())))
+                .toList();
+    }
+
+    public List<Need> of(Primitive user) {
+        return known.computeIfAbsent(user, this::find);
+    }
+
+    private List<Need> find(Primitive user) {
+        var needs = new LinkedHashSet<Need>();
+        for (Resource part : withParents(user)) {
+            for (var order : byThen.getOrDefault(part, List.of()))
+                if (order.force() == Ordering.Force.MANDATORY
+                        && !canDoWithout(order.constraintId(), part))
+                    needs.add(
+                            new Need(
+                                    order.first().resource(),
+                                    Need.Kind.ORDERING,
+                                    order.constraintId(),
+                                    promotes(order.first()),
+                                    promotes(order.then())));
+            for (Colocation rule : constraints.thisWith(part))
+                if (isNeed(rule, user))
+                    needs.add(
+                            new Need(
+                                    rule.primary(),
+                                    Need.Kind.COLOCATION,
+                                    rule.id(),
+                                    rule.primaryRole() == Role.PROMOTED,
+                                    rule.dependentRole() == Role.PROMOTED));
+        }
+        for (Primitive member : earlierMembers(user))
+            needs.add(
+                    new Need(
+                            member,
+                            Need.Kind.ORDERING,
+                            user.parent().orElseThrow().baseId(),
+                            false,
+                            false));
+        return List.copyOf(needs);
+    }
+
+    private boolean isNeed(Colocation rule, Primitive user) {
+        return rule.explicit()
+                && rule.score().isInfinity()
+                && rule.attribute().equals("#uname")
+                && rule.dependentRole() != Role.UNPROMOTED
+                && rule.primaryRole() != Role.UNPROMOTED
+                && withParents(user).contains(rule.dependent())
+                && (rule.primary() instanceof Clone || !canDoWithout(rule))
+                && !startsAfter(rule.primary(), withParents(user), new HashSet<>());
+    }
+
+    private boolean canDoWithout(Colocation rule) {
+        return canDoWithout(rule.id(), rule.dependent())
+                || byThen.getOrDefault(rule.dependent(), List.of()).stream()
+                        .anyMatch(order ->
+                                order.first().resource() == rule.primary()
+                                        && canDoWithout(order.constraintId(), rule.dependent()));
+    }
+
+    private boolean canDoWithout(String constraint, Resource user) {
+        return constraints.onMove(constraint, user) == OnMove.KEEP;
+    }
+
+    /// A resource can't need what is ordered to start after it.
+    private boolean startsAfter(Resource resource, List<Resource> earlier, Set<Resource> seen) {
+        if (earlier.contains(resource)) return true;
+        if (!seen.add(resource)) return false;
+        var firsts =
+                withParents(resource).stream()
+                        .flatMap(it -> byThen.getOrDefault(it, List.of()).stream())
+                        .map(it -> it.first().resource());
+        return Stream.concat(firsts, earlierMembers(resource).stream())
+                .anyMatch(it -> startsAfter(it, earlier, seen));
+    }
+
+    private static List<Primitive> earlierMembers(Resource resource) {
+        return resource.parent().orElse(null) instanceof Group group && group.isOrdered()
+                ? group.members().subList(0, group.children().indexOf(resource))
+                : List.of();
+    }
+
+    private static List<Resource> withParents(Resource resource) {
+        var all = new ArrayList<>(List.of(resource));
+        while (all.getLast().parent().isPresent()) all.add(all.getLast().parent().get());
+        return all;
+    }
+
+    private static boolean comesUp(Event event) {
+        return event.task().equals(Task.START) || promotes(event);
+    }
+
+    private static boolean promotes(Event event) {
+        return event.task().equals(Task.PROMOTE);
+    }
+}

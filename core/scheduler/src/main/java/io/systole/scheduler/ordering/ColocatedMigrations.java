@@ -1,0 +1,63 @@
+package io.systole.scheduler.ordering;
+
+import io.systole.model.Task;
+import io.systole.scheduler.inventory.Node;
+import io.systole.scheduler.inventory.Primitive;
+import io.systole.scheduler.inventory.Resource;
+import io.systole.scheduler.need.Need;
+import io.systole.scheduler.need.Needs;
+import io.systole.scheduler.placement.Assignment;
+import io.systole.scheduler.plan.Action;
+import io.systole.scheduler.plan.MoveKind;
+import io.systole.scheduler.plan.OrderFlag;
+import io.systole.scheduler.plan.OrderFlags;
+import io.systole.scheduler.plan.PlanDraft;
+import java.util.Optional;
+
+/// Live migrations under `continuity`: a mandatory colocation holds on the way, too, even without an ordering.
+///
+/// The migration may fail, so the resource's partner stays on the source until it has left. On the target the
+/// partner is ready before it arrives. Partners that both migrate live stay up, and don't wait for each other.
+final class ColocatedMigrations {
+    private final PlanDraft draft;
+    private final Needs needs;
+
+    ColocatedMigrations(PlanDraft draft, Needs needs) {
+        this.draft = draft;
+        this.needs = needs;
+    }
+
+    void draw(Assignment assignment) {
+        for (Resource resource : assignment.topLevel()) resource.forEachPrimitive(this::draw);
+    }
+
+    private void draw(Primitive user) {
+        if (!(draft.moveOf(user) instanceof MoveKind.Live(var from, var to, _))) return;
+        for (Need need : needs.of(user))
+            if (need.kind() == Need.Kind.COLOCATION && !need.whenPromoted())
+                need.resource().forEachPrimitive(partner -> draw(user, from, to, partner, need));
+    }
+
+    private void draw(Primitive user, Node from, Node to, Primitive partner, Need need) {
+        relate(
+                on(from, user, Task.STOP),
+                on(from, partner, need.promoted() ? Task.DEMOTE : Task.STOP),
+                OrderFlag.LEAVES_FIRST);
+
+        relate(
+                on(to, partner, need.promoted() ? Task.PROMOTE : Task.START),
+                on(from, user, Task.MIGRATE_TO),
+                OrderFlag.GATE,
+                OrderFlag.FIRST_NOT_MIGRATING);
+    }
+
+    private Optional<Action> on(Node node, Primitive resource, Task task) {
+        return draft.exactly(resource, task, node).stream().findFirst();
+    }
+
+    private void relate(
+            Optional<Action> first, Optional<Action> then, OrderFlag flag, OrderFlag... more) {
+        if (first.isPresent() && then.isPresent())
+            draft.addRelation(first.get(), then.get(), OrderFlags.of(flag, more));
+    }
+}
