@@ -18,6 +18,26 @@
   <dependencies>
     <dependency>
       <groupId>io.systole</groupId>
+      <artifactId>systole-model</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.systole</groupId>
+      <artifactId>systole-cib</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.systole</groupId>
+      <artifactId>systole-transition</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.systole</groupId>
+      <artifactId>systole-scheduler</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.systole</groupId>
+      <artifactId>systole-control</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.systole</groupId>
       <artifactId>systole-pacemaker</artifactId>
     </dependency>
   </dependencies>
@@ -31,6 +51,13 @@
       </resource>
     </resources>
     <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <configuration>
+          <argLine>--enable-native-access=ALL-UNNAMED</argLine>
+        </configuration>
+      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>

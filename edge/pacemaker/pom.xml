@@ -13,7 +13,7 @@
 
   <artifactId>systole-pacemaker</artifactId>
   <name>Systole · edge/pacemaker</name>
-  <description>A stock Pacemaker cluster, from outside: answers its controller as its scheduler.</description>
+  <description>A stock Pacemaker cluster, from outside: its daemons, tools and files.</description>
 
   <dependencies>
     <dependency>

@@ -1,9 +1,7 @@
 package io.systole.schedulerd;
 
-import io.systole.pacemaker.PacemakerLog;
-import io.systole.pacemaker.SchedulerDaemon;
-import io.systole.pacemaker.Settings;
 import io.systole.pacemaker.handover.Announcement;
+import io.systole.pacemaker.libqb.Syslog;
 import io.systole.pacemaker.tools.PacemakerTools;
 import io.systole.pacemaker.tools.Programs;
 import java.io.IOException;
@@ -19,7 +17,9 @@ public final class Main {
     private Main() {}
 
     public static void main(String[] arguments) {
-        var log = PacemakerLog.ofEnvironment(System.getenv(), host());
+        var log =
+                PacemakerLog.ofEnvironment(
+                        System.getenv(), host(), new Syslog("pacemaker-schedulerd")::write);
         int code = 1;
         try {
             serve(log);

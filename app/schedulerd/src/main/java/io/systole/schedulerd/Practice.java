@@ -2,9 +2,6 @@ package io.systole.schedulerd;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.systole.pacemaker.PacemakerLog;
-import io.systole.pacemaker.SchedulerDaemon;
-import io.systole.pacemaker.Settings;
 import io.systole.pacemaker.libqb.IpcClient;
 import io.systole.pacemaker.wire.Layout;
 import io.systole.pacemaker.wire.MessageWriter;

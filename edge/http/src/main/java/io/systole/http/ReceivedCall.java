@@ -5,6 +5,7 @@ import io.systole.http.api.Call;
 import io.systole.http.api.Refusal;
 import io.systole.http.api.Route.Content;
 import io.systole.http.api.User;
+import io.systole.model.Limits;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
@@ -13,10 +14,6 @@ import java.util.Optional;
 ///
 /// @param expected what its body must contain
 record ReceivedCall(Context context, Optional<User> caller, Content expected) implements Call {
-    private static final int LONGEST_JSON = 100_000;
-
-    /// The largest configurations have some megabytes.
-    private static final int LONGEST_TEXT = 20_000_000;
 
     @Override
     public String address() {
@@ -47,8 +44,9 @@ record ReceivedCall(Context context, Optional<User> caller, Content expected) im
     public String body() {
         return switch (expected) {
             case Content.Nothing() -> "";
-            case Content.Data _ -> body("application/json", LONGEST_JSON);
-            case Content.Text(var type) -> body(type, LONGEST_TEXT);
+            case Content.Data _ -> body("application/json", Limits.JSON_REQUEST_BYTES);
+            case Content.Text(var type) ->
+                    body(type, Limits.ofRequests(Runtime.getRuntime().maxMemory()).bytes());
         };
     }
 

@@ -23,7 +23,7 @@ final class Tables {
                     rehearsal  | model cib transition scheduler control
                     pacemaker  | model cib transition scheduler control
                     http       | model cib scheduler control
-                    schedulerd | pacemaker
+                    schedulerd | model cib transition scheduler control pacemaker
                     operator   | model cib scheduler control pacemaker http
                     cli        | model cib transition scheduler simulator control rehearsal pacemaker http
                     """);
@@ -122,7 +122,6 @@ final class Tables {
                             progress | tools
                             live     | tools watch progress
                             journal  | watch
-                            .        | libqb wire archive tools
                             """),
                     Table.of(
                             "http",
@@ -164,7 +163,7 @@ final class Tables {
                     simulator  | . audit
                     control    | . secret access quorum text history status request checkup
                     http       | . client
-                    pacemaker  | . libqb wire tools handover watch progress live journal
+                    pacemaker  | libqb wire archive tools handover watch progress live journal
                     """);
 
     /// Exported packages that only some modules may use: the package, then these modules.
@@ -172,10 +171,10 @@ final class Tables {
             Table.of(
                     "restricted packages",
                     """
-                    cib.xml        | simulator control rehearsal pacemaker http cli
-                    cib.check      | simulator control http operator cli
+                    cib.xml        | simulator control rehearsal pacemaker http schedulerd cli
+                    cib.check      | simulator control http schedulerd operator cli
                     cib.patch      | control pacemaker http operator
-                    transition.xml | simulator pacemaker cli
+                    transition.xml | simulator pacemaker schedulerd cli
                     """);
 
     /// Libraries that a single package of core may use: the package, then the libraries' packages.

@@ -21,7 +21,8 @@ class SchedulerCommandTest {
                         case "crm_mon" ->
                                 said(
                                         "<r><nodes><node name='xen1' online='true' is_dc='true'/><node name='xen2' online='true'/></nodes></r>");
-                        case "attrd_updater" -> said("<r><attribute host='xen1' value='1.0'/></r>");
+                        case "attrd_updater" ->
+                                said("name=\"systole-scheduler\" host=\"xen1\" value=\"1.0\"");
                         default -> new Result(105, "", "no such option");
                     };
 

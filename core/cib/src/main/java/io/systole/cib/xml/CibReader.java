@@ -4,6 +4,7 @@ import io.systole.cib.Cib;
 import io.systole.cib.Problem;
 import io.systole.cib.document.Edit;
 import io.systole.cib.document.Element;
+import io.systole.model.Limits;
 import io.systole.model.PacemakerVersion;
 import java.io.InputStream;
 import java.io.Reader;
@@ -21,6 +22,10 @@ public final class CibReader {
     /// The encoding is the one the document declares, or UTF-8.
     public static ReadResult read(InputStream in, String fileName) {
         return result(XmlTreeReader.parse(in, fileName), fileName);
+    }
+
+    public static ReadResult read(InputStream in, String fileName, Limits limits) {
+        return result(XmlTreeReader.parse(in, fileName, limits), fileName);
     }
 
     public static ReadResult read(Reader in, String fileName) {

@@ -4,6 +4,7 @@ import com.fasterxml.aalto.stax.InputFactoryImpl;
 import io.systole.cib.Problem;
 import io.systole.cib.document.Element;
 import io.systole.cib.xml.Encoding.Source;
+import io.systole.model.Limits;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.Reader;
@@ -21,10 +22,9 @@ import org.jspecify.annotations.Nullable;
 
 /// Parses XML into a tree of elements.
 ///
-/// Refuses what an attacker could use: a document type, and with it entities, and very deep nesting. Comments
+/// Refuses what an attacker could use: a document type, and with it entities, and what is beyond the [Limits]. Comments
 /// are kept on request. Processing instructions are dropped, and so is text next to child elements.
 public final class XmlTreeReader {
-    private static final int MAX_DEPTH = 100;
 
     /// The tree, or the one problem that ended the reading.
     public sealed interface Parsed {
@@ -36,8 +36,12 @@ public final class XmlTreeReader {
     private XmlTreeReader() {}
 
     public static Parsed parse(InputStream in, String fileName) {
+        return parse(in, fileName, Limits.WIDEST);
+    }
+
+    public static Parsed parse(InputStream in, String fileName, Limits limits) {
         try {
-            return new Parser(fileName, false).parse(Encoding.source(in));
+            return new Parser(fileName, false, limits).parse(Encoding.source(in));
         } catch (IOException unreadable) {
             return new Parsed.Broken(XmlErrorText.unreadable(unreadable, fileName));
         }
@@ -45,11 +49,27 @@ public final class XmlTreeReader {
 
     /// Keeps the comments between elements, which Pacemaker counts as children in its patches.
     public static Parsed parseWithComments(Reader in, String fileName) {
-        return new Parser(fileName, true).parse(new Source.Text(in));
+        return new Parser(fileName, true, Limits.WIDEST).parse(new Source.Text(in));
     }
 
     public static Parsed parse(Reader in, String fileName) {
-        return new Parser(fileName, false).parse(new Source.Text(in));
+        return parse(in, fileName, Limits.WIDEST);
+    }
+
+    public static Parsed parse(Reader in, String fileName, Limits limits) {
+        return new Parser(fileName, false, limits).parse(new Source.Text(in));
+    }
+
+    /// The root element with its attributes only. What follows its start tag is not read, and may be anything.
+    public static Optional<Element> head(InputStream in) {
+        var parser = new Parser("", false, Limits.WIDEST);
+        try {
+            var events = Parser.open(Encoding.source(in));
+            while (parser.open.isEmpty()) parser.handle(events, events.next());
+            return Optional.of(parser.open.getFirst().close());
+        } catch (IOException | XMLStreamException | Refusal noXml) {
+            return Optional.empty();
+        }
     }
 
     /// Ends the reading. Never leaves this class.
@@ -93,8 +113,12 @@ public final class XmlTreeReader {
         private final StringCache strings = new StringCache();
         private final List<Open> open = new ArrayList<>();
         private @Nullable Element root;
+        private final Limits limits;
+        private int elementCount;
+        private int attributeCount;
 
-        Parser(String fileName, boolean keepsComments) {
+        Parser(String fileName, boolean keepsComments, Limits limits) {
+            this.limits = limits;
             this.fileName = fileName;
             this.keepsComments = keepsComments;
         }
@@ -164,16 +188,25 @@ public final class XmlTreeReader {
         }
 
         private void begin(XMLStreamReader in, int line) throws Refusal {
-            if (open.size() >= MAX_DEPTH) {
+            if (open.size() >= Limits.XML_DEPTH) {
                 throw new Refusal(
                         Problem.refusal(
                                 fileName,
                                 line,
-                                "elements are nested more than " + MAX_DEPTH + " deep",
+                                "elements are nested more than " + Limits.XML_DEPTH + " deep",
                                 "A CIB needs about ten."));
             }
             int namespaces = in.getNamespaceCount();
             int count = in.getAttributeCount();
+            attributeCount += namespaces + count;
+            if (++elementCount > limits.elements() || attributeCount > limits.attributes())
+                throw new Refusal(
+                        Problem.refusal(
+                                fileName,
+                                line,
+                                "there are more than %d elements or %d attributes"
+                                        .formatted(limits.elements(), limits.attributes()),
+                                limits.advice()));
             String[] attributes = new String[2 * (namespaces + count)];
             int at = 0;
             for (int i = 0; i < namespaces; i++) {

@@ -15,6 +15,7 @@ import io.systole.http.api.Route.Access;
 import io.systole.http.api.Route.Content;
 import io.systole.http.api.Route.Verb;
 import io.systole.http.feed.ClusterFeed;
+import io.systole.model.Limits;
 import java.io.StringReader;
 import java.util.List;
 import java.util.Map;
@@ -158,7 +159,10 @@ final class ConfigurationRoutes {
 
     private static Element read(String xml, Element basis) {
         Element configuration =
-                switch (XmlTreeReader.parse(new StringReader(xml), "configuration")) {
+                switch (XmlTreeReader.parse(
+                        new StringReader(xml),
+                        "configuration",
+                        Limits.ofRequests(Runtime.getRuntime().maxMemory()))) {
                     case XmlTreeReader.Parsed.Tree(var root) -> root;
                     case XmlTreeReader.Parsed.Broken(var problem) ->
                             throw malformed(List.of(problem));

@@ -1,5 +1,6 @@
 package io.systole.http.json;
 
+import io.systole.model.Limits;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -16,7 +17,7 @@ import tools.jackson.core.json.JsonFactory;
 /// Reads JSON as maps, lists, texts, numbers and truths.
 public final class JsonReader {
     /// Deeper than any record, and far from what would use up the stack.
-    private static final int DEEPEST = 30;
+    private static final int DEEPEST = Limits.JSON_DEPTH;
 
     private static final JsonFactory FACTORY =
             JsonFactory.builder()

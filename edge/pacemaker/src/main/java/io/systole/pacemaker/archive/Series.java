@@ -4,10 +4,10 @@ package io.systole.pacemaker.archive;
 public enum Series {
     /// An ordinary decision.
     INPUT("pe-input", 4000),
-    /// A node is to be fenced.
+    /// A node is to be fenced, or the configuration has warnings.
     WARNING("pe-warn", 5000),
-    /// The document could not be used, or Systole failed on it.
-    ERROR("pe-error", -1);
+    /// The configuration has errors, or Systole failed on it. That may last, so these must not fill the disk either.
+    ERROR("pe-error", 5000);
 
     private final String prefix;
     private final int usualLimit;
@@ -22,11 +22,10 @@ public enum Series {
     }
 
     /// The cluster option that limits how many are kept.
-    String option() {
+    public String option() {
         return prefix + "-series-max";
     }
 
-    /// −1 for no limit.
     public int usualLimit() {
         return usualLimit;
     }

@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.function.IntSupplier;
 
 /// Waits for file descriptors and calls the functions that libqb has named for them. One thread runs it; only
-/// [#stop] may be called by others.
+/// [#stop] and [#wake] may be called by others.
 final class EventLoop {
     private static final MethodHandle POLL =
             Native.libc("poll", Native.returningInt(ADDRESS, JAVA_LONG, JAVA_INT));
@@ -22,6 +22,8 @@ final class EventLoop {
             Native.libc("eventfd", Native.returningInt(JAVA_INT, JAVA_INT));
     private static final MethodHandle WRITE =
             Native.libc("write", Native.returningLong(JAVA_INT, ADDRESS, JAVA_LONG));
+    private static final MethodHandle READ =
+            Native.libc("read", Native.returningLong(JAVA_INT, ADDRESS, JAVA_LONG));
     private static final MethodHandle DISPATCH =
             Native.byAddress(Native.returningInt(JAVA_INT, JAVA_INT, ADDRESS));
 
@@ -62,6 +64,10 @@ final class EventLoop {
     /// Ends the loop as soon as the function that it has called returns.
     void stop() {
         stopping = true;
+        wake();
+    }
+
+    void wake() {
         try (Arena arena = Arena.ofConfined()) {
             long _ = (long) WRITE.invokeExact(alarm, arena.allocateFrom(JAVA_LONG, 1), 8L);
         } catch (Throwable thrown) {
@@ -84,6 +90,9 @@ final class EventLoop {
                                     watched.size() + 1L,
                                     milliseconds < 0 ? FOR_EVER : milliseconds);
             if (ready <= 0) return; // time is up, or a signal came
+            if (entries.get(JAVA_SHORT, 6) != 0) {
+                long _ = (long) READ.invokeExact(alarm, arena.allocate(JAVA_LONG), 8L);
+            }
             for (int i = 0; i < watched.size(); i++) {
                 short events = entries.get(JAVA_SHORT, (i + 1L) * POLL_ENTRY + 6);
                 if (events != 0) call(watched.get(i).getKey(), events);

@@ -4,7 +4,7 @@ package io.systole.pacemaker.libqb;
 public final class IpcException extends RuntimeException {
     private static final long serialVersionUID = 1;
 
-    IpcException(String message) {
+    public IpcException(String message) {
         super(message);
     }
 

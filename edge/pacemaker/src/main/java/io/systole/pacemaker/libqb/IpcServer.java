@@ -11,12 +11,15 @@ import java.lang.foreign.ValueLayout;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import org.jspecify.annotations.Nullable;
 
 /// A service that other processes of this host connect to by its name.
 ///
-/// One thread runs it and everything that its listener does; only [#stop] may be called by others.
+/// One thread runs it and everything that its listener does; only [#stop] and [#sendEvents] may be called by others.
 public final class IpcServer {
     /// How messages travel, with libqb's own numbers.
     public enum Transport {
@@ -54,6 +57,7 @@ public final class IpcServer {
     private final EventLoop loop = new EventLoop();
     private final Arena arena = Arena.ofShared();
     private final Map<MemorySegment, IpcConnection> connections = new LinkedHashMap<>();
+    private final Queue<Runnable> handedOver = new ConcurrentLinkedQueue<>();
     private final String name;
     private final Listener listener;
     private final MemorySegment service;
@@ -108,7 +112,16 @@ public final class IpcServer {
         loop.stop();
     }
 
+    /// Has the server's thread send them, unless the client has gone by then.
+    public void sendEvents(IpcConnection to, List<byte[]> messages) {
+        handedOver.add(() -> {
+            if (connections.containsValue(to)) messages.forEach(to::sendEvent);
+        });
+        loop.wake();
+    }
+
     private int sendLeftOvers() {
+        while (!handedOver.isEmpty()) handedOver.remove().run();
         boolean allSent = true;
         for (IpcConnection connection : connections.values()) allSent &= connection.flush();
         return allSent ? -1 : RETRY_MILLISECONDS;

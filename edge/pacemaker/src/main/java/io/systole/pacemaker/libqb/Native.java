@@ -42,8 +42,8 @@ final class Native {
         return LINKER.downcallHandle(Qb.FUNCTIONS.findOrThrow(name), signature);
     }
 
-    static MethodHandle libc(String name, FunctionDescriptor signature) {
-        return LINKER.downcallHandle(C_LIBRARY.findOrThrow(name), signature);
+    static MethodHandle libc(String name, FunctionDescriptor signature, Linker.Option... options) {
+        return LINKER.downcallHandle(C_LIBRARY.findOrThrow(name), signature, options);
     }
 
     /// Calls a function by its address, which is the first argument.

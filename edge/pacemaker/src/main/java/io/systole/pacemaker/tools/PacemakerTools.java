@@ -5,6 +5,7 @@ import io.systole.cib.xml.CibWriter;
 import io.systole.cib.xml.XmlTreeReader;
 import io.systole.control.FenceAction;
 import io.systole.control.PastFencing;
+import io.systole.model.PacemakerVersion;
 import io.systole.pacemaker.tools.Programs.Result;
 import io.systole.pacemaker.tools.ToolException.Reason;
 import java.io.StringReader;
@@ -15,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 
 /// What the command line asks of a running cluster, and how Pacemaker's tools do it.
 public final class PacemakerTools {
@@ -25,6 +27,7 @@ public final class PacemakerTools {
 
     // Exit codes that all of Pacemaker's tools share.
     private static final int OK = 0;
+    private static final int ERROR = 1;
     private static final int INSUFFICIENT_PRIVILEGES = 4;
     private static final int INVALID_CONFIGURATION = 78;
     private static final int NOT_CONNECTED = 102;
@@ -34,6 +37,9 @@ public final class PacemakerTools {
 
     /// How `crm_diff` ends if there is a difference.
     private static final int DIFFERENT = 1;
+
+    private static final Pattern ATTRIBUTE =
+            Pattern.compile("(?ms)^name=\"[^\"]*\" host=\"([^\"]*)\" value=\"(.*?)\" *$");
 
     private final Programs programs;
 
@@ -68,20 +74,31 @@ public final class PacemakerTools {
         return run("crm_node", "--name").output();
     }
 
-    /// The values of a node attribute, by host.
+    /// Empty where Pacemaker's programs don't tell.
+    public Optional<PacemakerVersion> installedVersion() {
+        try {
+            return PacemakerVersion.ofFeatures(run("pacemakerd", "--features").output());
+        } catch (ToolException absent) {
+            return Optional.empty();
+        }
+    }
+
+    /// The state of a host's controller, such as `S_IDLE`. Releases differ in the stream on which they print it.
+    public String controllerState(String host) throws ToolException {
+        Result result = run("crmadmin", "--quiet", "--status", host);
+        return result.output() + result.errors();
+    }
+
+    /// The values of a node attribute, by host. Read from the text form: 2.1.2 has no other.
     public Map<String, String> attribute(String name) throws ToolException {
-        String[] command = {"attrd_updater", "--query", "--all", "--name", name, "--output-as=xml"};
+        String[] command = {"attrd_updater", "--query", "--all", "--name", name};
         Result result = start(command);
         var values = new TreeMap<String, String>();
         // No host has it.
         if (result.exitCode() == INVALID_CONFIGURATION || result.exitCode() == NO_SUCH_OBJECT)
             return values;
-        parse(command[0], judge(result, command))
-                .children("attribute")
-                .filter(attribute -> !attribute.attribute("value", "").isEmpty())
-                .forEach(attribute ->
-                        values.put(
-                                attribute.attribute("host", ""), attribute.attribute("value", "")));
+        var line = ATTRIBUTE.matcher(judge(result, command).output());
+        while (line.find()) if (!line.group(2).isEmpty()) values.put(line.group(1), line.group(2));
         return values;
     }
 
@@ -217,7 +234,11 @@ public final class PacemakerTools {
     }
 
     private Result start(String... command) throws ToolException {
-        return programs.run(LIMIT, List.of(command));
+        Result result = programs.run(LIMIT, List.of(command));
+        // Until 3.0.1 it fails so when the CIB manager needed a new copy. A patch names its
+        // version, so none applies twice.
+        boolean mayPass = command[0].equals("cibadmin") && result.exitCode() == ERROR;
+        return mayPass ? programs.run(LIMIT, List.of(command)) : result;
     }
 
     private static Result judge(Result result, String... command) throws ToolException {

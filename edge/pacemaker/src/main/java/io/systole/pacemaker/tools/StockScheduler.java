@@ -5,9 +5,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.systole.cib.document.Element;
 import io.systole.cib.xml.CibWriter;
 import io.systole.cib.xml.XmlTreeReader;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStreamWriter;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -25,6 +25,11 @@ public final class StockScheduler {
 
     /// The transition graph, or nothing if that scheduler can't be asked or has no answer either.
     public Optional<Element> decide(Element document) {
+        return decide(new ByteArrayInputStream(CibWriter.write(document).getBytes(UTF_8)));
+    }
+
+    /// The same for the text of a document.
+    public Optional<Element> decide(InputStream document) {
         try {
             Process process =
                     new ProcessBuilder(
@@ -40,8 +45,8 @@ public final class StockScheduler {
             CompletableFuture.delayedExecutor(SECONDS, TimeUnit.SECONDS)
                     .execute(process::destroyForcibly);
             try {
-                try (var out = new OutputStreamWriter(process.getOutputStream(), UTF_8)) {
-                    CibWriter.write(document, out);
+                try (var out = process.getOutputStream()) {
+                    document.transferTo(out);
                 }
                 return graphIn(process.getInputStream());
             } finally {

@@ -4,7 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.systole.cib.document.Element;
 import io.systole.cib.xml.XmlTreeReader;
+import io.systole.model.Limits;
 import io.systole.pacemaker.libqb.IpcClient;
+import io.systole.pacemaker.libqb.IpcException;
 import io.systole.pacemaker.wire.CibRequest;
 import io.systole.pacemaker.wire.Layout;
 import io.systole.pacemaker.wire.MalformedMessageException;
@@ -12,7 +14,8 @@ import io.systole.pacemaker.wire.Message;
 import io.systole.pacemaker.wire.MessageReader;
 import io.systole.pacemaker.wire.MessageWriter;
 import io.systole.pacemaker.wire.Notification;
-import java.io.StringReader;
+import java.io.ByteArrayInputStream;
+import java.io.InputStreamReader;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -21,22 +24,26 @@ final class CibConnection implements AutoCloseable {
     private static final String NAME = "systole";
     static final int BUFFER = 128 * 1024;
 
-    /// A manager that knows only the other layout gives none.
-    private static final Duration FIRST_ANSWER = Duration.ofSeconds(2);
-
-    private static final Duration PATIENCE = Duration.ofSeconds(10);
+    private static final Duration PATIENCE = Duration.ofMinutes(1);
 
     private final IpcClient client;
     private final Layout layout;
-    private final MessageReader responses = new MessageReader();
-    private final MessageReader events = new MessageReader();
+    private final Limits limits = Limits.ofDocuments(Runtime.getRuntime().maxMemory());
+    private final MessageReader responses = new MessageReader(limits);
+    private final MessageReader events = new MessageReader(limits);
     private int number;
 
     /// @param client newly connected; closed with this
-    CibConnection(IpcClient client, Layout layout) throws MalformedMessageException {
+    /// @param firstAnswer how long to wait for it: a manager that knows only the other layout gives none
+    CibConnection(IpcClient client, Layout layout, Duration firstAnswer)
+            throws MalformedMessageException {
         this.client = client;
         this.layout = layout;
-        ask(CibRequest.REGISTER, FIRST_ANSWER);
+        ask(
+                layout == Layout.UNTIL_3_0_0
+                        ? CibRequest.REGISTER
+                        : CibRequest.REGISTER_WITHOUT_OPTIONS,
+                firstAnswer);
         ask(CibRequest.SUBSCRIBE, PATIENCE);
     }
 
@@ -57,7 +64,7 @@ final class CibConnection implements AutoCloseable {
         while (true) {
             Optional<byte[]> part = client.response(patience);
             if (part.isEmpty())
-                throw new MalformedMessageException(
+                throw new IpcException(
                         "the CIB manager gave no answer within %d ms"
                                 .formatted(patience.toMillis()));
             Optional<Message> answer = responses.read(part.get());
@@ -75,7 +82,7 @@ final class CibConnection implements AutoCloseable {
     }
 
     private static Element parsed(Message message) throws MalformedMessageException {
-        var text = new StringReader(new String(message.text(), UTF_8));
+        var text = new InputStreamReader(new ByteArrayInputStream(message.text()), UTF_8);
         return switch (XmlTreeReader.parseWithComments(text, "a message of the CIB manager")) {
             case XmlTreeReader.Parsed.Tree(var root) -> root;
             case XmlTreeReader.Parsed.Broken(var problem) ->

@@ -1,6 +1,7 @@
 package io.systole.pacemaker.watch;
 
 import io.systole.control.history.CibUpdate;
+import io.systole.model.PacemakerVersion;
 import io.systole.pacemaker.libqb.IpcClient;
 import io.systole.pacemaker.libqb.IpcException;
 import io.systole.pacemaker.watch.CibCopy.Outcome;
@@ -22,20 +23,43 @@ public final class CibWatch implements AutoCloseable {
     /// How long a closed watch may still sleep. Nothing else depends on it.
     private static final Duration NAP = Duration.ofSeconds(30);
 
+    private static final Duration FIRST_ANSWER = Duration.ofSeconds(2);
+    private static final Duration LATEST_FIRST_ANSWER = Duration.ofSeconds(30);
+
+    /// What is known of the CIB manager.
+    public enum Manager {
+        /// It has not refused a connection, however slow it may be.
+        PRESENT,
+        ABSENT,
+        /// It answers, but its document can't be read.
+        UNREADABLE
+    }
+
     private final String service;
     private final Consumer<CibUpdate> listener;
-    private Layout layout = Layout.UNTIL_3_0_0;
+    private Layout layout;
+    private Duration firstAnswer = FIRST_ANSWER;
+    private volatile Manager manager = Manager.PRESENT;
     private volatile boolean isClosed;
     private volatile Optional<String> trouble = Optional.of("not connected yet");
 
-    private CibWatch(String service, Consumer<CibUpdate> listener) {
+    private CibWatch(String service, Layout layout, Consumer<CibUpdate> listener) {
         this.service = service;
+        this.layout = layout;
         this.listener = listener;
     }
 
     /// @param listener gets each update in turn. It must return soon: a client that is far behind is disconnected
     public static CibWatch start(String service, Consumer<CibUpdate> listener) {
-        var watch = new CibWatch(service, listener);
+        return start(service, Optional.empty(), listener);
+    }
+
+    /// @param installed spares an attempt in a layout that the manager does not know
+    public static CibWatch start(
+            String service, Optional<PacemakerVersion> installed, Consumer<CibUpdate> listener) {
+        boolean inParts = installed.filter(PacemakerVersion::sendsMessagesInParts).isPresent();
+        var watch =
+                new CibWatch(service, inParts ? Layout.FROM_3_0_1 : Layout.UNTIL_3_0_0, listener);
         Thread.ofPlatform().name("watch " + service).daemon().start(watch::run);
         return watch;
     }
@@ -45,10 +69,15 @@ public final class CibWatch implements AutoCloseable {
         return trouble;
     }
 
+    public Manager manager() {
+        return manager;
+    }
+
     private void run() {
         try {
             followAlways();
         } finally {
+            manager = Manager.ABSENT;
             trouble = Optional.of("the watch has ended");
         }
     }
@@ -60,6 +89,7 @@ public final class CibWatch implements AutoCloseable {
                 pause = FIRST_PAUSE;
                 follow(connection);
             } catch (MalformedMessageException misunderstood) {
+                manager = Manager.UNREADABLE;
                 trouble = Optional.of(String.valueOf(misunderstood.getMessage()));
             } catch (IpcException lost) {
                 trouble = Optional.of(String.valueOf(lost.getMessage()));
@@ -72,12 +102,28 @@ public final class CibWatch implements AutoCloseable {
 
     /// Which layout the manager knows shows only when it answers.
     private CibConnection connect() throws MalformedMessageException {
-        var client = new IpcClient(service, CibConnection.BUFFER);
+        var client = open();
         try {
-            return new CibConnection(client, layout);
+            var connection = new CibConnection(client, layout, firstAnswer);
+            firstAnswer = FIRST_ANSWER;
+            return connection;
         } catch (MalformedMessageException | IpcException refused) {
             client.close();
             layout = other(layout);
+            // Silence may as well be that of a slow host.
+            if (firstAnswer.compareTo(LATEST_FIRST_ANSWER) < 0)
+                firstAnswer = firstAnswer.multipliedBy(2);
+            throw refused;
+        }
+    }
+
+    private IpcClient open() {
+        try {
+            var client = new IpcClient(service, CibConnection.BUFFER);
+            if (manager == Manager.ABSENT) manager = Manager.PRESENT;
+            return client;
+        } catch (IpcException refused) {
+            manager = Manager.ABSENT;
             throw refused;
         }
     }
@@ -101,6 +147,7 @@ public final class CibWatch implements AutoCloseable {
     private CibCopy read(CibConnection connection) throws MalformedMessageException {
         var copy = new CibCopy(connection.document());
         trouble = Optional.empty();
+        manager = Manager.PRESENT;
         tell(new CibUpdate(copy.document(), Optional.empty()));
         return copy;
     }

@@ -10,6 +10,11 @@ public enum CibRequest {
             <cib_command t="cib" cib_op="register" cib_clientname="%s" cib_callopt="4096"/>\
             """),
 
+    /// The same from 3.0.1 on, where options cost two seconds and a failed assertion in the log.
+    REGISTER_WITHOUT_OPTIONS(
+            """
+            <cib_command t="cib" cib_op="register" cib_clientname="%s"/>\
+            """),
     /// From now on each change is told.
     SUBSCRIBE(
             """

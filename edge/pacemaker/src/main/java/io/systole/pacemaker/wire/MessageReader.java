@@ -2,6 +2,7 @@ package io.systole.pacemaker.wire;
 
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
+import io.systole.model.Limits;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -11,12 +12,22 @@ import org.apache.commons.compress.compressors.bzip2.BZip2CompressorInputStream;
 
 /// Puts together what one client sends. A message that comes in parts is complete with its last one.
 public final class MessageReader {
-    /// The longest text that is unpacked or put together: far more than any cluster's document.
-    private static final int LONGEST = 1 << 30;
+    private final Limits limits;
 
-    private final ByteArrayOutputStream parts = new ByteArrayOutputStream();
+    private ByteArrayOutputStream parts = new ByteArrayOutputStream();
     private int nextPart;
     private int numberOfParts;
+
+    /// The remaining parts of a refused message are dropped without a word.
+    private boolean isRefused;
+
+    public MessageReader() {
+        this(Limits.ofMessages(Runtime.getRuntime().maxMemory()));
+    }
+
+    public MessageReader(Limits limits) {
+        this.limits = limits;
+    }
 
     /// Takes the bytes of one message, or of one part of it.
     ///
@@ -32,8 +43,7 @@ public final class MessageReader {
         throw new MalformedMessageException("a message of an unknown version");
     }
 
-    private static Message readOld(byte[] bytes, ByteBuffer header)
-            throws MalformedMessageException {
+    private Message readOld(byte[] bytes, ByteBuffer header) throws MalformedMessageException {
         int flags = header.getInt(Layout.OLD_FLAGS);
         int length = header.getInt(Layout.TEXT_LENGTH);
         int packed = header.getInt(Layout.PACKED_LENGTH);
@@ -56,8 +66,15 @@ public final class MessageReader {
         if (part == 0) {
             forgetParts();
             numberOfParts = number;
+            isRefused = false;
         }
-        if (part != nextPart || number != numberOfParts || parts.size() > LONGEST - text.length) {
+        if (isRefused) return Optional.empty();
+        if (parts.size() > limits.bytes() - text.length) {
+            forgetParts();
+            isRefused = true;
+            throw tooLarge();
+        }
+        if (part != nextPart || number != numberOfParts) {
             forgetParts();
             throw new MalformedMessageException(
                     "part %d of message %d has come out of turn".formatted(part, number));
@@ -70,8 +87,13 @@ public final class MessageReader {
         return Optional.of(new Message(number, Layout.FROM_3_0_1, flags, whole));
     }
 
+    private MalformedMessageException tooLarge() {
+        return new MalformedMessageException(
+                "a message is " + limits.excess() + ". " + limits.advice());
+    }
+
     private void forgetParts() {
-        parts.reset();
+        parts = new ByteArrayOutputStream();
         nextPart = 0;
     }
 
@@ -85,9 +107,8 @@ public final class MessageReader {
         return text;
     }
 
-    private static byte[] unpacked(byte[] packed, int length) throws MalformedMessageException {
-        if (length < 0 || length > LONGEST)
-            throw new MalformedMessageException("a packed text is too long");
+    private byte[] unpacked(byte[] packed, int length) throws MalformedMessageException {
+        if (length < 0 || length > limits.bytes()) throw tooLarge();
         try (var in = new BZip2CompressorInputStream(new ByteArrayInputStream(packed))) {
             return in.readNBytes(length);
         } catch (IOException broken) {

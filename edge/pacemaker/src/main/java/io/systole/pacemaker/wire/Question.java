@@ -2,7 +2,10 @@ package io.systole.pacemaker.wire;
 
 import io.systole.cib.document.Element;
 import io.systole.cib.xml.XmlTreeReader;
+import io.systole.model.Limits;
 import java.io.ByteArrayInputStream;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
 /// What the controller wants to know: what is to be done in the cluster of this document?
@@ -30,32 +33,66 @@ public record Question(
         record Unrelated() implements Reading {}
 
         record Unreadable(String why) implements Reading {}
+
+        /// A question whose document Systole can't parse, though Pacemaker may.
+        ///
+        /// @param question with an empty document
+        record Unparsed(Question question, InputStream document, String why) implements Reading {}
+    }
+
+    /// Looks at the first tag only.
+    public static boolean isAsked(Message message) {
+        return envelope(message).isPresent();
+    }
+
+    private static Optional<Element> envelope(Message message) {
+        return XmlTreeReader.head(new ByteArrayInputStream(message.text()))
+                .filter(Question::isForUs);
+    }
+
+    private static boolean isForUs(Element root) {
+        return root.attribute("crm_task", "").equals(CALCULATE)
+                && root.attribute("subt", "request").equals("request")
+                && root.attribute("crm_sys_to", "pengine").equals("pengine");
     }
 
     public static Reading read(Message message) {
+        var limits = Limits.ofDocuments(Runtime.getRuntime().maxMemory());
+        if (message.text().length > limits.bytes())
+            return unparsed(message, "it is " + limits.excess());
         return switch (XmlTreeReader.parse(
-                new ByteArrayInputStream(message.text()), "the question")) {
-            case XmlTreeReader.Parsed.Broken(var problem) ->
-                    new Reading.Unreadable(problem.toString());
+                new ByteArrayInputStream(message.text()), "the question", limits)) {
+            case XmlTreeReader.Parsed.Broken(var problem) -> unparsed(message, problem.what());
             case XmlTreeReader.Parsed.Tree(var root) -> read(root);
         };
     }
 
+    private static Reading unparsed(Message message, String why) {
+        var envelope = envelope(message);
+        String bytes = new String(message.text(), StandardCharsets.ISO_8859_1);
+        int from = bytes.indexOf("<cib ");
+        int to = bytes.lastIndexOf("</crm_xml>");
+        if (envelope.isEmpty() || from < 0 || to < from) return new Reading.Unreadable(why);
+        return new Reading.Unparsed(
+                of(envelope.get(), Element.of("cib")),
+                new ByteArrayInputStream(message.text(), from, to - from),
+                why);
+    }
+
     private static Reading read(Element root) {
-        boolean isForUs =
-                root.attribute("crm_task", "").equals(CALCULATE)
-                        && root.attribute("subt", "request").equals("request")
-                        && root.attribute("crm_sys_to", "pengine").equals("pengine");
-        if (!isForUs) return new Reading.Unrelated();
+        if (!isForUs(root)) return new Reading.Unrelated();
         Optional<Element> document = root.child("crm_xml").flatMap(data -> data.child("cib"));
         if (document.isEmpty()) return new Reading.Unreadable("there is no document in it");
-        return new Reading.Asked(
-                new Question(
-                        root.attribute("crm_task", ""),
-                        root.attribute("t", ""),
-                        root.attribute("reference", ""),
-                        root.attribute("version", ""),
-                        root.attribute("crm_sys_from", ""),
-                        document.get()));
+        return new Reading.Asked(of(root, document.get()));
+    }
+
+    private static Question of(Element root, Element document) {
+        return new Question(
+                root.attribute("crm_task", ""),
+                root.attribute("t", ""),
+                root.attribute("reference", ""),
+                root.attribute("version", ""),
+                root.attribute("crm_sys_from", ""),
+                document);
     }
 }

@@ -32,7 +32,7 @@ final class FakeCluster implements Programs {
         return switch (command.getFirst()) {
             case "crm_mon" -> said("<r><nodes>" + node("xen1") + node("xen2") + "</nodes></r>");
             case "crm_node" -> said("xen1");
-            case "attrd_updater" -> said("<r>" + attributes() + "</r>");
+            case "attrd_updater" -> said(attributes());
             case "crm_simulate" -> said("<r><actions>" + plan() + "</actions></r>");
             case "crm_resource" -> {
                 changes.add(line);
@@ -77,7 +77,7 @@ final class FakeCluster implements Programs {
         var text = new StringBuilder();
         versions.forEach((host, version) ->
                 text.append(
-                        "<attribute name='systole-scheduler' host='%s' value='%s'/>"
+                        "name=\"systole-scheduler\" host=\"%s\" value=\"%s\"\n"
                                 .formatted(host, version)));
         return text.toString();
     }

@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -109,5 +110,35 @@ class PacemakerToolsTest {
         assertFalse(fencings.getFirst().isProof());
         assertTrue(fencings.getLast().isProof());
         assertEquals(Instant.parse("2026-12-17T19:54:17Z"), fencings.getLast().at());
+    }
+
+    @Test
+    void attributesAreReadFromAToolThatKnowsNoXml() throws ToolException {
+        String text =
+                """
+                name="n" host="xen1" value="say "yes" twice"
+                name="n" host="xen2" value=""
+                name="n" host="xen3" value="1"
+                """;
+        var tools =
+                new PacemakerTools((_, command) ->
+                        command.contains("--output-as=xml")
+                                ? new Result(64, "", "Unknown option")
+                                : new Result(0, text, ""));
+        assertEquals(Map.of("xen1", "say \"yes\" twice", "xen3", "1"), tools.attribute("n"));
+    }
+
+    @Test
+    void cibadminGetsASecondTry() throws ToolException {
+        var results =
+                new ArrayList<>(
+                        List.of(
+                                new Result(1, "", "resync"),
+                                new Result(0, "<configuration/>", "")));
+        assertTrue(
+                new PacemakerTools((_, _) -> results.removeFirst())
+                        .configured()
+                        .child("configuration")
+                        .isPresent());
     }
 }

@@ -1,9 +1,11 @@
 package io.systole.pacemaker.watch;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.control.history.CibUpdate;
+import io.systole.model.PacemakerVersion;
 import io.systole.pacemaker.libqb.Libqb;
 import io.systole.pacemaker.watch.FakeCibManager.Chapter;
 import io.systole.pacemaker.wire.Layout;
@@ -98,6 +100,19 @@ class CibWatchTest {
                 assertEquals("0.1.1 read", next());
                 assertTrue(watch.trouble().isEmpty());
             }
+        }
+    }
+
+    @Test
+    void aNewManagerIsGreetedOnceAndWithoutOptions() throws Exception {
+        try (var manager =
+                        new FakeCibManager(
+                                service, Layout.FROM_3_0_1, new Chapter(document(1), List.of()));
+                var _ = CibWatch.start(service, PacemakerVersion.parse("3.0.1"), updates::add)) {
+            assertEquals("0.1.1 read", next());
+            var greetings = manager.heard.stream().filter(it -> it.contains("register")).toList();
+            assertEquals(1, greetings.size());
+            assertFalse(greetings.getFirst().contains("cib_callopt"));
         }
     }
 }

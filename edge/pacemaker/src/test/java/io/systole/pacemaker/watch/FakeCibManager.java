@@ -12,6 +12,7 @@ import io.systole.pacemaker.wire.MessageWriter;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Queue;
+import java.util.concurrent.CopyOnWriteArrayList;
 
 /// Answers each question for the document with the next one it was given, and then tells the changes that belong to it.
 final class FakeCibManager implements AutoCloseable {
@@ -25,6 +26,9 @@ final class FakeCibManager implements AutoCloseable {
     private final IpcServer server;
     private final Thread thread;
 
+    /// All that clients have said, in any layout.
+    final List<String> heard = new CopyOnWriteArrayList<>();
+
     FakeCibManager(String name, Layout layout, Chapter... chapters) {
         this.layout = layout;
         this.chapters = new ArrayDeque<>(List.of(chapters));
@@ -35,9 +39,10 @@ final class FakeCibManager implements AutoCloseable {
     private void received(IpcConnection connection, byte[] bytes) {
         try {
             Message message = new MessageReader().read(bytes).orElseThrow();
+            String text = new String(message.text(), UTF_8);
+            heard.add(text);
             // As Pacemaker does with what it can't read.
             if (message.layout() != layout) return;
-            String text = new String(message.text(), UTF_8);
             boolean isQuery = text.contains("cib_query");
             Chapter chapter = isQuery ? chapters.remove() : new Chapter("", List.of());
             respond(connection, message, chapter.document());

@@ -6,8 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.systole.model.Limits;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.Random;
@@ -114,5 +116,23 @@ class MessagesTest {
                 throw new AssertionError("-Dsystole.random.seed=" + seed, failure);
             }
         }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aMessageBeyondTheLimitIsRefusedOnceAndTheNextIsRead(Layout layout) throws Exception {
+        var reader = new MessageReader(new Limits(1_000_000));
+        var refusals = new ArrayList<String>();
+        for (byte[] part : MessageWriter.request(layout, 1, "x".repeat(2_000_000), 128 * 1024)) {
+            try {
+                assertTrue(reader.read(part).isEmpty());
+            } catch (MalformedMessageException refused) {
+                refusals.add(refused.toString());
+            }
+        }
+        assertEquals(1, refusals.size());
+        assertTrue(refusals.getFirst().contains("larger than 1 MB"));
+        assertTrue(
+                reader.read(MessageWriter.request(layout, 2, "<a/>", 1024).getFirst()).isPresent());
     }
 }

@@ -1,4 +1,4 @@
-package io.systole.pacemaker;
+package io.systole.schedulerd;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -8,49 +8,75 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.LocalDateTime;
 import java.time.format.DateTimeFormatter;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 
-/// Writes lines into the log that all daemons of Pacemaker share, in their form.
+/// Writes lines into the log that all daemons of Pacemaker share, in their form, and into syslog.
 ///
 /// Where the log can't be written, lines are lost: deciding goes on.
-public final class PacemakerLog {
+final class PacemakerLog {
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("MMM dd HH:mm:ss.SSS", Locale.ENGLISH);
 
+    /// By their numbers in syslog.
+    private static final List<String> SEVERITIES =
+            List.of("emerg", "alert", "crit", "error", "warning", "notice");
+
+    private final BiConsumer<String, String> syslog;
     private final Optional<Path> file;
     private final String host;
     private final long process = ProcessHandle.current().pid();
 
     /// @param file empty where nothing is to be logged
-    public PacemakerLog(Optional<Path> file, String host) {
+    PacemakerLog(Optional<Path> file, String host) {
+        this(file, host, (_, _) -> {});
+    }
+
+    private PacemakerLog(Optional<Path> file, String host, BiConsumer<String, String> syslog) {
+        this.syslog = syslog;
         this.file = file;
         this.host = host;
     }
 
     /// The log that the environment names, as Pacemaker has started this process.
-    public static PacemakerLog ofEnvironment(Map<String, String> environment, String host) {
+    static PacemakerLog ofEnvironment(
+            Map<String, String> environment, String host, BiConsumer<Integer, String> syslog) {
+        String facility = environment.getOrDefault("PCMK_logfacility", "daemon");
+        int least = SEVERITIES.indexOf(environment.getOrDefault("PCMK_logpriority", "notice"));
         return new PacemakerLog(
                 Optional.ofNullable(environment.get("PCMK_logfile"))
                         .filter(name -> !name.isEmpty() && !name.equals("none"))
                         .map(Path::of),
-                host);
+                host,
+                (severity, text) -> {
+                    int level = SEVERITIES.indexOf(severity);
+                    if (!facility.equals("none") && (least < 0 || level <= least))
+                        syslog.accept(8 * number(facility) + level, severity + ": " + text);
+                });
     }
 
-    public void notice(String text) {
+    private static int number(String facility) {
+        if (facility.matches("local[0-7]")) return 16 + facility.charAt(5) - '0';
+        return facility.equals("user") ? 1 : 3;
+    }
+
+    void notice(String text) {
         write("notice", text);
     }
 
-    public void warning(String text) {
+    void warning(String text) {
         write("warning", text);
     }
 
-    public void error(String text) {
+    void error(String text) {
         write("error", text);
     }
 
     private void write(String severity, String text) {
+        syslog.accept(severity, text.replace('\n', ' '));
         if (file.isEmpty()) return;
         var line =
                 "%s %s pacemaker-schedulerd[%d] (systole) \t%s: %s%n"

@@ -1,5 +1,6 @@
-package io.systole.pacemaker;
+package io.systole.schedulerd;
 
+import io.systole.control.SchedulerNotice;
 import io.systole.pacemaker.archive.InputArchive;
 import io.systole.pacemaker.archive.InputArchive.Slot;
 import io.systole.pacemaker.wire.Question;
@@ -20,6 +21,7 @@ final class Records {
     /// The version of the document that was saved last, and where.
     private Map<String, String> version = Map.of();
 
+    private Optional<SchedulerNotice> logged = Optional.empty();
     private Optional<Slot> saved = Optional.empty();
     private CompletableFuture<Boolean> saving = CompletableFuture.completedFuture(true);
 
@@ -37,9 +39,12 @@ final class Records {
     }
 
     void keep(Question question, Decision decision, Slot slot) {
+        if (!decision.notice().equals(logged))
+            decision.notice().ifPresent(it -> log.error(it.tell()));
+        logged = decision.notice();
         for (String line : decision.summary()) log.notice("Actions: " + line);
         String what = "Calculated transition %d".formatted(decision.transition());
-        String where = ", saving inputs in " + slot.path();
+        String where = slot.number().isEmpty() ? "" : ", saving inputs in " + slot.path();
         switch (decision.series()) {
             case INPUT -> log.notice(what + where);
             case WARNING -> log.warning(what + " (with warnings)" + where);

@@ -1,6 +1,7 @@
-package io.systole.pacemaker;
+package io.systole.schedulerd;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.cib.document.Element;
 import io.systole.cib.xml.CibWriter;
@@ -31,12 +32,27 @@ final class Asker implements AutoCloseable {
 
     /// The whole answer.
     Element ask(Element document) throws MalformedMessageException {
+        put(document);
+        return answer();
+    }
+
+    /// Asks without waiting.
+    void put(Element document) {
         number++;
         String question =
                 "<q t=\"crmd\" subt=\"request\" crm_task=\"pe_calc\" crm_sys_to=\"pengine\" crm_sys_from=\"crmd\" reference=\"r%d\" version=\"3.16.1\"><crm_xml>%s</crm_xml></q>"
                         .formatted(number, CibWriter.write(document));
         int buffer = layout == Layout.UNTIL_3_0_0 ? Integer.MAX_VALUE : BUFFER;
         send(question, buffer);
+    }
+
+    /// Returns when the daemon has taken all that was sent.
+    void untilTaken() {
+        MessageWriter.question(layout, number, "<hello/>", BUFFER).forEach(client::send);
+        assertTrue(client.response(PATIENCE).isPresent(), "the daemon takes messages");
+    }
+
+    Element answer() throws MalformedMessageException {
         var reader = new MessageReader();
         Optional<Message> answer = Optional.empty();
         while (answer.isEmpty()) {

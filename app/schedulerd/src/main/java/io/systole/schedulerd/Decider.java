@@ -1,10 +1,15 @@
-package io.systole.pacemaker;
+package io.systole.schedulerd;
 
 import io.systole.cib.Cib;
 import io.systole.cib.Problem;
 import io.systole.cib.document.Element;
 import io.systole.cib.xml.CibReader;
 import io.systole.cib.xml.CibWriter;
+import io.systole.control.CibDocument;
+import io.systole.control.SchedulerNotice;
+import io.systole.control.SchedulerNotice.Kind;
+import io.systole.model.LenientParser;
+import io.systole.model.PacemakerVersion;
 import io.systole.model.Policy;
 import io.systole.pacemaker.archive.InputArchive;
 import io.systole.pacemaker.archive.Series;
@@ -28,9 +33,9 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/// Finds an answer to each question: the scheduler's; where that fails or takes too long, that of Pacemaker's own
-/// scheduler; and where there is none at all, to do nothing for now.
-final class SchedulerFallback {
+/// Finds an answer to each question: the scheduler's; where that can't read the document, fails or takes too long,
+/// that of Pacemaker's own scheduler; and where there is none at all, to do nothing for now.
+final class Decider {
     /// How long to wait before the next attempt where there is no decision.
     private static final Duration PAUSE = Duration.ofSeconds(10);
 
@@ -41,6 +46,9 @@ final class SchedulerFallback {
 
     /// Under `continuity` a failure may pass by itself, and Pacemaker's own scheduler would interrupt VMs.
     private static final int PATIENT_FAILURES = 3;
+
+    /// Pacemaker's scheduler plans the same for ever in some clusters: it must not be asked in a loop.
+    private static final int STOCK_RECHECKS = 10;
 
     /// The scheduler, as tests can replace it.
     interface Scheduling {
@@ -53,6 +61,8 @@ final class SchedulerFallback {
     private final PacemakerLog log;
     private final Scheduling scheduling;
     private final StockScheduler stock;
+    private final Optional<PacemakerVersion> installed;
+    private final ConfigurationProblems problems;
     private final ExecutorService worker =
             Executors.newSingleThreadExecutor(task ->
                     Thread.ofPlatform()
@@ -62,11 +72,18 @@ final class SchedulerFallback {
                             .unstarted(task));
     private int transition;
     private int failures;
+    private int stockPlans;
     private final AbsentControllers absences = new AbsentControllers();
     private Future<?> calculation = CompletableFuture.completedFuture("none yet");
 
-    SchedulerFallback(
-            Settings settings, InstantSource clock, PacemakerLog log, Scheduling scheduling) {
+    Decider(
+            Settings settings,
+            InstantSource clock,
+            PacemakerLog log,
+            Scheduling scheduling,
+            Optional<PacemakerVersion> installed) {
+        this.installed = installed;
+        this.problems = new ConfigurationProblems(log);
         this.limit = settings.calculation();
         this.clock = clock;
         this.log = log;
@@ -82,40 +99,61 @@ final class SchedulerFallback {
         Instant now = clock.instant();
         Element document = question.document();
         List<Problem> refusals = CibReader.refusals(document, "the document");
-        if (!refusals.isEmpty()) {
-            log.error(
-                    "Nothing is done, for the configuration can't be used: "
-                            + refusals.getFirst().what()
-                            + " (crm_verify -L tells more)");
-            return nothing(now);
-        }
+
         Optional<String> awaited = absences.awaited(document, now);
-        if (awaited.isPresent()) return waitingFor(awaited.get(), now);
-        if (!calculation.isDone())
-            return instead(question, now, "An earlier decision is still being calculated.");
+        if (awaited.isPresent()) return waitingFor(awaited.get(), document, now);
+        if (!refusals.isEmpty())
+            return byStock(
+                    stock.decide(document),
+                    document,
+                    now,
+                    new SchedulerNotice(Kind.UNREADABLE, refusals.getFirst().what()));
+        String tooSlow = "a decision takes longer than " + limit.toSeconds() + " s";
+        if (!calculation.isDone()) return instead(question, now, tooSlow);
         Future<Decision> decided = worker.submit(() -> calculate(question, now));
         calculation = decided;
         try {
             Decision decision = decided.get(limit.toMillis(), TimeUnit.MILLISECONDS);
             failures = 0;
+            stockPlans = 0;
             return decision;
         } catch (TimeoutException tooLong) {
-            return instead(
-                    question, now, "The decision takes longer than " + limit.toSeconds() + " s.");
+            return instead(question, now, tooSlow);
         } catch (ExecutionException failed) {
             Throwable cause = failed.getCause();
             return afterFailure(question, now, cause == null ? failed : cause);
         } catch (InterruptedException ended) {
             Thread.currentThread().interrupt();
-            return nothing(now);
+            return nothing(document, now, Optional.empty());
         }
     }
 
+    Decision decide(Question.Reading.Unparsed unparsed) {
+        transition++;
+        return byStock(
+                stock.decide(unparsed.document()),
+                unparsed.question().document(),
+                clock.instant(),
+                new SchedulerNotice(Kind.UNREADABLE, unparsed.why()));
+    }
+
+    /// In place of a decision that can't be delivered: without any answer the controller would end.
+    Decision undeliverable(Question question) {
+        String why = "the plan does not fit into the controller's buffer; raise PCMK_ipc_buffer";
+        return nothing(
+                question.document(),
+                clock.instant(),
+                Optional.of(new SchedulerNotice(Kind.UNDECIDED, why)));
+    }
+
     private Decision calculate(Question question, Instant now) {
-        Cib cib = CibReader.understand(question.document());
+        Element document = question.document();
+        Cib cib =
+                CibReader.understand(
+                        document, installed.orElseGet(() -> CibReader.pacemakerOf(document)));
         Policy policy = Scheduler.policyOf(cib, now).orElse(Policy.PACEMAKER);
         var decision = scheduling.decide(cib, now, policy, transition, question.version());
-        Series series = seriesOf(decision.graph());
+        Series series = seriesOf(decision.graph(), problems.check(document));
         return new Decision(
                 transition,
                 GraphXml.write(decision.graph()),
@@ -125,21 +163,26 @@ final class SchedulerFallback {
                 decision.schedule().explanation().summary().tell(),
                 decision.graph().hasWork()
                         ? Optional.empty()
-                        : Optional.of(decision.schedule().impact().stays()));
+                        : Optional.of(decision.schedule().impact().stays()),
+                Optional.empty(),
+                decision.graph()
+                        .header("recheck-by")
+                        .filter(_ -> policy == Policy.CONTINUITY)
+                        .map(seconds -> Instant.ofEpochSecond(Long.parseLong(seconds))));
     }
 
-    private static Series seriesOf(TransitionGraph graph) {
+    private static Series seriesOf(TransitionGraph graph, Series ofConfiguration) {
         boolean fences = graph.steps().stream().anyMatch(Step::isFencing);
-        return fences ? Series.WARNING : Series.INPUT;
+        return fences && ofConfiguration == Series.INPUT ? Series.WARNING : ofConfiguration;
     }
 
     private Decision afterFailure(Question question, Instant now, Throwable failure) {
         failures++;
         String what = "Systole failed to decide (%s).".formatted(placeOf(failure));
         boolean isPatient = failures <= PATIENT_FAILURES && asksForContinuity(question, now);
-        if (!isPatient) return instead(question, now, what);
+        if (!isPatient) return instead(question, now, placeOf(failure));
         log.error(what + " Nothing is done for now; it is tried again in 10 s.");
-        return nothing(now);
+        return nothing(question.document(), now, Optional.empty());
     }
 
     private static String placeOf(Throwable failure) {
@@ -158,19 +201,48 @@ final class SchedulerFallback {
 
     /// What Pacemaker's own scheduler would do.
     private Decision instead(Question question, Instant now, String why) {
-        var graph = stock.decide(question.document());
-        log.error(
-                why
-                        + (graph.isPresent()
-                                ? " Pacemaker's own scheduler has decided instead."
-                                : " Nothing is done for now; it is tried again in 10 s.")
-                        + " Please report it with the saved input.");
-        if (graph.isEmpty()) return nothing(now);
-        Element numbered = graph.get().with("transition_id", Integer.toString(transition));
-        return Decision.makeshift(transition, CibWriter.write(numbered), now);
+        Element document = question.document();
+        return byStock(
+                stock.decide(document), document, now, new SchedulerNotice(Kind.FAILING, why));
     }
 
-    private Decision waitingFor(String host, Instant now) {
+    private Decision byStock(
+            Optional<Element> answer, Element document, Instant now, SchedulerNotice why) {
+        if (answer.isEmpty())
+            return nothing(
+                    document, now, Optional.of(new SchedulerNotice(Kind.UNDECIDED, why.detail())));
+        Element graph = answer.get().with("transition_id", Integer.toString(transition));
+        boolean hasWork =
+                graph.everything().anyMatch(step -> step.is("rsc_op") || step.is("crm_event"));
+        // The notice is written when the cluster is at rest, which only another question shows.
+        stockPlans = hasWork ? stockPlans + 1 : 0;
+        Optional<Instant> again =
+                hasWork && stockPlans <= STOCK_RECHECKS
+                        ? Optional.of(now.plus(MOMENT))
+                        : Optional.empty();
+        if (again.isPresent())
+            graph = graph.with("recheck-by", Long.toString(again.get().getEpochSecond()));
+        return new Decision(
+                transition,
+                CibWriter.write(graph),
+                now,
+                Series.ERROR,
+                kept(Series.ERROR, document),
+                List.of(),
+                hasWork ? Optional.empty() : Optional.of(List.of()),
+                Optional.of(why),
+                again);
+    }
+
+    /// Without evaluating rules, for a document that may be unreadable.
+    private static int kept(Series series, Element document) {
+        if (document.children().isEmpty()) return 0;
+        return (int)
+                LenientParser.integer(CibDocument.option(document, series.option()).orElse(""))
+                        .orElse(series.usualLimit());
+    }
+
+    private Decision waitingFor(String host, Element document, Instant now) {
         log.notice(
                 "The controller of %s has died. Nothing is decided until it is back, for 30 s at most."
                         .formatted(host));
@@ -179,13 +251,25 @@ final class SchedulerFallback {
                 emptyGraph(now.plus(MOMENT)),
                 now,
                 Series.INPUT,
-                Series.INPUT.usualLimit(),
+                kept(Series.INPUT, document),
                 List.of(),
-                Optional.empty());
+                Optional.empty(),
+                Optional.empty(),
+                Optional.of(now.plus(MOMENT)));
     }
 
-    private Decision nothing(Instant now) {
-        return Decision.makeshift(transition, emptyGraph(now.plus(PAUSE)), now);
+    private Decision nothing(Element document, Instant now, Optional<SchedulerNotice> notice) {
+        Instant again = now.plus(PAUSE);
+        return new Decision(
+                transition,
+                emptyGraph(again),
+                now,
+                Series.ERROR,
+                kept(Series.ERROR, document),
+                List.of(),
+                notice.map(_ -> List.of()),
+                notice,
+                Optional.of(again));
     }
 
     /// Nothing is to be done before that time.

@@ -1,17 +1,21 @@
-package io.systole.pacemaker;
+package io.systole.schedulerd;
 
 import io.systole.cib.document.Element;
+import io.systole.control.CibDocument;
+import io.systole.control.SchedulerNotice;
 import io.systole.pacemaker.tools.NodeAttributes;
 import io.systole.scheduler.outage.HeldResource;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
-/// Tells the administrator why a resource stays where it should have left: as an attribute of the node, which `crm_mon -A`
-/// shows. Pacemaker's tools would only say that it runs there.
+/// Tells the administrator why a resource stays where it should have left, and the daemon's notices: as attributes
+/// of nodes, which `crm_mon -A` shows.
 ///
-/// Each change of an attribute makes the controller ask again, so only differences are written.
-final class HeldResources {
+/// Each change of an attribute makes the controller ask again, so only differences are written, and only when
+/// no transition would be aborted by it.
+final class ToldAttributes {
     private static final String PREFIX = "stays-";
 
     private record Place(String node, String attribute) implements Comparable<Place> {
@@ -24,23 +28,33 @@ final class HeldResources {
 
     private final NodeAttributes attributes;
 
-    HeldResources(NodeAttributes attributes) {
+    ToldAttributes(NodeAttributes attributes) {
         this.attributes = attributes;
     }
 
     /// @param document as it is, with the attributes written before
     /// @param stays    what stays now
-    void tell(Element document, List<HeldResource> stays) {
+    void tell(Element document, List<HeldResource> stays, Optional<SchedulerNotice> notice) {
         var told = told(document);
         var wanted = new TreeMap<Place, String>();
         for (HeldResource stay : stays)
             wanted.put(new Place(stay.node().value(), PREFIX + stay.resource()), stay.tell());
+        notice.ifPresent(it ->
+                CibDocument.coordinator(document)
+                        .ifPresent(dc ->
+                                wanted.put(
+                                        new Place(dc.value(), it.kind().attribute()),
+                                        it.detail())));
         wanted.forEach((place, reason) -> {
             if (!reason.equals(told.get(place)))
                 attributes.set(place.node(), place.attribute(), reason);
         });
         for (Place place : told.keySet())
             if (!wanted.containsKey(place)) attributes.delete(place.node(), place.attribute());
+    }
+
+    private static boolean isOurs(String name) {
+        return name.startsWith(PREFIX) || name.startsWith(SchedulerNotice.PREFIX);
     }
 
     private static Map<Place, String> told(Element document) {
@@ -51,7 +65,7 @@ final class HeldResources {
                         state.children("transient_attributes")
                                 .flatMap(Element::everything)
                                 .filter(pair -> pair.is("nvpair"))
-                                .filter(pair -> pair.attribute("name", "").startsWith(PREFIX))
+                                .filter(pair -> isOurs(pair.attribute("name", "")))
                                 .forEach(pair ->
                                         told.put(
                                                 new Place(

@@ -1,4 +1,4 @@
-package io.systole.pacemaker;
+package io.systole.schedulerd;
 
 import io.systole.pacemaker.libqb.IpcServer.Transport;
 import java.nio.file.Path;
@@ -12,7 +12,7 @@ import java.util.Map;
 /// @param simulator     the program of Pacemaker that tells what its own scheduler would decide
 /// @param calculation   how long a decision may take before Pacemaker's own scheduler is asked instead
 /// @param standstill    how long the daemon may do nothing at all about a question before it ends itself
-public record Settings(
+record Settings(
         String service,
         Transport transport,
         Path inputs,
@@ -25,12 +25,12 @@ public record Settings(
     private static final Duration STANDSTILL = Duration.ofSeconds(100);
 
     /// The same beside a cluster, under another name and with another folder for inputs.
-    public Settings forPractice(String otherService, Path otherInputs) {
+    Settings forPractice(String otherService, Path otherInputs) {
         return new Settings(otherService, transport, otherInputs, simulator, calculation, detector);
     }
 
     /// As Pacemaker starts its scheduler.
-    public static Settings ofEnvironment(Map<String, String> environment) {
+    static Settings ofEnvironment(Map<String, String> environment) {
         return new Settings(
                 "pengine",
                 environment.getOrDefault("PCMK_ipc_type", "").equals("socket")

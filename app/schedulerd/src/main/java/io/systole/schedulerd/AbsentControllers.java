@@ -1,4 +1,4 @@
-package io.systole.pacemaker;
+package io.systole.schedulerd;
 
 import io.systole.cib.document.Element;
 import java.time.Duration;

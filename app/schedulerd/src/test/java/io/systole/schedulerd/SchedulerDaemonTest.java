@@ -1,4 +1,4 @@
-package io.systole.pacemaker;
+package io.systole.schedulerd;
 
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -8,126 +8,22 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.cib.document.Element;
 import io.systole.cib.xml.CibWriter;
-import io.systole.pacemaker.libqb.IpcServer.Transport;
-import io.systole.pacemaker.libqb.Libqb;
-import io.systole.pacemaker.tools.NodeAttributes;
 import io.systole.pacemaker.wire.Layout;
 import io.systole.scheduler.LiveScheduler;
 import java.io.BufferedInputStream;
-import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
-import java.time.InstantSource;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import org.apache.commons.compress.compressors.bzip2.BZip2CompressorInputStream;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /// The daemon as the controller meets it, over libqb.
-class SchedulerDaemonTest {
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
-
-    @TempDir Path folder;
-    private final List<String> attributes = new ArrayList<>();
-    private Optional<SchedulerDaemon> running = Optional.empty();
-    private Optional<Thread> serving = Optional.empty();
-
-    @BeforeAll
-    static void libqbIsHere() {
-        Libqb.assumeInstalled();
-    }
-
-    @AfterEach
-    void end() throws InterruptedException {
-        running.ifPresent(SchedulerDaemon::stop);
-        if (serving.isPresent()) assertTrue(serving.get().join(PATIENCE), "it ends when asked to");
-    }
-
-    private Asker start(Layout layout, SchedulerFallback.Scheduling scheduling, Duration limit) {
-        String service = "systole-test-" + ProcessHandle.current().pid() + "-" + System.nanoTime();
-        var settings =
-                new Settings(
-                        service,
-                        Transport.SHARED_MEMORY,
-                        folder.resolve("inputs"),
-                        folder.resolve("crm_simulate"),
-                        limit,
-                        PATIENCE);
-        var log = new PacemakerLog(Optional.of(folder.resolve("log")), "xen1");
-        var recorded =
-                new NodeAttributes() {
-                    @Override
-                    public void set(String node, String name, String value) {
-                        attributes.add(node + " " + name + "=" + value);
-                    }
-
-                    @Override
-                    public void delete(String node, String name) {
-                        attributes.add(node + " " + name + " deleted");
-                    }
-                };
-        var daemon =
-                new SchedulerDaemon(settings, log, InstantSource.system(), scheduling, recorded);
-        running = Optional.of(daemon);
-        serving = Optional.of(Thread.ofPlatform().start(daemon::run));
-        return new Asker(service, layout);
-    }
-
-    private Asker start() throws IOException {
-        Files.createDirectories(folder.resolve("inputs"));
-        return start(Layout.UNTIL_3_0_0, LiveScheduler::decide, PATIENCE);
-    }
-
-    private static Element founding(String policy, String... replacements) throws IOException {
-        Path file =
-                Path.of(System.getProperty("systole.home", "../.."), "examples/founding/cib.xml");
-        String text =
-                Files.readString(file)
-                        .replace(
-                                "<nvpair id=\"option-cluster-name\"",
-                                "<nvpair id=\"p\" name=\"scheduling-policy\" value=\"%s\"/><nvpair id=\"option-cluster-name\""
-                                        .formatted(policy));
-        for (int i = 0; i < replacements.length; i += 2)
-            text = text.replace(replacements[i], replacements[i + 1]);
-        return Asker.read(text);
-    }
-
-    private static Element drained(String policy) throws IOException {
-        return founding(
-                policy,
-                "<node id=\"1\" uname=\"xen1\"/>",
-                "<node id=\"1\" uname=\"xen1\"><instance_attributes id=\"a\"><nvpair id=\"s\" name=\"standby\" value=\"on\"/></instance_attributes></node>");
-    }
-
-    private static Element graph(Element answer) {
-        return answer.child("crm_xml")
-                .flatMap(data -> data.child("transition_graph"))
-                .orElseThrow();
-    }
-
-    private static List<String> operations(Element answer) {
-        return graph(answer)
-                .everything()
-                .filter(element -> element.is("action_set"))
-                .flatMap(set -> set.children().stream())
-                .map(step -> step.attribute("operation_key", ""))
-                .toList();
-    }
-
-    private String log() throws IOException {
-        return Files.readString(folder.resolve("log"));
-    }
-
+class SchedulerDaemonTest extends RunningDaemon {
     @ParameterizedTest
     @EnumSource
     void theControllerIsAnsweredInItsOwnLayout(Layout layout) throws Exception {
@@ -171,10 +67,6 @@ class SchedulerDaemonTest {
         assertEquals("2", Files.readString(folder.resolve("inputs/pe-input.last")));
     }
 
-    private static String pathIn(Element answer) {
-        return answer.attribute("crm-tgraph-in", "");
-    }
-
     @Test
     void withoutRoomForSavedDocumentsDecidingGoesOn() throws Exception {
         try (var controller = start(Layout.UNTIL_3_0_0, LiveScheduler::decide, PATIENCE)) {
@@ -203,13 +95,14 @@ class SchedulerDaemonTest {
     }
 
     @Test
-    void aDocumentThatCannotBeUsedLeadsToNothing() throws Exception {
+    void aDocumentThatNobodyCanUseLeadsToNothing() throws Exception {
         try (var controller = start()) {
             Element answer =
                     controller.ask(drained("continuity").with("validate-with", "pacemaker-next"));
             assertEquals(List.of(), operations(answer));
         }
-        assertTrue(log().contains("Nothing is done, for the configuration can't be used"), log());
+        end();
+        assertTrue(log().contains("Nothing is decided"), log());
     }
 
     /// Otherwise the next coordinator would have its host fenced, with all that runs well there.
@@ -233,16 +126,10 @@ class SchedulerDaemonTest {
         }
     }
 
-    private void stockSchedulerSays(String graph) throws IOException {
-        Path program = folder.resolve("crm_simulate");
-        Files.writeString(program, "#!/bin/sh\ncat >/dev/null\necho '%s'\n".formatted(graph));
-        Files.setPosixFilePermissions(program, PosixFilePermissions.fromString("rwxr-xr-x"));
-    }
-
     @Test
     void underContinuityNothingIsDoneAtFirstWhereTheSchedulerFails() throws Exception {
         stockSchedulerSays("<transition_graph transition_id=\"0\" by=\"stock\"/>");
-        SchedulerFallback.Scheduling broken =
+        Decider.Scheduling broken =
                 (_, _, _, _, _) -> {
                     throw new IllegalStateException("a defect");
                 };
@@ -262,7 +149,7 @@ class SchedulerDaemonTest {
     void whatTakesTooLongIsDecidedByPacemakersOwnScheduler() throws Exception {
         stockSchedulerSays("<transition_graph transition_id=\"0\" by=\"stock\"/>");
         var over = new CountDownLatch(1);
-        SchedulerFallback.Scheduling endless =
+        Decider.Scheduling endless =
                 (cib, now, policy, transition, version) -> {
                     try {
                         over.await();

@@ -1,4 +1,4 @@
-package io.systole.pacemaker;
+package io.systole.schedulerd;
 
 import java.time.Duration;
 import java.util.concurrent.Executors;

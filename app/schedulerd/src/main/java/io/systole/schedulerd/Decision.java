@@ -1,5 +1,6 @@
-package io.systole.pacemaker;
+package io.systole.schedulerd;
 
+import io.systole.control.SchedulerNotice;
 import io.systole.pacemaker.archive.Series;
 import io.systole.scheduler.outage.HeldResource;
 import java.time.Instant;
@@ -14,6 +15,8 @@ import java.util.Optional;
 /// @param kept       how many of these are kept; −1 for all
 /// @param summary    a line for each resource and node to which something happens
 /// @param held       what stays where it should have left; empty as long as anything is still to be done
+/// @param notice     what the administrator must know of it
+/// @param askAgain   when Systole depends on being asked again
 record Decision(
         int transition,
         String graph,
@@ -21,20 +24,10 @@ record Decision(
         Series series,
         int kept,
         List<String> summary,
-        Optional<List<HeldResource>> held) {
+        Optional<List<HeldResource>> held,
+        Optional<SchedulerNotice> notice,
+        Optional<Instant> askAgain) {
     Decision {
         summary = List.copyOf(summary);
-    }
-
-    /// For want of a better one.
-    static Decision makeshift(int transition, String graph, Instant at) {
-        return new Decision(
-                transition,
-                graph,
-                at,
-                Series.ERROR,
-                Series.ERROR.usualLimit(),
-                List.of(),
-                Optional.empty());
     }
 }

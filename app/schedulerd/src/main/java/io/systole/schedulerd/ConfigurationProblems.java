@@ -1,0 +1,52 @@
+package io.systole.schedulerd;
+
+import io.systole.cib.Problem;
+import io.systole.cib.check.DocumentChecks;
+import io.systole.cib.document.Element;
+import io.systole.cib.xml.CibReader;
+import io.systole.control.CibDocument;
+import io.systole.pacemaker.archive.Series;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// Checks each new configuration, and logs its worst problem once.
+final class ConfigurationProblems {
+    private static final String NAME = "the configuration";
+
+    private final PacemakerLog log;
+    private List<String> version = List.of();
+    private List<String> logged = List.of();
+    private Series series = Series.INPUT;
+
+    ConfigurationProblems(PacemakerLog log) {
+        this.log = log;
+    }
+
+    /// Among which inputs the document is saved for its configuration's sake.
+    Series check(Element document) {
+        var now =
+                Stream.of("admin_epoch", "epoch", "crm_feature_set")
+                        .map(name -> document.attribute(name, ""))
+                        .toList();
+        if (now.equals(version)) return series;
+        version = now;
+        var novelty = CibReader.novelty(document, NAME);
+        var worst =
+                DocumentChecks.check(CibDocument.withStatus(document, Element.of("status")), NAME)
+                        .stream()
+                        .filter(problem -> !novelty.equals(Optional.of(problem)))
+                        .min(Comparator.comparing(Problem::severity));
+        var lines =
+                Stream.concat(novelty.stream(), worst.stream())
+                        .map(it ->
+                                "%s. %s `systole doctor` tells more."
+                                        .formatted(it.what(), it.consequence()))
+                        .toList();
+        for (String line : lines) if (!logged.contains(line)) log.warning(line);
+        logged = lines;
+        series = worst.map(it -> it.isError() ? Series.ERROR : Series.WARNING).orElse(Series.INPUT);
+        return series;
+    }
+}

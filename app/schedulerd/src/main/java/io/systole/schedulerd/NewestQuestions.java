@@ -1,0 +1,30 @@
+package io.systole.schedulerd;
+
+import io.systole.pacemaker.libqb.IpcConnection;
+import io.systole.pacemaker.wire.Message;
+import java.util.LinkedHashMap;
+import java.util.SequencedMap;
+
+/// The newest question of each client, on its way from libqb's thread to the one that decides. The controller asks
+/// anew at each change of the document, and drops answers to older questions.
+final class NewestQuestions {
+    /// @param bufferSize how many bytes the client can take at once
+    record Asked(IpcConnection client, int bufferSize, Message message) {}
+
+    private final SequencedMap<IpcConnection, Asked> waiting = new LinkedHashMap<>();
+
+    synchronized void put(Asked asked) {
+        waiting.put(asked.client(), asked);
+        notifyAll();
+    }
+
+    synchronized Asked take() throws InterruptedException {
+        while (waiting.isEmpty()) wait();
+        return waiting.pollFirstEntry().getValue();
+    }
+
+    /// Whether the client has asked again since this one was taken.
+    synchronized boolean isOutdated(Asked taken) {
+        return waiting.containsKey(taken.client());
+    }
+}

@@ -1,0 +1,76 @@
+package io.systole.schedulerd;
+
+import io.systole.cib.document.Element;
+import io.systole.control.CibDocument;
+import io.systole.model.Interval;
+import io.systole.pacemaker.tools.NodeAttributes;
+import io.systole.pacemaker.tools.PacemakerTools;
+import io.systole.pacemaker.tools.ToolException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Optional;
+
+/// Has the controller ask again where `cluster-recheck-interval=0` has turned off its own timer, and with it
+/// `recheck-by`. Otherwise a failed migration would never be retried, and a drain would stop halfway.
+///
+/// It changes a node attribute. That would abort a running transition, so it waits until the controller is idle.
+final class RecheckTimer {
+    private static final String ATTRIBUTE = "systole-recheck";
+    private static final Duration POLL = Duration.ofSeconds(2);
+
+    private final PacemakerTools tools;
+    private final NodeAttributes attributes;
+    private final InstantSource clock;
+    private Optional<Thread> waiting = Optional.empty();
+
+    RecheckTimer(PacemakerTools tools, NodeAttributes attributes, InstantSource clock) {
+        this.tools = tools;
+        this.attributes = attributes;
+        this.clock = clock;
+    }
+
+    void set(Element document, Instant when) {
+        cancel();
+        boolean isOff =
+                CibDocument.option(document, "cluster-recheck-interval")
+                        .flatMap(Interval::parse)
+                        .filter(interval -> !interval.isRecurring())
+                        .isPresent();
+        if (isOff)
+            waiting =
+                    CibDocument.coordinator(document)
+                            .map(dc ->
+                                    Thread.ofPlatform()
+                                            .daemon()
+                                            .name("recheck")
+                                            .start(() -> remind(dc.value(), when)));
+    }
+
+    void cancel() {
+        waiting.ifPresent(Thread::interrupt);
+        waiting = Optional.empty();
+    }
+
+    /// Goes on until a question cancels it, or another host has become the DC.
+    private void remind(String dc, Instant when) {
+        try {
+            Thread.sleep(Duration.between(clock.instant(), when));
+            for (String state = state(dc); !state.contains("S_NOT_DC"); state = state(dc)) {
+                if (state.contains("S_IDLE") && !Thread.currentThread().isInterrupted())
+                    attributes.set(dc, ATTRIBUTE, Long.toString(clock.instant().getEpochSecond()));
+                Thread.sleep(POLL);
+            }
+        } catch (InterruptedException asked) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private String state(String dc) {
+        try {
+            return tools.controllerState(dc);
+        } catch (ToolException busy) {
+            return "";
+        }
+    }
+}

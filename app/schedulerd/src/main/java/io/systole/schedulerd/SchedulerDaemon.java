@@ -1,0 +1,168 @@
+package io.systole.schedulerd;
+
+import io.systole.pacemaker.archive.InputArchive;
+import io.systole.pacemaker.libqb.IpcConnection;
+import io.systole.pacemaker.libqb.IpcServer;
+import io.systole.pacemaker.tools.NodeAttributes;
+import io.systole.pacemaker.tools.PacemakerTools;
+import io.systole.pacemaker.tools.Programs;
+import io.systole.pacemaker.wire.Answer;
+import io.systole.pacemaker.wire.MalformedMessageException;
+import io.systole.pacemaker.wire.Message;
+import io.systole.pacemaker.wire.MessageReader;
+import io.systole.pacemaker.wire.MessageWriter;
+import io.systole.pacemaker.wire.Question;
+import io.systole.scheduler.LiveScheduler;
+import io.systole.schedulerd.NewestQuestions.Asked;
+import java.time.InstantSource;
+import java.util.Map;
+import java.util.WeakHashMap;
+import org.jspecify.annotations.Nullable;
+
+/// Serves the cluster's controller: takes its questions, answers them, saves and logs what was decided.
+///
+/// libqb's thread only takes messages: a controller that can't deliver its next question restarts. Another thread
+/// decides. The answer goes out before anything touches the disk.
+final class SchedulerDaemon {
+    /// What Pacemaker's own daemons ask for.
+    private static final int BUFFER_SIZE = 128 * 1024;
+
+    private final PacemakerLog log;
+    private final Watchdog watchdog;
+    private final Decider decider;
+    private final Records records;
+    private final ToldAttributes told;
+    private final IpcServer server;
+    private final Map<IpcConnection, MessageReader> readers = new WeakHashMap<>();
+    private final NewestQuestions questions = new NewestQuestions();
+    private final RecheckTimer recheck;
+    private int messages;
+    private volatile @Nullable Throwable failure;
+
+    SchedulerDaemon(Settings settings, PacemakerLog log, InstantSource clock) {
+        this(
+                settings,
+                log,
+                clock,
+                LiveScheduler::decide,
+                NodeAttributes.byTool(),
+                new PacemakerTools(Programs.ofThisHost()));
+    }
+
+    SchedulerDaemon(
+            Settings settings,
+            PacemakerLog log,
+            InstantSource clock,
+            Decider.Scheduling scheduling,
+            NodeAttributes attributes,
+            PacemakerTools tools) {
+        this.log = log;
+        this.watchdog = new Watchdog(settings.detector(), this::endAtOnce);
+        this.decider = new Decider(settings, clock, log, scheduling, tools.installedVersion());
+        this.recheck = new RecheckTimer(tools, attributes, clock);
+        this.records = new Records(new InputArchive(settings.inputs()), log);
+        this.told = new ToldAttributes(attributes);
+        this.server =
+                new IpcServer(
+                        settings.service(), settings.transport(), BUFFER_SIZE, this::received);
+    }
+
+    /// Serves until [#stop] is called.
+    void run() {
+        log.notice("Systole is ready to decide for Pacemaker");
+        Thread answering =
+                Thread.ofPlatform()
+                        .daemon()
+                        .name("answers")
+                        .uncaughtExceptionHandler((_, thrown) -> {
+                            failure = thrown;
+                            stop();
+                        })
+                        .start(this::answerAll);
+        server.run();
+        answering.interrupt();
+        try {
+            answering.join();
+        } catch (InterruptedException enough) {
+            Thread.currentThread().interrupt();
+        }
+        recheck.cancel();
+        if (failure != null) throw new IllegalStateException(failure);
+        records.close();
+        log.notice("Systole has ended as it was asked to");
+    }
+
+    void stop() {
+        server.stop();
+    }
+
+    private void endAtOnce() {
+        log.error(
+                "Systole hangs and ends itself; Pacemaker starts it again."
+                        + " Please report it with the newest files in /var/lib/pacemaker/pengine");
+        Runtime.getRuntime().halt(1);
+    }
+
+    private void received(IpcConnection connection, byte[] bytes) {
+        watchdog.watch(() -> {
+            try {
+                readers.computeIfAbsent(connection, _ -> new MessageReader())
+                        .read(bytes)
+                        .ifPresent(message -> handle(connection, message));
+            } catch (MalformedMessageException malformed) {
+                log.warning("A message was passed over: " + malformed.getMessage());
+            }
+        });
+    }
+
+    private void handle(IpcConnection connection, Message message) {
+        if (message.wantsReceipt()) connection.sendResponse(MessageWriter.receipt(message));
+        if (Question.isAsked(message))
+            questions.put(new Asked(connection, connection.bufferSize(), message));
+        else if (Question.read(message) instanceof Question.Reading.Unreadable(var why))
+            log.warning("A question was passed over: " + why);
+    }
+
+    private void answerAll() {
+        try {
+            while (!Thread.currentThread().isInterrupted()) {
+                Asked asked = questions.take();
+                watchdog.watch(() -> decide(asked));
+            }
+        } catch (InterruptedException stopped) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private void decide(Asked asked) {
+        recheck.cancel();
+        switch (Question.read(asked.message())) {
+            case Question.Reading.Asked(var question) ->
+                    answer(asked, question, decider.decide(question));
+            case Question.Reading.Unparsed it -> answer(asked, it.question(), decider.decide(it));
+            case Question.Reading.Unrelated _ -> {}
+            case Question.Reading.Unreadable(var why) ->
+                    log.warning("A question was passed over: " + why);
+        }
+    }
+
+    private void answer(Asked asked, Question question, Decision decision) {
+        if (questions.isOutdated(asked) || Thread.currentThread().isInterrupted()) return;
+        if (!deliver(asked, question, decision))
+            deliver(asked, question, decider.undeliverable(question));
+    }
+
+    /// @return false if the answer is too large for the client
+    private boolean deliver(Asked asked, Question question, Decision decision) {
+        InputArchive.Slot slot = records.slotFor(question, decision);
+        String text = new Answer(question, decision.graph(), slot.path().toString()).toXml();
+        var frames =
+                MessageWriter.event(asked.message().layout(), ++messages, text, asked.bufferSize());
+        if (frames.getFirst().length > asked.bufferSize()) return false;
+        server.sendEvents(asked.client(), frames);
+        records.keep(question, decision, slot);
+        decision.held().ifPresent(held -> told.tell(question.document(), held, decision.notice()));
+        decision.askAgain().ifPresent(when -> recheck.set(question.document(), when));
+        return true;
+    }
+}
