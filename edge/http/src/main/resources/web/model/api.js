@@ -61,7 +61,8 @@ export let Wish;
  *   since: (string|undefined),
  *   group: (string|undefined),
  *   migration: (!Migration|undefined),
- *   wishes: !Array<!Wish>
+ *   wishes: !Array<!Wish>,
+ *   note: (string|undefined)
  * }}
  */
 export let Resource;
@@ -72,7 +73,8 @@ export let Resource;
  *   reason: string,
  *   remedy: (string|undefined),
  *   command: (string|undefined),
- *   mayLose: !Array<string>
+ *   mayLose: !Array<string>,
+ *   unknown: (!Array<string>|undefined)
  * }}
  */
 export let Protection;
@@ -240,7 +242,7 @@ export let FenceDevice;
  */
 export let Fencings;
 
-/** @typedef {{state: string, hosts: !Array<{name: string, state: string}>}} */
+/** @typedef {{state: string, hosts: !Array<{name: string, state: string, remarks: !Array<string>}>}} */
 export let Maintenance;
 
 /**

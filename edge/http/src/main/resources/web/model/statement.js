@@ -18,10 +18,12 @@ export let Statement;
  * @return {!Statement}
  */
 export function statement(cluster) {
-    const {level, reason, remedy, mayLose} = cluster.protection;
+    const {level, reason, remedy, mayLose, unknown = []} = cluster.protection;
     const facts = remedy && level !== 'in-maintenance' ? [remedy] : [];
     switch (level) {
         case 'protected':
+            if (unknown.length)
+                return {tone: 'safe', parts: [['Protected, as far as is known.', 'strong']], facts: unknown.map((it) => `Not known: ${it}.`)};
             return {tone: 'safe', parts: [['Protected.', 'strong'], ...reserve(cluster, mayLose, reason)], facts};
         case 'in-maintenance':
             return {tone: 'kept', parts: [['In maintenance.', 'strong'], ...maintained(cluster)], facts};

@@ -34,7 +34,7 @@ export function hostPanel(host, cluster, needs) {
     return html`${panelHeader(name)}<p class="lead">${lead(host, vms.length, cluster)}</p>${refusal()}
         ${state === 'lost' ? recovery(name) : isGone ? html`<p>Switch it on, and start Pacemaker there.</p>` : html`<div class="actions"><a class="button main"
             href=${address('overview', kind, name)}>${isAway ? 'Undrain' : 'Drain'} ${name}</a>${command(commandLine(kind, name))}</div>`}
-        ${why && (state === 'blocked' || state === 'lost') ? html`<section><h3>Why?</h3>${because(why.answer, why.because)}</section>` : nothing}
+        ${why && (state === 'blocked' || state === 'lost' || state === 'off') ? html`<section><h3>Why?</h3>${because(why.answer, why.because)}</section>` : nothing}
         ${vms.length && state !== 'lost' ? failure(name, cluster) : nothing}
         ${vms.length ? html`<section><h3>What ${state === 'lost' ? 'ran' : 'runs'} here</h3><table class="facts"><tbody>${byImportance(vms, needs).map((vm) =>
             html`<tr><td><a class="link" href=${address('overview', 'vm', vm.id)}>${vm.id}</a></td>

@@ -17,6 +17,8 @@ import {action, command, panelHeader, refusal, smallAction} from './parts.js';
  */
 let chosen = [];
 
+const REMARKS = {failed: 'the work has failed', interrupted: 'the work was interrupted', aborted: 'the run was aborted'};
+
 const STATES = {
     waiting: 'waits',
     paused: 'waits, the run is paused',
@@ -77,7 +79,7 @@ function progress({state, hosts}, cluster) {
     const more = (/** string */ label, /** string */ name) =>
         html`<tr><td>${smallAction(label, step(name))}</td><td>${command(commandLine('maintenance', name))}</td></tr>`;
     return html`<ol class="run">${hosts.map((host) => html`<li class=${host.state}><a href=${address('overview', 'host', host.name)}
-            >${host.name}</a><span>${STATES[host.state]}</span></li>`)}</ol>
+            >${host.name}</a><span>${host.remarks.map((it) => REMARKS[it]).join(', ') || STATES[host.state]}</span></li>`)}</ol>
         ${emptied?.quorumNote ? html`<section class="blocker"><p><b>${emptied.name}: ${permission(emptied)}.</b> ${emptied.quorumNote}</p></section>` : nothing}
         ${current?.state === 'working' ? html`<section class="blocker calm"><p><b>${current.name} is empty.</b> Do your work, and
             say so when ${current.name} is in the cluster again.</p>

@@ -51,7 +51,7 @@ export function vmPanel(vm, cluster, needs) {
  * @param {!api.Resource} vm
  * @return {!Object}
  */
-function lead({state, host, hosts, migration, memory: size, since, home, kind}) {
+function lead({state, host, hosts, migration, memory: size, since, home, kind, note}) {
     if (migration)
         return html`<span class="move">Runs on ${migration.from} and migrates to ${migration.to}.</span> Its users notice
             nothing.`;
@@ -59,9 +59,9 @@ function lead({state, host, hosts, migration, memory: size, since, home, kind}) 
     switch (state) {
         case 'running':
             return html`Runs on <b>${kind === 'clone' ? list(hosts) : host}</b>${size ? ` with ${memory(size)}` : ''}${time
-                ? `, since ${time}` : ''}. ${home && home !== host ? `It goes back to ${home}.` : ''}`;
+                ? `, since ${time}` : ''}. ${home && home !== host ? `It goes back to ${home}.` : ''} ${note ? sentence(note) : ''}`;
         case 'unknown':
-            return html`<span class="warn">Nothing is heard of it.</span> It may still run on ${host}.`;
+            return html`<span class="warn">Nothing is heard of it.</span> ${host ? `It may still run on ${host}.` : sentence(note ?? '')}`;
         case 'disabled':
             return html`Stopped on request.`;
         default:

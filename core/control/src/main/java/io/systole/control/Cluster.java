@@ -3,6 +3,7 @@ package io.systole.control;
 import io.systole.cib.document.Element;
 import io.systole.control.quorum.Votes;
 import io.systole.model.NodeName;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -34,6 +35,11 @@ public interface Cluster {
     /// @return why it could not be done, if it could not
     Optional<String> fence(NodeName host, FenceAction action);
 
+    /// The same, but returns after this time at the latest, while the fencing goes on.
+    default Optional<String> fence(NodeName host, FenceAction action, Duration patience) {
+        return fence(host, action);
+    }
+
     /// Tells the cluster that somebody has seen that a lost host is off, so that its resources are started elsewhere.
     ///
     /// @return why it was refused, if it was
@@ -50,7 +56,7 @@ public interface Cluster {
         return new DaemonReports(votes(), fencings());
     }
 
-    /// The fence devices that can reach a host.
+    /// The fence devices that can reach a host. A live cluster leaves out those that the asking host may not use.
     default List<String> fenceDevices(NodeName host) {
         return FenceDevices.reaching(document(), host);
     }

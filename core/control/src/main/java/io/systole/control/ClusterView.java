@@ -9,6 +9,7 @@ import io.systole.model.Policy;
 import io.systole.scheduler.LiveScheduler;
 import io.systole.scheduler.Schedule;
 import io.systole.scheduler.Scheduler;
+import io.systole.scheduler.observe.PrimitiveState;
 import io.systole.scheduler.outage.HeldResource;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -121,14 +122,37 @@ public record ClusterView(
         if (active.isEmpty())
             return isSettled ? new HostState.Empty() : new HostState.Draining(List.of());
         if (!isSettled) return new HostState.Draining(List.copyOf(active));
-        return new HostState.Blocked(active.stream().map(this::remaining).toList(), nextTry);
+        List<PrimitiveState> there =
+                snapshot.observe().primitives().stream()
+                        .filter(it -> it.nodes().contains(host))
+                        .toList();
+        return new HostState.Blocked(
+                active.stream().map(resource -> remaining(resource, host, there)).toList(),
+                nextTry);
     }
 
-    private HostState.Remaining remaining(String resource) {
+    private HostState.Remaining remaining(
+            String resource, NodeName host, List<PrimitiveState> there) {
+        String id = ActiveOnHost.withoutNumber(resource);
+        Optional<PrimitiveState> state =
+                there.stream().filter(it -> it.id().equals(id)).findFirst();
+        var failures = state.map(PrimitiveState::failedMigrations).orElse(List.of());
+        String because =
+                state.filter(it -> !it.managed()).isPresent()
+                        ? "the cluster may not act on it"
+                        : "the scheduler leaves it there";
         return stays.stream()
-                .filter(stay -> stay.resource().equals(resource))
-                .map(stay -> new HostState.Remaining(resource, stay.because(), stay.remedy()))
+                .filter(stay ->
+                        stay.node().equals(host)
+                                && ActiveOnHost.withoutNumber(stay.resource()).equals(id))
+                .map(stay ->
+                        new HostState.Remaining(resource, stay.because(), stay.remedy(), failures))
                 .findFirst()
-                .orElseGet(() -> new HostState.Remaining(resource, "it is not moved", ""));
+                .orElseGet(() ->
+                        new HostState.Remaining(
+                                resource,
+                                because,
+                                "`systole why %s` tells more".formatted(id),
+                                failures));
     }
 }

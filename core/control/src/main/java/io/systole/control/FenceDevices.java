@@ -1,10 +1,14 @@
 package io.systole.control;
 
 import io.systole.cib.document.Element;
+import io.systole.model.LenientParser;
 import io.systole.model.NodeName;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.regex.PatternSyntaxException;
+import java.util.stream.Stream;
 
 /// Which fence devices can reach which hosts, by their configuration.
 public final class FenceDevices {
@@ -24,10 +28,84 @@ public final class FenceDevices {
                 .toList();
     }
 
+    /// The devices without a list of hosts: only they themselves know whom they reach.
+    public static List<String> withoutHostList(Element document) {
+        return devices(document).stream()
+                .filter(device ->
+                        parameter(device, "pcmk_host_list").isEmpty()
+                                && parameter(device, "pcmk_host_map").isEmpty())
+                .map(Element::id)
+                .toList();
+    }
+
+    /// A host from which a device is banned does not use it. Standby does not matter.
+    public static boolean isBanned(Element document, String device, NodeName host) {
+        return section(document, "constraints")
+                .anyMatch(rule ->
+                        rule.attribute("rsc", "").equals(device)
+                                && host.isSame(rule.attribute("node", ""))
+                                && rule.attribute("score", "").startsWith("-"));
+    }
+
+    /// The levels of the fencing topology for the host. All devices of one level must work.
+    public static List<List<String>> levels(Element document, NodeName host) {
+        return section(document, "fencing-topology")
+                .filter(level -> isFor(level, document, host))
+                .map(level -> List.of(level.attribute("devices", "").split(",")))
+                .toList();
+    }
+
+    private static boolean isFor(Element level, Element document, NodeName host) {
+        try {
+            return host.isSame(level.attribute("target", ""))
+                    || level.attribute("target-pattern")
+                            .filter(it -> Pattern.compile(it).matcher(host.value()).find())
+                            .isPresent()
+                    || level.attribute("target-attribute")
+                            .flatMap(name -> CibDocument.attribute(document, host, name))
+                            .filter(level.attribute("target-value", "")::equals)
+                            .isPresent();
+        } catch (PatternSyntaxException matchesNothing) {
+            return false;
+        }
+    }
+
+    /// Whether a lost host resets itself, by SBD's watchdog.
+    public static boolean hasWatchdog(Element document) {
+        return CibDocument.option(document, "have-watchdog")
+                        .filter(LenientParser::isTrue)
+                        .isPresent()
+                && CibDocument.option(document, "stonith-watchdog-timeout")
+                        .or(() -> CibDocument.option(document, "fencing-watchdog-timeout"))
+                        .filter(time -> time.matches(".*[1-9].*"))
+                        .isPresent();
+    }
+
     private static List<Element> devices(Element document) {
         return ResourceSettings.all(document)
+                .map(resource -> withTemplate(document, resource))
                 .filter(resource -> resource.attribute("class", "").equals("stonith"))
                 .toList();
+    }
+
+    private static Element withTemplate(Element document, Element resource) {
+        return resource.attribute("template")
+                .flatMap(id ->
+                        section(document, "resources").filter(it -> it.id().equals(id)).findFirst())
+                .map(template ->
+                        resource.with("class", template.attribute("class", ""))
+                                .withChildren(
+                                        Stream.concat(
+                                                        resource.children().stream(),
+                                                        template.children().stream())
+                                                .toList()))
+                .orElse(resource);
+    }
+
+    private static Stream<Element> section(Element document, String name) {
+        return document.children("configuration")
+                .flatMap(it -> it.children(name))
+                .flatMap(it -> it.children().stream());
     }
 
     private static boolean isConfiguredFor(Element device, NodeName host) {

@@ -1,5 +1,6 @@
 package io.systole.control;
 
+import io.systole.scheduler.observe.PrimitiveState;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -18,6 +19,12 @@ public sealed interface HostState {
     ///
     /// @param nextTry when the scheduler retries by itself
     record Blocked(List<Remaining> remaining, Optional<Instant> nextTry) implements HostState {
+        /// Whether a migration has failed that will be tried again.
+        public boolean awaitsRetry() {
+            return nextTry.isPresent()
+                    && remaining.stream().anyMatch(it -> !it.failures().isEmpty());
+        }
+
         /// `web, db`
         public String names() {
             return String.join(", ", remaining.stream().map(Remaining::resource).toList());
@@ -26,13 +33,17 @@ public sealed interface HostState {
 
     /// @param because why it does not leave, without a subject
     /// @param remedy  what would allow it to leave; may be empty
-    record Remaining(String resource, String because, String remedy) {}
+    record Remaining(
+            String resource,
+            String because,
+            String remedy,
+            List<PrimitiveState.FailedMigration> failures) {}
 
     /// Nothing runs there. Pacemaker must be stopped before the host is powered off, or the other hosts fence
     /// it.
     record Empty() implements HostState {}
 
-    /// It has left the cluster in an orderly way, and is safe to power off.
+    /// It has left the cluster in an orderly way, or was fenced.
     record Off() implements HostState {}
 
     /// It has disappeared without leaving the cluster, or was never seen.

@@ -12,6 +12,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.stream.Stream;
 
 /// Maintenance of several hosts, one after the other: each is emptied, worked on and refilled. An attribute of
 /// each host records the progress, so that any process can continue the run.
@@ -46,7 +47,44 @@ public final class MaintenanceRun {
         }
     }
 
+    /// What the state of a host does not tell. It stands behind it: `1:working failed ran=web`.
+    public enum Remark {
+        /// The work on the host has failed.
+        FAILED,
+        /// The work on the host was interrupted.
+        INTERRUPTED,
+        /// The run was aborted before the host's turn was over.
+        ABORTED;
+
+        @Override
+        public String toString() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
+
     private MaintenanceRun() {}
+
+    public static List<Remark> remarks(Element document, NodeName host) {
+        List<String> words = List.of(note(document, host).split(" "));
+        return Stream.of(Remark.values()).filter(it -> words.contains(it.toString())).toList();
+    }
+
+    public static Element remarked(Element document, NodeName host, Remark remark) {
+        if (!of(document).containsKey(host) || remarks(document, host).contains(remark))
+            return document;
+        return CibDocument.withAttribute(
+                document,
+                host,
+                ATTRIBUTE,
+                note(document, host).replaceFirst("^\\S+", "$0 " + remark));
+    }
+
+    /// The work on the host begins once more.
+    public static Element working(Element document, NodeName host) {
+        return of(document).get(host) == State.WORKING
+                ? with(document, host, State.WORKING)
+                : document;
+    }
 
     /// The hosts of the current or last run, in its order.
     public static SequencedMap<NodeName, State> of(Element document) {
@@ -89,7 +127,14 @@ public final class MaintenanceRun {
     }
 
     private static Element with(Element document, NodeName host, State state) {
-        return with(document, host, position(document, host), state, ran(document, host));
+        return with(document, host, state, ran(document, host));
+    }
+
+    private static Element with(Element document, NodeName host, State state, List<String> ran) {
+        Element changed = with(document, host, position(document, host), state, ran);
+        return state != State.DONE && remarks(document, host).contains(Remark.ABORTED)
+                ? remarked(changed, host, Remark.ABORTED)
+                : changed;
     }
 
     private static Element with(
@@ -133,7 +178,11 @@ public final class MaintenanceRun {
 
     /// Skips all hosts that have not begun.
     public static Element aborted(Element document) {
-        return replacing(resumed(document), State.WAITING, State.SKIPPED);
+        Element changed = resumed(document);
+        for (var host : of(document).entrySet())
+            if (!host.getValue().isOver())
+                changed = remarked(changed, host.getKey(), Remark.ABORTED);
+        return replacing(changed, State.WAITING, State.SKIPPED);
     }
 
     /// Refills the current host, although it was not worked on.
@@ -178,7 +227,7 @@ public final class MaintenanceRun {
                 if (!there.contains(resource))
                     changed = TemporaryRule.added(changed, resource, host, view.now());
             State state = state(note(document, host)).orElse(State.DONE);
-            changed = with(changed, host, position(document, host), state, List.of());
+            changed = with(changed, host, state, List.of());
         }
         return CibDocument.isSame(document, changed)
                 ? Optional.empty()

@@ -30,6 +30,8 @@ public record Snapshot(
         Function<Optional<Policy>, Policy> choice,
         DaemonReports reports) {
 
+    private static final int ROUNDS = 6;
+
     /// Of a document alone.
     public Snapshot(Element document, Instant now, Function<Optional<Policy>, Policy> choice) {
         this(document, now, choice, DaemonReports.NONE);
@@ -44,6 +46,30 @@ public record Snapshot(
     public Optional<Votes> votes() {
         var gone = hosts().stream().filter(host -> !CibDocument.isMember(document, host)).toList();
         return reports.votes().map(votes -> votes.without(gone));
+    }
+
+    /// The fencing after which a host is down, or the failed attempt that leaves it lost.
+    public Optional<PastFencing> fencing(NodeName host) {
+        if (CibDocument.isOnline(document, host)) return Optional.empty();
+        boolean isDown = CibDocument.hasLeft(document, host);
+        // Fencing erases the histories of a host. One that has them has been back since.
+        if (isDown
+                && CibDocument.nodeState(document, host)
+                        .flatMap(state -> state.child("lrm"))
+                        .isPresent()) return Optional.empty();
+        return reports.fencings().stream()
+                .filter(it -> it.host().equals(host) && it.action() != FenceAction.ON)
+                .filter(it -> it.worked() || !isDown)
+                .findFirst()
+                .filter(it -> it.worked() == isDown);
+    }
+
+    /// After the transitions that are due, of which one may make way for the next.
+    public Snapshot atRest() {
+        Snapshot cluster = this;
+        for (int round = 0; round < ROUNDS && cluster.schedule().graph().hasWork(); round++)
+            cluster = cluster.afterTransition(List.of());
+        return cluster;
     }
 
     public QuorumLoss quorumLoss() {

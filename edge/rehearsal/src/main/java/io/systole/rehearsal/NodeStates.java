@@ -39,6 +39,14 @@ final class NodeStates {
                                 .with("expected", "down"));
     }
 
+    /// The node has left in good order. Unlike after fencing, the section for its histories stays.
+    static Element left(Element document, NodeRef node) {
+        return changed(
+                down(document, node),
+                node,
+                state -> state.adding(Element.of("lrm", "id", node.id())));
+    }
+
     private static Element membership(
             Element state, String member, String controller, String join) {
         return state.with("in_ccm", member).with("crmd", controller).with("join", join);

@@ -69,6 +69,7 @@ public final class RehearsedCluster implements Cluster {
     private final Map<NodeName, Integer> booting = new LinkedHashMap<>();
 
     private final List<PastFencing> fencings = new ArrayList<>();
+    private boolean isFencingBroken;
     private int boots;
     private int pendingNotices;
 
@@ -215,6 +216,7 @@ public final class RehearsedCluster implements Cluster {
     @Override
     public Optional<String> confirmOff(NodeName host) {
         if (isMember(host)) return Optional.of(host + " is online");
+        fencings.add(new PastFencing(host, FenceAction.OFF, Optional.empty(), now(), true));
         document.write(NodeStates.down(document.now(), document.node(host)));
         controller.changed();
         return Optional.empty();
@@ -321,7 +323,7 @@ public final class RehearsedCluster implements Cluster {
                     if (!host(name).isUp()) return;
                     host(name).powerOff();
                     running.losePower(name, time.now());
-                    document.write(NodeStates.down(document.now(), document.node(name)));
+                    document.write(NodeStates.left(document.now(), document.node(name)));
                     updateQuorum();
                     if (controller.coordinator().filter(name::equals).isPresent()) {
                         controller.coordinatorLost();
@@ -367,12 +369,17 @@ public final class RehearsedCluster implements Cluster {
         document.write(document.now().with("have-quorum", hasQuorum ? "1" : "0"));
     }
 
+    /// From now on each attempt to fence a host fails.
+    public void breakFencing() {
+        isFencingBroken = true;
+    }
+
     /// Fails if the configuration has no fence device.
     void fence(NodeName target, String action, Consumer<Boolean> whenEnded) {
         time.after(
                 FENCING,
                 () -> {
-                    boolean works = resources.hasFenceDevice();
+                    boolean works = resources.hasFenceDevice() && !isFencingBroken;
                     fencings.add(
                             new PastFencing(
                                     target,

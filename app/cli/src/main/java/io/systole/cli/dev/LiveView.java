@@ -56,7 +56,7 @@ final class LiveView implements View {
         lines.add("");
         int terminal = height.getAsInt();
         int room = terminal - lines.size() - LEAST_NEWS - 2;
-        lines.addAll(fitting(picture.machines(), room));
+        lines.addAll(picture.machines(room));
         lines.add("");
         int newsRoom = Math.clamp(terminal - lines.size() - 1, 1, MOST_NEWS);
         int from = Math.max(0, lately.size() - newsRoom);
@@ -67,22 +67,6 @@ final class LiveView implements View {
                             + event.sentence());
         }
         return lines;
-    }
-
-    /// Where there are more machines than lines, those to which something happens come first.
-    private static List<String> fitting(List<String> machines, int room) {
-        if (machines.size() <= room) return machines;
-        var shown = new ArrayList<String>();
-        shown.add(machines.getFirst());
-        var calm = new ArrayList<String>();
-        for (String line : machines.subList(1, machines.size())) {
-            (line.contains("running") && !line.contains("not running") ? calm : shown).add(line);
-        }
-        int rest = Math.max(0, room - shown.size() - 1);
-        int more = Math.max(0, calm.size() - rest);
-        shown.addAll(calm.subList(0, calm.size() - more));
-        if (more > 0) shown.add(AnsiColors.ANSI.faint("… and " + more + " more, running"));
-        return shown;
     }
 
     /// What makes a terminal usable again when the view was cut short.

@@ -63,7 +63,7 @@ final class DoctorCommand extends ClusterCommand {
                         new Examined(
                                 snapshot,
                                 status,
-                                HostFencing.of(cluster.cluster(), snapshot.hosts()),
+                                HostFencing.of(cluster.cluster(), snapshot),
                                 audit,
                                 access().schedulers(),
                                 access().isRecorded()));

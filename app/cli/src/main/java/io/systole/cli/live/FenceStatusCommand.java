@@ -28,7 +28,7 @@ final class FenceStatusCommand extends ClusterCommand {
     @Override
     public Integer call() {
         var cluster = connect();
-        List<HostFencing> hosts = HostFencing.of(cluster.cluster(), cluster.snapshot().hosts());
+        List<HostFencing> hosts = HostFencing.of(cluster.cluster(), cluster.snapshot());
         out().print(layout.tell(() -> hosts, () -> FencingTable.of(hosts, ZoneId.systemDefault())));
         out().flush();
         return CommandLine.ExitCode.OK;

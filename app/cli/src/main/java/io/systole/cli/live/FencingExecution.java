@@ -4,6 +4,7 @@ import io.systole.cli.command.ExitCodes;
 import io.systole.cli.command.Failure;
 import io.systole.control.Cluster;
 import io.systole.control.FenceAction;
+import io.systole.control.FenceDevices;
 import io.systole.control.PastFencing;
 import io.systole.control.request.OperatedCluster;
 import io.systole.control.request.Progress;
@@ -39,14 +40,17 @@ final class FencingExecution {
         try (var _ = new FencingReason(cluster, host, options.reason.given());
                 var _ = new InterruptMessage(MEANWHILE)) {
             teller.tell("%s is being fenced.".formatted(host));
-            port.fence(host, action).ifPresent(FencingExecution::fail);
+            port.fence(host, action, Duration.between(began, latest))
+                    .ifPresent(reason -> fail(host, reason));
             teller.follower()
                     .until(_ -> ended(host, before).isPresent() ? done() : underWay(), latest);
             PastFencing fencing =
                     ended(host, before)
                             .orElseThrow(() ->
-                                    new Failure(Failure.TIMEOUT, "The time is up. " + MEANWHILE));
-            if (!fencing.worked()) fail("no fence device could do it");
+                                    new Failure(
+                                            Failure.TIMEOUT,
+                                            "The time is up. " + MEANWHILE + devices(host)));
+            if (!fencing.worked()) fail(host, "no fence device could do it");
             Duration took = Duration.between(began, cluster.now());
             var recovery =
                     teller.follower().until(view -> view.isSettled() ? done() : underWay(), latest);
@@ -58,8 +62,17 @@ final class FencingExecution {
         }
     }
 
-    private static void fail(String reason) {
-        throw new Failure(ExitCodes.FAILED, "The host could not be fenced: " + reason);
+    private void fail(NodeName host, String reason) {
+        throw new Failure(
+                ExitCodes.FAILED, "The host could not be fenced: " + reason + devices(host));
+    }
+
+    private String devices(NodeName host) {
+        List<String> devices = FenceDevices.reaching(cluster.document(), host);
+        return devices.isEmpty()
+                ? "\nNo fence device is configured for %s.".formatted(host)
+                : "\nThe fencing of %s is up to %s: check address and password there."
+                        .formatted(host, String.join(", ", devices));
     }
 
     private static Progress done() {

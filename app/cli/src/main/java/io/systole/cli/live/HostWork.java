@@ -2,47 +2,68 @@ package io.systole.cli.live;
 
 import io.systole.cli.command.Failure;
 import io.systole.cli.command.Terminal;
+import io.systole.control.MaintenanceRun.Remark;
 import io.systole.model.NodeName;
 import java.io.IOException;
 import java.util.Optional;
 
 /// The work on an empty host.
-@FunctionalInterface
-interface HostWork {
-    /// Returns after the work is done.
-    ///
-    /// @return what went wrong, if anything did
-    Optional<String> on(NodeName host) throws InterruptedException;
+///
+/// @param command for the shell, with `{}` for the name of the host; without one, the operator at the terminal does the work. It
+///                is not kept in the cluster, where others could read or change it
+record HostWork(Optional<String> command) {
+    /// How a shell ends after Ctrl-C.
+    private static final int INTERRUPTED = 130;
 
-    /// A shell command, in which `{}` stands for the name of the host; without one, the operator at the terminal does the work.
+    /// Why the work is not done.
+    record Unfinished(Remark how, String sentence) {}
+
     static HostWork of(Optional<String> command) {
-        if (command.isPresent()) return host -> run(command.get(), host);
-        if (Terminal.isThere()) return HostWork::byHand;
-        throw new Failure(Failure.USAGE, "Without a terminal, --work COMMAND is needed.");
+        if (command.isEmpty() && !Terminal.isThere())
+            throw new Failure(Failure.USAGE, "Without a terminal, --work COMMAND is needed.");
+        return new HostWork(command);
     }
 
-    private static Optional<String> run(String command, NodeName host) throws InterruptedException {
+    /// The command that continues a run with this work.
+    String resumption() {
+        return "systole maintenance resume"
+                + command.map(it -> " --work '" + it.replace("'", "'\\''") + "'").orElse("");
+    }
+
+    /// Returns after the work has ended.
+    Optional<Unfinished> on(NodeName host) throws InterruptedException {
+        if (command.isEmpty()) {
+            Terminal.ask(
+                    host
+                            + " is empty: shut it down, work on it, switch it on. Then press Enter here.");
+            return Optional.empty();
+        }
         if (!host.value().matches("[\\w.-]+"))
-            return Optional.of("'%s' is no name to put into a command.".formatted(host));
+            return failed("'%s' is no name to put into a command.".formatted(host));
         try {
             int exitCode =
-                    new ProcessBuilder("sh", "-c", command.replace("{}", host.value()))
+                    new ProcessBuilder("sh", "-c", command.get().replace("{}", host.value()))
                             .inheritIO()
                             .start()
                             .waitFor();
-            return exitCode == 0
-                    ? Optional.empty()
-                    : Optional.of(
-                            "The work on %s failed with exit code %d. %s stays empty. To repeat it: systole maintenance resume. To leave it out: systole maintenance skip"
-                                    .formatted(host, exitCode, host));
+            return switch (exitCode) {
+                case 0 -> Optional.empty();
+                case INTERRUPTED ->
+                        Optional.of(
+                                new Unfinished(
+                                        Remark.INTERRUPTED,
+                                        "The work on %s was interrupted.".formatted(host)));
+                default ->
+                        failed(
+                                "The work on %s failed with exit code %d."
+                                        .formatted(host, exitCode));
+            };
         } catch (IOException missing) {
-            return Optional.of("The work can't be started: " + missing.getMessage());
+            return failed("The work can't be started: %s.".formatted(missing.getMessage()));
         }
     }
 
-    private static Optional<String> byHand(NodeName host) {
-        Terminal.ask(
-                host + " is empty: shut it down, work on it, switch it on. Then press Enter here.");
-        return Optional.empty();
+    private static Optional<Unfinished> failed(String sentence) {
+        return Optional.of(new Unfinished(Remark.FAILED, sentence));
     }
 }

@@ -5,10 +5,17 @@ final class InterruptMessage implements AutoCloseable {
     private volatile boolean isOver;
 
     InterruptMessage(String sentence) {
+        this(sentence, () -> {});
+    }
+
+    /// @param last done after it is printed, in another thread
+    InterruptMessage(String sentence, Runnable last) {
         Runtime.getRuntime()
                 .addShutdownHook(
                         new Thread(() -> {
-                            if (!isOver) System.err.println("\nStopped watching. " + sentence);
+                            if (isOver) return;
+                            System.err.println("\nStopped watching. " + sentence);
+                            last.run();
                         }));
     }
 

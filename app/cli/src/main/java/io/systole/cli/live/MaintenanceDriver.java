@@ -7,6 +7,7 @@ import io.systole.control.ClusterView;
 import io.systole.control.HostState;
 import io.systole.control.LiveReturn;
 import io.systole.control.MaintenanceRun;
+import io.systole.control.MaintenanceRun.Remark;
 import io.systole.control.MaintenanceRun.State;
 import io.systole.control.request.OperatedCluster;
 import io.systole.control.request.Progress;
@@ -21,12 +22,11 @@ import picocli.CommandLine;
 ///
 /// Several may run at once: the progress is stored in the document, and only one of two concurrent changes is accepted.
 final class MaintenanceDriver {
-    private static final String MEANWHILE =
-            "The run waits at the next empty host, at the latest. `systole maintenance resume` continues it.";
 
     private final OperatedCluster cluster;
     private final RequestExecution teller;
     private final HostWork work;
+    private volatile Optional<NodeName> workedOn = Optional.empty();
 
     MaintenanceDriver(OperatedCluster cluster, RequestExecution teller, HostWork work) {
         this.cluster = cluster;
@@ -36,9 +36,12 @@ final class MaintenanceDriver {
 
     int drive(Instant latest) throws InterruptedException {
         var follower = teller.follower();
-        try (var _ = new InterruptMessage(MEANWHILE)) {
+        try (var _ =
+                new InterruptMessage(
+                        meanwhile(),
+                        () -> workedOn.ifPresent(host -> remark(host, Remark.INTERRUPTED)))) {
             while (true) {
-                Progress progress = follower.until(MaintenanceDriver::untilWork, latest);
+                Progress progress = follower.until(this::untilWork, latest);
                 if (progress instanceof Progress.Blocked(var sentence)) {
                     teller.tell(sentence);
                     return ExitCodes.BLOCKED;
@@ -53,11 +56,7 @@ final class MaintenanceDriver {
                     return CommandLine.ExitCode.OK;
                 }
                 if (progress instanceof Progress.UnderWay) return timeIsUp();
-                Optional<String> failure = work.on(host.orElseThrow());
-                if (failure.isPresent()) {
-                    teller.tell(failure.get());
-                    return ExitCodes.FAILED;
-                }
+                if (!isDone(host.orElseThrow())) return ExitCodes.FAILED;
                 if (follower.until(view -> back(view, host.get()), latest)
                         instanceof Progress.UnderWay) return timeIsUp();
                 worked(host.get());
@@ -65,8 +64,35 @@ final class MaintenanceDriver {
         }
     }
 
+    /// Has the work done, and notes in the cluster if it was not finished.
+    private boolean isDone(NodeName host) throws InterruptedException {
+        cluster.change(document -> MaintenanceRun.working(document, host));
+        ShutdownText.note(host, cluster.view().shutdown(host)).ifPresent(teller::tell);
+        workedOn = Optional.of(host);
+        Optional<HostWork.Unfinished> unfinished = work.on(host);
+        unfinished.ifPresent(it -> {
+            remark(host, it.how());
+            teller.tell(
+                    "%s %s stays empty.\nTo repeat it: %s\nTo leave it out: systole maintenance skip"
+                            .formatted(it.sentence(), host, work.resumption()));
+        });
+        workedOn = Optional.empty();
+        return unfinished.isEmpty();
+    }
+
+    private synchronized void remark(NodeName host, Remark remark) {
+        cluster.change(document -> MaintenanceRun.remarked(document, host, remark))
+                .ifPresent(refusal ->
+                        teller.tell("That could not be noted in the cluster: " + refusal));
+    }
+
+    private String meanwhile() {
+        return "The run waits at the next empty host, at the latest. To continue: "
+                + work.resumption();
+    }
+
     private int timeIsUp() {
-        teller.tell("The time is up. " + MEANWHILE);
+        teller.tell("The time is up. " + meanwhile());
         return Failure.TIMEOUT;
     }
 
@@ -77,7 +103,7 @@ final class MaintenanceDriver {
                 .filter(host -> run.get(host) == State.WORKING);
     }
 
-    private static Progress untilWork(ClusterView view) {
+    private Progress untilWork(ClusterView view) {
         var run = MaintenanceRun.of(view.document());
         Optional<NodeName> current = MaintenanceRun.current(view.document());
         Optional<NodeName> needed =
@@ -87,18 +113,21 @@ final class MaintenanceDriver {
                         .filter(host -> !view.shutdown(host).isHarmless());
         if (needed.isPresent())
             return new Progress.MustStayOn(
-                    ShutdownText.ofEmpty(needed.get(), view.shutdown(needed.get())));
+                    ShutdownText.ofEmpty(needed.get(), view.shutdown(needed.get()))
+                            + "\nThen: "
+                            + work.resumption());
         if (emptied(view).isPresent()) return new Progress.Done("");
         if (current.isPresent())
             return view.host(current.get()) instanceof HostState.Blocked blocked
                             && blocked.nextTry().isEmpty()
                     ? new Progress.Blocked(
                             HostStateText.blocked(current.get(), blocked)
-                                    + "\nTo continue without it: systole maintenance skip, then resume")
+                                    + "\nTo continue without it: systole maintenance skip && "
+                                    + work.resumption())
                     : new Progress.UnderWay("");
         if (!view.isSettled() || run.containsValue(State.WAITING)) return new Progress.UnderWay("");
         return run.containsValue(State.PAUSED)
-                ? new Progress.Done("The run is paused. To continue: systole maintenance resume")
+                ? new Progress.Done("The run is paused. To continue: " + work.resumption())
                 : new Progress.Done("The maintenance run is complete.");
     }
 

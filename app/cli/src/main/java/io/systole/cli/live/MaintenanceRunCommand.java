@@ -8,7 +8,9 @@ import io.systole.cli.command.Options.Values;
 import io.systole.control.request.ChangePlan;
 import io.systole.control.request.MaintenanceRequests;
 import io.systole.control.request.OperatedCluster;
+import io.systole.control.request.PlanReport;
 import io.systole.control.request.Request;
+import io.systole.control.request.Supposition;
 import io.systole.model.NodeName;
 import io.systole.scheduler.outage.ResourceImpact.Outage;
 import java.util.List;
@@ -63,8 +65,21 @@ final class MaintenanceRunCommand extends ClusterCommand {
                         throw new Failure(
                                 ExitCodes.BLOCKED, obstacle + "\nNothing has been changed.");
                     });
-        if (change.plan.isGiven())
+        if (change.plan.isGiven()) {
+            out().print(
+                            change.layout.tell(() ->
+                                    names.stream()
+                                            .map(host ->
+                                                    PlanReport.of(
+                                                            cluster.snapshot(),
+                                                            Supposition.of(
+                                                                    new Request.DrainHosts(
+                                                                            List.of(host),
+                                                                            Optional.empty()))))
+                                            .toList()));
+            out().flush();
             return plans.stream().mapToInt(plan -> ExitCodes.of(plan.verdict())).max().orElse(0);
+        }
         Optional<HostWork> hostWork =
                 change.noWait.isGiven() ? Optional.empty() : Optional.of(HostWork.of(work.given()));
         teller.agreeToOverride(pins);
@@ -79,7 +94,8 @@ final class MaintenanceRunCommand extends ClusterCommand {
                 .ifPresent(MaintenanceRunCommand::fail);
         if (hostWork.isEmpty()) {
             teller.tell(
-                    "The cluster has the request. `systole maintenance resume` has the work done on each host.");
+                    "The cluster has the request. To have the work done on each host: "
+                            + new HostWork(work.given()).resumption());
             return CommandLine.ExitCode.OK;
         }
         int exitCode =

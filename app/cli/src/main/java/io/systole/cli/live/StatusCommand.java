@@ -10,6 +10,7 @@ import io.systole.cli.command.Terminal;
 import io.systole.cli.render.AnsiColors;
 import io.systole.cli.render.Screen;
 import io.systole.cli.render.StatusTable;
+import io.systole.control.ClusterView;
 import io.systole.control.request.OperatedCluster;
 import io.systole.control.status.ClusterStatus;
 import java.time.Duration;
@@ -73,9 +74,10 @@ final class StatusCommand extends ClusterCommand {
     }
 
     private String text(OperatedCluster cluster) {
-        ClusterStatus status = cluster.status();
+        ClusterView view = cluster.view();
+        ClusterStatus status = cluster.status(view);
         var ink = Terminal.isThere() ? AnsiColors.ANSI : AnsiColors.NONE;
-        return layout.tell(() -> status, () -> StatusTable.of(status, cluster.view(), ink));
+        return layout.tell(() -> status, () -> StatusTable.of(status, view, ink));
     }
 
     /// Until it is interrupted.

@@ -25,7 +25,18 @@ public final class FencingTable {
                             host.last()
                                     .map(last -> time.time(last.at()) + result(last))
                                     .orElse("not since the cluster started")));
-        return Columns.of(rows);
+        var text = new StringBuilder(Columns.of(rows));
+        for (HostFencing host : hosts)
+            host.trouble()
+                    .ifPresent(it ->
+                            text.append(
+                                    "%s can't be fenced: %s. %s, then: %s\n"
+                                            .formatted(
+                                                    host.host(),
+                                                    it.reason(),
+                                                    it.remedy(),
+                                                    it.command())));
+        return text.toString();
     }
 
     private static String result(PastFencing fencing) {

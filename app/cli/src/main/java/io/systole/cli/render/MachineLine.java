@@ -15,7 +15,17 @@ public record MachineLine(
         Optional<NodeName> host,
         State state,
         Optional<NodeName> target,
-        Optional<Integer> share) {
+        Optional<Integer> share,
+        Optional<String> note) {
+
+    public MachineLine(
+            String name,
+            Optional<NodeName> host,
+            State state,
+            Optional<NodeName> target,
+            Optional<Integer> share) {
+        this(name, host, state, target, share, Optional.empty());
+    }
 
     static MachineLine of(PlacedResource machine) {
         return new MachineLine(
@@ -23,6 +33,7 @@ public record MachineLine(
                 machine.host(),
                 machine.state(),
                 machine.migration().map(Migration::to),
-                machine.migration().flatMap(Migration::share).map(share -> (int) (share * 100)));
+                machine.migration().flatMap(Migration::share).map(share -> (int) (share * 100)),
+                machine.note());
     }
 }

@@ -7,10 +7,13 @@ import io.systole.control.status.ClusterStatus;
 import io.systole.control.status.HostStatus;
 import io.systole.control.status.PlacedResource;
 import io.systole.control.text.HostStateText;
+import io.systole.control.text.MaintenanceText;
 import io.systole.control.text.ShutdownText;
 import io.systole.model.NodeName;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /// The status of hosts and virtual machines, a line each.
 public final class StatusTable {
@@ -39,7 +42,8 @@ public final class StatusTable {
         var hosts = status.hosts().stream().map(HostStatus::name).toList();
         var machines = status.machines().stream().map(MachineLine::of).toList();
         var table = new StatusTable(view, hosts, machines, ink);
-        var lines = table.lines();
+        var lines = table.linesWith(status.resources());
+        MaintenanceText.summary(view.document()).ifPresent(lines::add);
         status.hosts().forEach(host -> host.quorumNote().ifPresent(lines::add));
         // Those of a group are those of each member.
         status.resources().stream()
@@ -62,9 +66,14 @@ public final class StatusTable {
 
     /// With the reasons why hosts can't be emptied.
     public List<String> lines() {
+        return linesWith(List.of());
+    }
+
+    private List<String> linesWith(List<PlacedResource> resources) {
         var lines = new ArrayList<>(hosts());
         lines.add("");
         lines.addAll(machines());
+        lines.addAll(others(resources));
         for (NodeName host : hosts)
             if (view.host(host) instanceof HostState.Blocked blocked)
                 lines.add(HostStateText.blocked(host, blocked));
@@ -88,9 +97,31 @@ public final class StatusTable {
     }
 
     public List<String> machines() {
+        return lines(machines);
+    }
+
+    /// Where there are more machines than lines, those to which something happens come first.
+    public List<String> machines(int room) {
+        if (machines.size() < room) return machines();
+        var shown =
+                new ArrayList<>(
+                        machines.stream()
+                                .filter(it -> it.state() != PlacedResource.State.RUNNING)
+                                .toList());
+        machines.stream()
+                .filter(it -> it.state() == PlacedResource.State.RUNNING)
+                .limit(Math.max(0, room - shown.size() - 2))
+                .forEach(shown::add);
+        var lines = lines(shown);
+        int more = machines.size() - shown.size();
+        if (more > 0) lines.add(ink.faint("… and " + more + " more, running"));
+        return lines;
+    }
+
+    private List<String> lines(List<MachineLine> shown) {
         var lines = new ArrayList<String>();
         lines.add(ink.faint(padded("VM") + padded("HOST") + "STATE"));
-        for (MachineLine machine : machines)
+        for (MachineLine machine : shown)
             lines.add(
                     padded(machine.name())
                             + padded(machine.host().map(NodeName::value).orElse("–"))
@@ -98,7 +129,44 @@ public final class StatusTable {
         return lines;
     }
 
+    /// Services and clones. The members of a group that fare alike share a line.
+    private List<String> others(List<PlacedResource> resources) {
+        record Alike(String whole, List<NodeName> hosts, PlacedResource.State state) {}
+        var alike = new LinkedHashMap<Alike, List<PlacedResource>>();
+        for (PlacedResource it : resources)
+            if (it.kind() == PlacedResource.Kind.SERVICE || it.kind() == PlacedResource.Kind.CLONE)
+                alike.computeIfAbsent(
+                                new Alike(it.group().orElse(it.id()), it.hosts(), it.state()),
+                                _ -> new ArrayList<>())
+                        .add(it);
+        if (alike.isEmpty()) return List.of();
+        var rows = new ArrayList<List<String>>();
+        rows.add(List.of("OTHER", "HOST", "STATE"));
+        alike.forEach((key, members) ->
+                rows.add(
+                        List.of(
+                                key.whole()
+                                        + (members.getFirst().group().isEmpty()
+                                                ? ""
+                                                : members.stream()
+                                                        .map(PlacedResource::id)
+                                                        .collect(
+                                                                Collectors.joining(
+                                                                        ", ", " (", ")"))),
+                                key.hosts().isEmpty()
+                                        ? "–"
+                                        : key.hosts().stream()
+                                                .map(NodeName::value)
+                                                .collect(Collectors.joining(" ")),
+                                state(MachineLine.of(members.getFirst())))));
+        return ("\n" + Columns.of(rows)).lines().toList();
+    }
+
     private String state(MachineLine machine) {
+        return word(machine) + machine.note().map(note -> ", " + note).orElse("");
+    }
+
+    private String word(MachineLine machine) {
         return switch (machine.state()) {
             case RUNNING -> ink.good("running");
             case MIGRATING -> ink.busy("migrating" + target(machine)) + share(machine);
@@ -107,7 +175,7 @@ public final class StatusTable {
             case FAILED -> ink.bad("failed");
             case DOWN -> ink.bad("not running");
             case DISABLED -> "not running, as configured";
-            case UNKNOWN -> ink.bad("unknown, its host is lost");
+            case UNKNOWN -> ink.bad("unknown");
         };
     }
 
@@ -120,11 +188,25 @@ public final class StatusTable {
             case HostState.Refilling(var missing) ->
                     ink.busy("gets back " + String.join(", ", missing));
             case HostState.Draining _ -> ink.busy("draining · not safe to power off");
+            case HostState.Blocked blocked when blocked.awaitsRetry() ->
+                    ink.busy("draining · waits for the next attempt");
             case HostState.Blocked blocked ->
                     ink.bad("can't be emptied: " + blocked.names() + " stays");
             case HostState.Empty() -> ink.good("empty · may be shut down");
-            case HostState.Off() -> ink.good("safe to power off");
-            case HostState.Lost() -> ink.bad("lost");
+            case HostState.Off() ->
+                    view.snapshot()
+                            .fencing(host)
+                            .map(it ->
+                                    ink.bad(
+                                            it.by().isPresent()
+                                                    ? "down · was fenced"
+                                                    : "down · confirmed off"))
+                            .orElseGet(() -> ink.good("safe to power off"));
+            case HostState.Lost() ->
+                    ink.bad(
+                            view.snapshot().fencing(host).isPresent()
+                                    ? "lost · fencing has failed"
+                                    : "lost");
         };
     }
 

@@ -30,7 +30,7 @@ class ClusterCommandsTest extends RehearsedCommands {
         assertEquals(0, type("undrain xen1"));
         assertEquals(Optional.of(XEN1), host("domU1"));
         assertEquals(0, type("status"));
-        assertTold("Protected: all VMs run, and each host may be lost or drained.");
+        assertTold("Protected: all VMs run, and each host may be lost.");
         assertNothingStopped();
     }
 
@@ -177,7 +177,7 @@ class ClusterCommandsTest extends RehearsedCommands {
         assertEquals(0, type("maintenance abort"));
         assertEquals(0, type("maintenance resume --work true"));
         assertEquals(0, type("maintenance status"));
-        assertTold("xen2: done\nxen1: skipped\n");
+        assertTold("xen2: done\nxen1: skipped, the run was aborted\n");
     }
 
     @Test
@@ -226,7 +226,7 @@ class ClusterCommandsTest extends RehearsedCommands {
         cluster.breakDown(XEN2);
         cluster.runTo(cluster.now().plusSeconds(60));
         assertEquals(0, type("status"));
-        assertTold("At risk: xen2 is out of the cluster. If xen1 were lost too,");
+        assertTold("At risk: xen2 is down. If xen1 were lost too,");
         assertTold("Switch xen2 on, and start Pacemaker there.");
     }
 

@@ -110,7 +110,7 @@ class ResourceCommandsTest extends RehearsedCommands {
     @Test
     void aPinOutlastsADrain() {
         type("pin domU2 xen2");
-        assertEquals(0, type("drain xen2"));
+        assertEquals(0, type("drain --yes xen2"));
         assertEquals(0, type("undrain xen2"));
         assertEquals(Optional.of(XEN2), host("domU2"));
         assertEquals(0, type("status"));

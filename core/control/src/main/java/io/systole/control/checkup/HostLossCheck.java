@@ -11,7 +11,6 @@ import io.systole.simulator.audit.HostEvent;
 import io.systole.simulator.audit.Trial;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.function.Consumer;
 
@@ -31,9 +30,7 @@ final class HostLossCheck {
             found.accept(
                     new Finding(
                             isAtRisk ? Severity.DANGER : Severity.WARNING,
-                            protection.reason().substring(0, 1).toUpperCase(Locale.ROOT)
-                                    + protection.reason().substring(1)
-                                    + ".",
+                            "The cluster is not protected: " + protection.reason() + ".",
                             "If another host fails now, VMs may stay down."
                                     + protection.remedy().map(it -> " " + it).orElse(""),
                             protection.command()));

@@ -3,6 +3,7 @@ package io.systole.control.request;
 import io.systole.cib.document.Element;
 import io.systole.control.ActiveOnHost;
 import io.systole.control.CibDocument;
+import io.systole.control.ConfiguredResources;
 import io.systole.control.Drain;
 import io.systole.control.Migration;
 import io.systole.control.ResourceSettings;
@@ -13,12 +14,14 @@ import io.systole.control.text.ImpactText;
 import io.systole.control.text.WhyText;
 import io.systole.model.NodeName;
 import io.systole.scheduler.Schedule;
+import io.systole.scheduler.explain.ResourceChange;
 import io.systole.scheduler.explain.WhyNot;
 import io.systole.scheduler.outage.ImpactReport;
 import io.systole.scheduler.outage.ResourceImpact.Outage;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -126,10 +129,21 @@ public record ChangePlan(Snapshot before, Element changed, Schedule schedule, Im
         return ImpactText.withMoves(impact);
     }
 
-    /// The same with the notes.
+    /// What is down, and comes up.
+    private Stream<String> starts() {
+        Set<String> single = ConfiguredResources.of(changed).single();
+        return schedule.explanation().summary().changes().stream()
+                .filter(it ->
+                        it.verb() == ResourceChange.Verb.START
+                                && !it.blocked()
+                                && single.contains(it.resource()))
+                .flatMap(it -> it.to().map(host -> it.resource() + " starts on " + host).stream());
+    }
+
+    /// The same with what starts, and the notes.
     public String text(Request request) {
         return text()
-                + notes(request).stream()
+                + Stream.concat(starts(), notes(request).stream())
                         .map(note -> "  " + note + "\n")
                         .collect(Collectors.joining());
     }

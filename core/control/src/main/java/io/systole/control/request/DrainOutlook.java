@@ -18,8 +18,6 @@ import java.util.Optional;
 
 /// How the drain of hosts, or its end, will turn out, and how far it has come.
 final class DrainOutlook {
-    /// One transition may make room for the next.
-    private static final int ROUNDS = 8;
 
     private DrainOutlook() {}
 
@@ -30,12 +28,10 @@ final class DrainOutlook {
                 !plan.impact().stays().isEmpty()
                         || cluster.observe().primitives().stream().anyMatch(it -> !it.managed());
         if (!mayStay) return Optional.empty();
-        for (int round = 0; round < ROUNDS && cluster.schedule().graph().hasWork(); round++)
-            cluster = cluster.afterTransition(List.of());
-        var end = ClusterView.atRest(cluster);
+        var end = ClusterView.atRest(cluster.atRest());
         var obstacles = new ArrayList<String>();
         for (NodeName host : hosts)
-            if (end.host(host) instanceof HostState.Blocked blocked && blocked.nextTry().isEmpty())
+            if (end.host(host) instanceof HostState.Blocked blocked && !blocked.awaitsRetry())
                 obstacles.add(HostStateText.blocked(host, blocked));
         return obstacles.isEmpty() ? Optional.empty() : Optional.of(String.join("\n", obstacles));
     }
@@ -88,6 +84,8 @@ final class DrainOutlook {
         boolean isUnderWay = false;
         for (NodeName host : hosts) {
             switch (view.host(host)) {
+                case HostState.Off() when view.snapshot().fencing(host).isPresent() ->
+                        blocked.add(HostStateText.why(view, host));
                 case HostState.Off() when view.shutdown(host).isHarmless() ->
                         ready.add(host + " is safe to power off.");
                 case HostState.Empty(), HostState.Off() ->
@@ -95,15 +93,18 @@ final class DrainOutlook {
                 case HostState.Draining _ -> isUnderWay = true;
                 case HostState.Blocked it ->
                         (it.nextTry().isPresent() ? waiting : blocked)
-                                .add(HostStateText.blocked(host, it));
-                case HostState.Lost() -> blocked.add(host + " is lost.");
+                                .add(
+                                        HostStateText.blocked(host, it)
+                                                + (it.nextTry().isPresent() && !it.awaitsRetry()
+                                                        ? " The scheduler will look again."
+                                                        : ""));
+                case HostState.Lost() -> blocked.add(HostStateText.why(view, host));
                 case HostState.Active(), HostState.Refilling _ ->
                         blocked.add(host + " is in service: its drain was ended meanwhile.");
             }
         }
         if (isUnderWay) return new Progress.UnderWay("");
-        if (!waiting.isEmpty())
-            return new Progress.UnderWay(String.join("\n", waiting) + " The scheduler will retry.");
+        if (!waiting.isEmpty()) return new Progress.UnderWay(String.join("\n", waiting));
         if (!blocked.isEmpty()) return new Progress.Blocked(String.join("\n", blocked));
         ready.add("Next, after the work: " + new Request.UndrainHosts(hosts, false).command());
         return hosts.stream().allMatch(host -> view.shutdown(host).isHarmless())

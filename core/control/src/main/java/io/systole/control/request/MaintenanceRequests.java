@@ -7,6 +7,7 @@ import io.systole.control.LiveReturn;
 import io.systole.control.MaintenanceRun;
 import io.systole.control.MaintenanceRun.State;
 import io.systole.control.text.HostStateText;
+import io.systole.control.text.MaintenanceText;
 import io.systole.control.text.ShutdownText;
 import io.systole.model.NodeName;
 import java.util.ArrayList;
@@ -94,7 +95,7 @@ public final class MaintenanceRequests {
         if (run.isEmpty()) return List.of("No maintenance has begun.");
         var lines = new ArrayList<String>();
         run.forEach((host, state) -> {
-            lines.add(host + ": " + state);
+            lines.add(MaintenanceText.host(cluster.document(), host, state));
             if (state == State.DRAINING
                     && cluster.view().host(host) instanceof HostState.Blocked blocked)
                 lines.add(HostStateText.blocked(host, blocked));
@@ -103,6 +104,7 @@ public final class MaintenanceRequests {
                     && !cluster.view().shutdown(host).isHarmless())
                 lines.add(ShutdownText.ofEmpty(host, cluster.view().shutdown(host)));
         });
+        MaintenanceText.next(cluster.document()).ifPresent(lines::add);
         return lines;
     }
 }

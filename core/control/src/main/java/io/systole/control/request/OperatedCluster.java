@@ -104,7 +104,12 @@ public final class OperatedCluster {
     }
 
     public ClusterStatus status() {
-        return ClusterStatus.of(snapshot(), view(), cluster.migrations());
+        return status(view());
+    }
+
+    /// At the moment of this view, however the cluster has changed since.
+    public ClusterStatus status(ClusterView present) {
+        return ClusterStatus.of(snapshot().with(present.document()), present, cluster.migrations());
     }
 
     /// Computed again only if the cluster has changed or the next decision is due.

@@ -3,10 +3,12 @@ package io.systole.control.request;
 import io.systole.cib.document.Element;
 import io.systole.control.ActiveOnHost;
 import io.systole.control.ClusterView;
+import io.systole.control.HostState;
 import io.systole.control.ResourceSettings;
 import io.systole.control.Wish;
 import io.systole.model.NodeName;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 
 /// Keeps a resource on a host, whenever it can run there.
@@ -30,7 +32,11 @@ public record PinResource(String resource, NodeName host, Optional<Instant> unti
 
     @Override
     public Progress progress(ClusterView view) {
-        if (!view.isSettled()) return new Progress.UnderWay("");
+        // Trouble elsewhere is no reason to wait.
+        boolean isThere =
+                ActiveOnHost.hosts(view.document(), resource).equals(List.of(host))
+                        && view.host(host) instanceof HostState.Active;
+        if (!view.isSettled() && !(isThere && runs(view))) return new Progress.UnderWay("");
         return ActiveOnHost.hosts(view.document(), resource).contains(host)
                 ? new Progress.Done(
                         "%s, and runs there. To end it: systole unpin %s"
@@ -38,6 +44,14 @@ public record PinResource(String resource, NodeName host, Optional<Instant> unti
                 : new Progress.Blocked(
                         "%s, but does not run there. `systole why-not %s %s` tells why."
                                 .formatted(wish().tell(resource), resource, host));
+    }
+
+    private boolean runs(ClusterView view) {
+        List<String> parts = Names.parts(view.document(), resource);
+        return view.snapshot().observe().primitives().stream()
+                .filter(it -> parts.contains(it.id()))
+                .allMatch(it ->
+                        it.nodes().equals(List.of(host)) && !it.failed() && it.pending().isEmpty());
     }
 
     @Override

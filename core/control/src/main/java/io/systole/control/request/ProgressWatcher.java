@@ -2,20 +2,28 @@ package io.systole.control.request;
 
 import io.systole.control.ClusterView;
 import io.systole.control.request.OperatedCluster.Event;
+import io.systole.control.text.WaitingText;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
 /// Waits until a goal is reached. Meanwhile it reports events, and makes the changes that are due after a request.
 public final class ProgressWatcher {
+    /// After so long without news it tells what is waited for.
+    private static final Duration LONGEST_SILENCE = Duration.ofSeconds(20);
+
     private final OperatedCluster cluster;
     private final Consumer<Event> news;
     private int told;
+    private Instant lastNews;
+    private String awaited = "";
 
     /// @param news gets all events from now on
     public ProgressWatcher(OperatedCluster cluster, Consumer<Event> news) {
         this.cluster = cluster;
         this.news = news;
+        this.lastNews = cluster.now();
         this.told = cluster.eventsAfter(0).size();
     }
 
@@ -24,6 +32,7 @@ public final class ProgressWatcher {
     public Progress until(Function<ClusterView, Progress> goal, Instant latest)
             throws InterruptedException {
         String lastNote = "";
+        lastNews = cluster.now();
         while (true) {
             boolean isChanged = cluster.followUp();
             Progress progress = goal.apply(cluster.view());
@@ -35,6 +44,7 @@ public final class ProgressWatcher {
             boolean isOver = !isChanged && !(progress instanceof Progress.UnderWay);
             if (isOver) return progress;
             if (cluster.now().isAfter(latest)) return new Progress.UnderWay(lastNote);
+            if (lastNote.isEmpty()) breakSilence();
             cluster.pause();
         }
     }
@@ -42,6 +52,15 @@ public final class ProgressWatcher {
     private void tellNews() {
         var events = cluster.eventsAfter(told);
         told += events.size();
+        if (!events.isEmpty()) lastNews = cluster.now();
         events.forEach(news);
+    }
+
+    private void breakSilence() {
+        if (cluster.now().isBefore(lastNews.plus(LONGEST_SILENCE))) return;
+        lastNews = cluster.now();
+        String now = WaitingText.of(cluster.view()).orElse(awaited);
+        if (!now.equals(awaited)) cluster.tell(now);
+        awaited = now;
     }
 }

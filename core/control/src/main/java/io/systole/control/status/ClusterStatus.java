@@ -10,6 +10,7 @@ import io.systole.control.Snapshot;
 import io.systole.model.LenientParser;
 import io.systole.model.NodeName;
 import io.systole.model.Policy;
+import io.systole.scheduler.observe.Observation;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -48,7 +49,9 @@ public record ClusterStatus(
                         .filter(host -> host.state() == HostStatus.State.LOST)
                         .map(HostStatus::name)
                         .collect(Collectors.toSet());
-        List<PlacedResource> resources = new PlacedResources(snapshot, lost, migrations).all();
+        Observation observed = snapshot.observe();
+        List<PlacedResource> resources =
+                new PlacedResources(view, observed.primitives(), lost, migrations).all();
         return new ClusterStatus(
                 Version.of(document).toString(),
                 snapshot.now(),
@@ -57,7 +60,7 @@ public record ClusterStatus(
                 LenientParser.isTrue(document.attribute("have-quorum", "1")),
                 view.isSettled(),
                 snapshot.policy(),
-                Protection.of(snapshot, view, resources),
+                new ProtectionCheck(view, observed, hosts, resources).verdict(),
                 hosts,
                 resources);
     }

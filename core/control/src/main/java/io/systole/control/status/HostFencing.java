@@ -1,34 +1,187 @@
 package io.systole.control.status;
 
+import io.systole.cib.document.Element;
+import io.systole.control.CibDocument;
 import io.systole.control.Cluster;
+import io.systole.control.FenceDevices;
 import io.systole.control.PastFencing;
+import io.systole.control.Snapshot;
 import io.systole.model.NodeName;
+import io.systole.scheduler.observe.PrimitiveState;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
-/// Whether a host can be fenced, as far as the cluster knows.
+/// Whether the other hosts can fence a host, as far as the cluster knows.
 ///
 /// @param devices those that can reach it
 /// @param last    the last attempt that the cluster remembers
 /// @param proof   the last one that worked
+/// @param trouble why it can't be fenced
 public record HostFencing(
         NodeName host,
         List<String> devices,
         Optional<PastFencing> last,
-        Optional<PastFencing> proof) {
+        Optional<PastFencing> proof,
+        Optional<FencingTrouble> trouble) {
 
-    public static List<HostFencing> of(Cluster cluster, List<NodeName> hosts) {
+    private static final String WATCHDOG = "watchdog";
+
+    /// @param reason  without a full stop
+    /// @param remedy  what is to be done before the command, as a sentence without a full stop
+    public record FencingTrouble(String reason, String remedy, String command) {}
+
+    /// Also asks the devices without a list of hosts whom they reach, which takes a while.
+    public static List<HostFencing> of(Cluster cluster, Snapshot snapshot) {
+        Element document = snapshot.document();
+        // A device that is banned from the asking host gives no answer there.
+        List<String> asked =
+                FenceDevices.withoutHostList(document).stream()
+                        .filter(device ->
+                                snapshot.hosts().stream()
+                                        .noneMatch(host ->
+                                                FenceDevices.isBanned(document, device, host)))
+                        .toList();
+        List<PrimitiveState> states = snapshot.observe().primitives();
         List<PastFencing> past = cluster.fencings();
-        return hosts.stream().map(host -> of(host, cluster.fenceDevices(host), past)).toList();
+        return snapshot.hosts().stream()
+                .map(host ->
+                        of(
+                                snapshot,
+                                host,
+                                FenceDevices.reaching(document, host).stream()
+                                        .filter(device ->
+                                                !asked.contains(device)
+                                                        || failure(device, states).isPresent()
+                                                        || cluster.fenceDevices(host)
+                                                                .contains(device))
+                                        .toList(),
+                                states,
+                                past))
+                .toList();
     }
 
+    /// By the configuration and the state of the devices.
+    ///
     /// @param past of all hosts, the latest first
-    public static HostFencing of(NodeName host, List<String> devices, List<PastFencing> past) {
+    public static List<HostFencing> of(
+            Snapshot snapshot, List<PrimitiveState> states, List<PastFencing> past) {
+        return snapshot.hosts().stream()
+                .map(host ->
+                        of(
+                                snapshot,
+                                host,
+                                FenceDevices.reaching(snapshot.document(), host),
+                                states,
+                                past))
+                .toList();
+    }
+
+    private static HostFencing of(
+            Snapshot snapshot,
+            NodeName host,
+            List<String> reaching,
+            List<PrimitiveState> states,
+            List<PastFencing> past) {
         var its = past.stream().filter(fencing -> fencing.host().isSame(host.value())).toList();
+        var devices = new ArrayList<>(reaching);
+        if (FenceDevices.hasWatchdog(snapshot.document()) && !devices.contains(WATCHDOG))
+            devices.add(WATCHDOG);
         return new HostFencing(
                 host,
-                devices,
+                List.copyOf(devices),
                 its.stream().findFirst(),
-                its.stream().filter(PastFencing::isProof).findFirst());
+                its.stream().filter(PastFencing::isProof).findFirst(),
+                ofDevices(snapshot, host, devices, states)
+                        .or(() -> ofAttempts(host, devices, its)));
+    }
+
+    /// One level whose devices all work is enough. Without a topology each device is a level.
+    private static Optional<FencingTrouble> ofDevices(
+            Snapshot snapshot, NodeName host, List<String> devices, List<PrimitiveState> states) {
+        if (devices.isEmpty())
+            return Optional.of(
+                    new FencingTrouble(
+                            "no fence device can reach it", "Set one up", "systole fence status"));
+        List<List<String>> levels = FenceDevices.levels(snapshot.document(), host);
+        var troubles = new ArrayList<FencingTrouble>();
+        for (List<String> level :
+                levels.isEmpty() ? devices.stream().map(List::of).toList() : levels) {
+            Optional<FencingTrouble> trouble =
+                    level.stream()
+                            .flatMap(device ->
+                                    devices.contains(device)
+                                            ? failure(device, states)
+                                                    .or(() -> ban(snapshot, host, device))
+                                                    .stream()
+                                            : Stream.of(
+                                                    new FencingTrouble(
+                                                            device
+                                                                    + " of its fencing level can't reach it",
+                                                            "Correct the level or the device",
+                                                            "systole fence status")))
+                            .findFirst();
+            if (trouble.isEmpty()) return trouble;
+            troubles.add(trouble.get());
+        }
+        return Optional.of(troubles.getFirst());
+    }
+
+    /// A device that has failed and has not been started since.
+    private static Optional<FencingTrouble> failure(String device, List<PrimitiveState> states) {
+        var copies = states.stream().filter(it -> it.id().equals(device)).toList();
+        if (copies.stream()
+                .anyMatch(it -> !it.nodes().isEmpty() && !it.failed() && it.pending().isEmpty()))
+            return Optional.empty();
+        return copies.stream()
+                .flatMap(it -> it.failures().stream())
+                .findFirst()
+                .map(it ->
+                        new FencingTrouble(
+                                "the %s of %s has failed on %s (%s)"
+                                        .formatted(it.task(), device, it.node(), it.words()),
+                                "Check the address and password of " + device,
+                                "systole cleanup " + device));
+    }
+
+    private static Optional<FencingTrouble> ban(Snapshot snapshot, NodeName host, String device) {
+        List<NodeName> others =
+                snapshot.hosts().stream()
+                        .filter(other ->
+                                !other.equals(host)
+                                        && CibDocument.isOnline(snapshot.document(), other))
+                        .toList();
+        return others.isEmpty()
+                        || !others.stream()
+                                .allMatch(other ->
+                                        FenceDevices.isBanned(snapshot.document(), device, other))
+                ? Optional.empty()
+                : Optional.of(
+                        new FencingTrouble(
+                                device + " is banned from all other hosts that are online",
+                                "Let another host use it",
+                                "systole fence status"));
+    }
+
+    /// An operator's confirmation says nothing about the devices.
+    private static Optional<FencingTrouble> ofAttempts(
+            NodeName host, List<String> devices, List<PastFencing> its) {
+        return its.stream()
+                .filter(it -> it.isProof() || !it.worked())
+                .findFirst()
+                .filter(it -> !it.worked())
+                .map(_ ->
+                        new FencingTrouble(
+                                "the last attempt with %s has failed"
+                                        .formatted(String.join(", ", devices)),
+                                "Mend that",
+                                test(host)));
+    }
+
+    /// The commands that prove that the host can be fenced.
+    public static String test(NodeName host) {
+        return "systole drain %s && systole fence test %s && systole undrain %s"
+                .formatted(host, host, host);
     }
 }

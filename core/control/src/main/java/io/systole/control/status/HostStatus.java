@@ -5,6 +5,7 @@ import io.systole.control.ClusterView;
 import io.systole.control.Drain;
 import io.systole.control.HostState;
 import io.systole.control.quorum.Shutdown;
+import io.systole.control.text.HostStateText;
 import io.systole.control.text.ShutdownText;
 import io.systole.model.NodeName;
 import java.time.Instant;
@@ -35,7 +36,7 @@ public record HostStatus(
         /// It can't be emptied at present.
         BLOCKED,
         EMPTY,
-        /// It has left the cluster in an orderly way.
+        /// It has left the cluster in an orderly way, or was fenced.
         OFF,
         LOST
     }
@@ -110,7 +111,7 @@ public record HostStatus(
     private static Blocker blocker(HostState.Remaining remaining) {
         return new Blocker(
                 remaining.resource(),
-                remaining.because(),
+                HostStateText.because(remaining),
                 remaining.remedy().isEmpty() ? List.of() : List.of(remaining.remedy()));
     }
 }

@@ -17,6 +17,7 @@ import java.util.OptionalLong;
 /// @param since  since when it is on its host, as far as the cluster remembers
 /// @param group  the group or clone that it is part of
 /// @param wishes the host to which it is pinned, and those that it avoids
+/// @param note   what its state does not tell, without a subject
 public record PlacedResource(
         String id,
         Kind kind,
@@ -28,7 +29,8 @@ public record PlacedResource(
         Optional<Instant> since,
         Optional<String> group,
         Optional<Migration> migration,
-        List<Wish> wishes) {
+        List<Wish> wishes,
+        Optional<String> note) {
 
     public enum Kind {
         VM,
@@ -48,12 +50,8 @@ public record PlacedResource(
         DOWN,
         /// It is stopped by configuration.
         DISABLED,
-        /// Its host is lost, so nobody can tell.
-        UNKNOWN;
-
-        boolean isTrouble() {
-            return this == FAILED || this == DOWN;
-        }
+        /// Its host is lost, or the hosts are still being asked.
+        UNKNOWN
     }
 
     /// A live migration that is under way.

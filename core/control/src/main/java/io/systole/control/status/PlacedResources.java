@@ -8,7 +8,7 @@ import io.systole.cib.config.ResourceDefinition.GroupDefinition;
 import io.systole.cib.config.ResourceDefinition.PrimitiveDefinition;
 import io.systole.cib.document.Element;
 import io.systole.cib.xml.CibReader;
-import io.systole.control.ActiveOnHost;
+import io.systole.control.ClusterView;
 import io.systole.control.ConfiguredResources;
 import io.systole.control.Drain;
 import io.systole.control.MigrationProgress;
@@ -17,14 +17,16 @@ import io.systole.control.Wish;
 import io.systole.control.status.PlacedResource.Kind;
 import io.systole.control.status.PlacedResource.Migration;
 import io.systole.control.status.PlacedResource.State;
+import io.systole.control.text.HostStateText;
+import io.systole.model.NaturalOrder;
 import io.systole.model.NodeName;
-import io.systole.scheduler.Scheduler;
-import io.systole.scheduler.observe.ResourceStatus;
+import io.systole.model.Task;
+import io.systole.scheduler.observe.PrimitiveState;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -38,15 +40,20 @@ final class PlacedResources {
     private final Map<String, MigrationProgress> progress;
     private final Set<String> machines;
     private final Configuration configuration;
-    private final Map<String, ResourceStatus.Single> observed = new HashMap<>();
-    private final Map<NodeName, Set<String>> active = new LinkedHashMap<>();
+    private final Map<String, List<PrimitiveState>> observed = new HashMap<>();
+    private final ClusterView view;
     private final Map<String, NodeName> homes = new HashMap<>();
     private final PastOperations past;
     private final List<PlacedResource> found = new ArrayList<>();
 
     /// @param lost hosts of which nothing is known
     PlacedResources(
-            Snapshot snapshot, Set<NodeName> lost, Map<String, MigrationProgress> progress) {
+            ClusterView view,
+            List<PrimitiveState> primitives,
+            Set<NodeName> lost,
+            Map<String, MigrationProgress> progress) {
+        Snapshot snapshot = view.snapshot();
+        this.view = view;
         this.document = snapshot.document();
         this.now = snapshot.now();
         var cib = CibReader.understand(document);
@@ -55,23 +62,10 @@ final class PlacedResources {
         this.machines = new HashSet<>(ConfiguredResources.of(document).machines());
         this.configuration = cib.configuration();
         this.past = PastOperations.of(document);
-        for (ResourceStatus status : Scheduler.observe(cib, now).status().resources())
-            collect(status);
-        for (NodeName host : snapshot.hosts()) {
-            var there = new HashSet<String>();
-            ActiveOnHost.on(document, host)
-                    .forEach(id -> there.add(ActiveOnHost.withoutNumber(id)));
-            active.put(host, there);
+        for (PrimitiveState state : primitives)
+            observed.computeIfAbsent(state.id(), _ -> new ArrayList<>()).add(state);
+        for (NodeName host : snapshot.hosts())
             Drain.ran(document, host).forEach(resource -> homes.put(resource, host));
-        }
-    }
-
-    private void collect(ResourceStatus status) {
-        switch (status) {
-            case ResourceStatus.Single single -> observed.put(single.name(), single);
-            case ResourceStatus.Group group -> group.members().forEach(this::collect);
-            case ResourceStatus.Clone _, ResourceStatus.Bundle _ -> {}
-        }
     }
 
     List<PlacedResource> all() {
@@ -101,15 +95,21 @@ final class PlacedResources {
 
     private void addSingle(PrimitiveDefinition primitive, Optional<String> group) {
         String id = primitive.id();
-        ResourceStatus.Single status = observed.get(id);
-        if (status == null) return;
+        List<PrimitiveState> states = observed.get(id);
+        if (states == null) return;
+        PrimitiveState status = states.getFirst();
         Kind kind =
                 primitive.agent().isFenceDevice()
                         ? Kind.FENCE_DEVICE
                         : machines.contains(id) ? Kind.VM : Kind.SERVICE;
         // After a live migration the host that it has left is cleared up by a stop.
         List<NodeName> hosts =
-                past.withoutStopping(id, status.node().map(List::of).orElse(status.places()));
+                past.withoutStopping(
+                        id,
+                        status.nodes().isEmpty()
+                                ? status.pending().map(PrimitiveState.Pending::node).stream()
+                                        .toList()
+                                : status.nodes());
         Optional<NodeName> host = hosts.stream().findFirst();
         State state = state(status, hosts);
         Optional<Migration> migration =
@@ -130,36 +130,69 @@ final class PlacedResources {
                         host.flatMap(it -> past.arrival(id, it)),
                         group,
                         migration,
-                        Wish.of(document, group.orElse(id), now)));
+                        Wish.of(document, group.orElse(id), now),
+                        note(status, state)));
     }
 
-    private State state(ResourceStatus.Single status, List<NodeName> hosts) {
+    private State state(PrimitiveState status, List<NodeName> hosts) {
         if (!hosts.isEmpty() && lost.containsAll(hosts)) return State.UNKNOWN;
         if (status.failed()) return State.FAILED;
-        return switch (status.pending().orElse("")) {
-            case "Migrating" -> State.MIGRATING;
-            case "Starting" -> State.STARTING;
-            case "Stopping" ->
-                    past.isStopping(status.name(), hosts) ? State.STOPPING : State.RUNNING;
+        return switch (status.pending().map(PrimitiveState.Pending::task).orElse(Task.MONITOR)) {
+            case Task.MIGRATE_TO, Task.MIGRATE_FROM -> State.MIGRATING;
+            case Task.START -> State.STARTING;
+            case Task.STOP -> past.isStopping(status.id(), hosts) ? State.STOPPING : State.RUNNING;
             default -> {
+                if (status.uncertain()) yield State.MIGRATING;
                 if (!hosts.isEmpty()) yield State.RUNNING;
-                yield status.flags().contains("disabled") ? State.DISABLED : State.DOWN;
+                if (status.disabled()) yield State.DISABLED;
+                yield status.probed() || view.isSettled() ? State.DOWN : State.UNKNOWN;
             }
         };
     }
 
+    private Optional<String> note(PrimitiveState status, State state) {
+        if (state == State.UNKNOWN)
+            return Optional.of(
+                    status.nodes().isEmpty() ? "the hosts are being asked" : "its host is lost");
+        if (status.uncertain() && status.pending().isEmpty())
+            return Optional.of("the hosts are being asked where it runs");
+        if (!status.managed()) return Optional.of("the cluster may not act on it");
+        boolean shallLeave = status.nodes().stream().anyMatch(host -> Drain.isOn(document, host));
+        var failures = status.failedMigrations();
+        if (state != State.RUNNING
+                || failures.stream().noneMatch(it -> shallLeave || it.nextTry().isAfter(now)))
+            return Optional.empty();
+        Optional<Instant> next =
+                failures.stream()
+                        .map(PrimitiveState.FailedMigration::nextTry)
+                        .filter(it -> shallLeave && view.isSettled() && it.isAfter(now))
+                        .min(Comparator.naturalOrder());
+        return Optional.of(
+                HostStateText.failed(failures)
+                        + next.map(it -> "; next attempt at " + it).orElse(""));
+    }
+
     private void addCopies(PrimitiveDefinition primitive, String clone) {
+        List<PrimitiveState> copies = observed.getOrDefault(primitive.id(), List.of());
         List<NodeName> hosts =
-                active.entrySet().stream()
-                        .filter(host -> host.getValue().contains(primitive.id()))
-                        .map(Map.Entry::getKey)
+                copies.stream()
+                        .filter(copy -> !copy.failed())
+                        .flatMap(copy -> copy.nodes().stream())
                         .filter(host -> !lost.contains(host))
+                        .distinct()
+                        .sorted(Comparator.comparing(NodeName::value, NaturalOrder.INSTANCE))
                         .toList();
+        // The best state of any copy.
+        State state =
+                copies.stream()
+                        .map(copy -> state(copy, copy.nodes()))
+                        .min(Comparator.naturalOrder())
+                        .orElse(State.DOWN);
         found.add(
                 new PlacedResource(
                         primitive.id(),
                         Kind.CLONE,
-                        hosts.isEmpty() ? State.DOWN : State.RUNNING,
+                        state,
                         Optional.empty(),
                         hosts,
                         Optional.empty(),
@@ -167,6 +200,7 @@ final class PlacedResources {
                         Optional.empty(),
                         Optional.of(clone),
                         Optional.empty(),
-                        Wish.of(document, clone, now)));
+                        Wish.of(document, clone, now),
+                        Optional.empty()));
     }
 }

@@ -3,8 +3,13 @@ package io.systole.control.text;
 import io.systole.control.ClusterView;
 import io.systole.control.Drain;
 import io.systole.control.HostState;
+import io.systole.control.PastFencing;
 import io.systole.model.NodeName;
+import io.systole.scheduler.observe.PrimitiveState;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
 
 /// The state of hosts, in words.
 public final class HostStateText {
@@ -18,6 +23,9 @@ public final class HostStateText {
             case HostState.Refilling(var missing) ->
                     "%s is back in service. Still on the way back: %s."
                             .formatted(host, String.join(", ", missing));
+            case HostState.Draining(var remaining) when remaining.isEmpty() ->
+                    "%s is drained%s. Nothing runs there, but the cluster is still busy."
+                            .formatted(host, reason);
             case HostState.Draining(var remaining) ->
                     "%s is being drained%s. Still there: %s."
                             .formatted(host, reason, String.join(", ", remaining));
@@ -26,12 +34,47 @@ public final class HostStateText {
                     ShutdownText.ofEmpty(host, view.shutdown(host));
             case HostState.Empty() -> "%s is drained%s, and empty.".formatted(host, reason);
             case HostState.Off() ->
-                    "%s has left the cluster in good order%s: it is safe to power off."
-                            .formatted(host, reason);
+                    view.snapshot()
+                            .fencing(host)
+                            .map(it -> fenced(it) + ". Switch it on, and start Pacemaker there.")
+                            .orElseGet(() ->
+                                    "%s has left the cluster%s: it is safe to power off."
+                                            .formatted(host, reason));
             case HostState.Lost() ->
                     host
-                            + " is lost: the other hosts can't reach it, or Pacemaker was never started there.";
+                            + " is lost: the other hosts can't reach it, or Pacemaker was never started there. "
+                            + (view.snapshot().fencing(host).isPresent()
+                                    ? "Its fencing has failed. " + confirmation(host)
+                                    : "Repair it, and start Pacemaker there.");
         };
+    }
+
+    /// `xen1 was fenced by xen2 at …`
+    public static String fenced(PastFencing fencing) {
+        return "%s was %s at %s"
+                .formatted(
+                        fencing.host(),
+                        fencing.by()
+                                .map(by -> "fenced by " + by)
+                                .orElse("lost, and confirmed to be off"),
+                        fencing.at().truncatedTo(ChronoUnit.SECONDS));
+    }
+
+    /// What to do about a lost host that can't be fenced.
+    public static String confirmation(NodeName host) {
+        return "See to it that %s is off, then: systole fence confirm %s".formatted(host, host);
+    }
+
+    /// Why it does not leave, without a subject.
+    public static String because(HostState.Remaining remaining) {
+        return remaining.failures().isEmpty() ? remaining.because() : failed(remaining.failures());
+    }
+
+    /// `its migration has failed once to xen1 and 3 times to xen3`
+    public static String failed(List<PrimitiveState.FailedMigration> failures) {
+        return failures.stream()
+                .map(it -> (it.times() == 1 ? "once" : it.times() + " times") + " to " + it.to())
+                .collect(Collectors.joining(" and ", "its migration has failed ", ""));
     }
 
     /// `xen1 can NOT be emptied: web stays, for …`
@@ -42,10 +85,13 @@ public final class HostStateText {
                     "%s stays, for %s%s"
                             .formatted(
                                     remaining.resource(),
-                                    remaining.because(),
-                                    remaining.remedy().isEmpty()
+                                    because(remaining),
+                                    remaining.remedy().isEmpty() || blocked.awaitsRetry()
                                             ? ""
                                             : ", and " + remaining.remedy()));
+        if (blocked.awaitsRetry())
+            return "%s is not empty yet: %s. Next attempt at %s."
+                    .formatted(host, String.join("; ", reasons), blocked.nextTry().orElseThrow());
         return "%s can NOT be emptied: %s.".formatted(host, String.join("; ", reasons));
     }
 }

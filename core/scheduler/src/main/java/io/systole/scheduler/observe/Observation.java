@@ -13,6 +13,7 @@ import io.systole.scheduler.inventory.Resource;
 import io.systole.scheduler.observe.ResourceObserver.Pending;
 import io.systole.scheduler.situation.Situation;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -100,9 +101,22 @@ public final class Observation {
     /// All primitives, with each instance of a clone.
     public List<PrimitiveState> primitives() {
         var states = new ArrayList<PrimitiveState>();
+        List<Node> online =
+                situation.inventory().nodes().stream()
+                        .filter(node -> !node.isPacemakerRemote() && situation.of(node).online())
+                        .toList();
+        var failures = new HashMap<Primitive, List<PrimitiveState.Failure>>();
+        for (var failed : situation.failedOperations())
+            failures.computeIfAbsent(failed.resource(), _ -> new ArrayList<>())
+                    .add(PrimitiveState.Failure.of(failed));
         for (Resource resource : situation.inventory().all())
             if (resource instanceof Primitive primitive)
-                states.add(PrimitiveState.of(primitive, situation.of(primitive)));
+                states.add(
+                        PrimitiveState.of(
+                                primitive,
+                                situation.of(primitive),
+                                online,
+                                failures.getOrDefault(primitive, List.of())));
         return states;
     }
 
@@ -158,6 +172,15 @@ public final class Observation {
             if (isMeant) return Optional.of(primitive.agent());
         }
         return Optional.empty();
+    }
+
+    public boolean isFencingEnabled() {
+        return situation.inventory().options().fencingEnabled();
+    }
+
+    /// Whether the cluster only observes.
+    public boolean isInMaintenanceMode() {
+        return situation.inventory().options().maintenanceMode();
     }
 
     /// Whether a single failed start is enough to ban a resource from a node.

@@ -3,6 +3,7 @@ package io.systole.scheduler.ordering;
 import io.systole.model.Task;
 import io.systole.scheduler.constraint.Constraints;
 import io.systole.scheduler.constraint.Ordering;
+import io.systole.scheduler.inventory.Clone;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.inventory.Resource;
 import io.systole.scheduler.plan.Action;
@@ -13,6 +14,8 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /// The sequence of waiting migrations under `continuity`: first the one with the longest chain of dependants, then the
 /// largest VM, then the one chosen first.
@@ -29,14 +32,35 @@ public final class MigrationPriority {
         this.chosen = chosen;
     }
 
-    /// Sorts the migrations by urgency. All other actions keep their places.
+    /// Sorts the migrations by urgency. All other actions keep their sequence.
     public static List<Action> sort(List<Action> chosen, Constraints constraints) {
         long leaving = chosen.stream().filter(MigrationPriority::leaves).count();
-        if (leaving < 2) return chosen;
+        if (leaving == 0) return chosen;
+        if (leaving == 1) return startsFirst(chosen);
         var priority = new MigrationPriority(chosen);
         priority.link(constraints);
         priority.measure();
-        return priority.sorted();
+        return startsFirst(priority.sorted());
+    }
+
+    /// A controller that is short of job slots shall spend them on what is down, not on what runs anyway.
+    private static List<Action> startsFirst(List<Action> actions) {
+        Set<Primitive> stopping =
+                actions.stream()
+                        .filter(it -> it.is(Task.STOP) && !it.isPseudo())
+                        .flatMap(it -> it.primitive().stream())
+                        .collect(Collectors.toSet());
+        boolean isAnyDown =
+                actions.stream()
+                        .filter(it -> it.is(Task.START) && !it.isPseudo())
+                        .flatMap(it -> it.primitive().stream())
+                        .anyMatch(it ->
+                                !stopping.contains(it)
+                                        && !it.agent().isFenceDevice()
+                                        && !(it.top() instanceof Clone));
+        return isAnyDown
+                ? actions.stream().sorted(Comparator.comparing(MigrationPriority::leaves)).toList()
+                : actions;
     }
 
     private static boolean leaves(Action action) {

@@ -118,12 +118,9 @@ final class Changes {
                                 "%s would be interrupted: %s."
                                         .formatted(
                                                 outage.resource(),
-                                                outage.because()
-                                                        .replaceFirst(
-                                                                "^\\Q"
-                                                                        + outage.resource()
-                                                                        + "\\E: ",
-                                                                "")))
+                                                outage.root().resource().equals(outage.resource())
+                                                        ? outage.root().because()
+                                                        : outage.because()))
                         .collect(Collectors.joining(" "));
         return Refusal.wouldInterrupt(sentences);
     }

@@ -1,18 +1,18 @@
 package io.systole.http.api;
 
 import io.systole.cib.document.Element;
-import io.systole.control.CibDocument;
 import io.systole.control.Cluster;
 import io.systole.control.FenceAction;
 import io.systole.control.FenceDevices;
 import io.systole.control.PastFencing;
+import io.systole.control.Snapshot;
 import io.systole.control.status.HostFencing;
 import io.systole.http.api.Answer.Accepted;
 import io.systole.http.api.Answer.Data;
 import io.systole.http.api.Route.Verb;
 import io.systole.http.feed.ClusterFeed;
-import io.systole.model.LenientParser;
 import io.systole.model.NodeName;
+import io.systole.scheduler.observe.Observation;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -75,10 +75,8 @@ final class FencingRoutes {
 
     private Fencings fencings() {
         Element document = feed.latest().document();
-        boolean isEnabled =
-                CibDocument.option(document, "stonith-enabled")
-                        .map(LenientParser::isTrue)
-                        .orElse(true);
+        Snapshot snapshot = feed.latest().snapshot();
+        Observation observed = snapshot.observe();
         Map<NodeName, List<String>> devicesOf = new LinkedHashMap<>();
         for (NodeName host : feed.latest().snapshot().hosts())
             devicesOf.put(host, FenceDevices.reaching(document, host));
@@ -93,11 +91,8 @@ final class FencingRoutes {
                                                 .toList()))
                         .toList();
         List<PastFencing> past = cluster.fencings();
-        List<HostFencing> hosts =
-                devicesOf.entrySet().stream()
-                        .map(entry -> HostFencing.of(entry.getKey(), entry.getValue(), past))
-                        .toList();
-        return new Fencings(isEnabled, devices, hosts, past);
+        List<HostFencing> hosts = HostFencing.of(snapshot, observed.primitives(), past);
+        return new Fencings(observed.isFencingEnabled(), devices, hosts, past);
     }
 
     private Answer fence(Call call, NewFencing wanted) {

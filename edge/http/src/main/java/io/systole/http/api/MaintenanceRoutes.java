@@ -1,5 +1,6 @@
 package io.systole.http.api;
 
+import io.systole.cib.document.Element;
 import io.systole.control.MaintenanceRun;
 import io.systole.control.MaintenanceRun.State;
 import io.systole.control.request.MaintenanceRequests;
@@ -29,13 +30,17 @@ final class MaintenanceRoutes {
         DONE
     }
 
-    public record HostOfRun(NodeName name, State state) {}
+    public record HostOfRun(NodeName name, State state, List<MaintenanceRun.Remark> remarks) {}
 
     public record Run(Progress state, List<HostOfRun> hosts) {
         static Run of(ClusterFeed feed) {
             var hosts = new ArrayList<HostOfRun>();
-            MaintenanceRun.of(feed.present().document())
-                    .forEach((host, state) -> hosts.add(new HostOfRun(host, state)));
+            Element document = feed.present().document();
+            MaintenanceRun.of(document)
+                    .forEach((host, state) ->
+                            hosts.add(
+                                    new HostOfRun(
+                                            host, state, MaintenanceRun.remarks(document, host))));
             return new Run(progress(hosts), List.copyOf(hosts));
         }
 

@@ -23,6 +23,10 @@ final class Metrics {
                 "protected",
                 "1 if all VMs run and each host may be lost",
                 number(status.protection().level() == Level.PROTECTED));
+        metrics.add(
+                "protection_unknowns",
+                "What could not be found out about that",
+                status.protection().unknown().size());
         metrics.add("quorum", "1 if the cluster has quorum", number(status.quorum()));
         metrics.add("settled", "1 if nothing is under way", number(status.settled()));
         metrics.add(

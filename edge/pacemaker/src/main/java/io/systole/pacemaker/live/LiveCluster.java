@@ -24,9 +24,11 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /// The cluster that this host belongs to. To be used by any thread.
@@ -187,6 +189,13 @@ public final class LiveCluster implements Cluster, AutoCloseable {
     @Override
     public Optional<String> fence(NodeName host, FenceAction action) {
         return refusal(() -> tools.fence(host.value(), action));
+    }
+
+    @Override
+    public Optional<String> fence(NodeName host, FenceAction action, Duration patience) {
+        return CompletableFuture.supplyAsync(() -> fence(host, action), Thread::startVirtualThread)
+                .completeOnTimeout(Optional.empty(), patience.toSeconds(), TimeUnit.SECONDS)
+                .join();
     }
 
     @Override

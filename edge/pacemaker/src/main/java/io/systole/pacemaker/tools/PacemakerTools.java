@@ -159,7 +159,10 @@ public final class PacemakerTools {
                     case ON -> "--unfence";
                     case REBOOT -> "--reboot";
                 };
-        judge(programs.run(FENCING_LIMIT, List.of("stonith_admin", option, host)), "stonith_admin");
+        Result result = programs.run(FENCING_LIMIT, List.of("stonith_admin", option, host));
+        if (result.exitCode() == TIMEOUT)
+            throw new ToolException(Reason.TIMEOUT, "no fence device has done it in time");
+        judge(result, "stonith_admin");
     }
 
     /// The fence devices that say they can reach the host.

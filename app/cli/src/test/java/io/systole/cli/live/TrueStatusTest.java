@@ -1,0 +1,263 @@
+package io.systole.cli.live;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.systole.cib.document.Element;
+import io.systole.control.CibDocument;
+import io.systole.control.ClusterView;
+import io.systole.control.Snapshot;
+import io.systole.control.TargetRole;
+import io.systole.control.request.Progress;
+import io.systole.control.request.Request;
+import io.systole.control.status.ClusterStatus;
+import io.systole.model.Policy;
+import io.systole.model.Task;
+import io.systole.rehearsal.Fault;
+import io.systole.rehearsal.Faults;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/// What `status`, `doctor` and their like say of a cluster in trouble is so.
+class TrueStatusTest extends TextbookCommands {
+    private void fail(String resource, Task task) {
+        faults =
+                (call, _) ->
+                        call.resource().equals(resource) && call.is(task)
+                                ? Optional.of(new Fault.Fails(Fault.Done.NOTHING))
+                                : Optional.empty();
+    }
+
+    private void configure(String section, Element part) {
+        change(document ->
+                document.changingChild(
+                        "configuration",
+                        it -> it.changingChild(section, list -> list.adding(part))));
+    }
+
+    @Test
+    void aDeviceThatIsBannedFromItsOwnHostIsNoDanger() {
+        expect("doctor", 0, "Protected: all VMs run, and each host may be lost.\n");
+        for (String host : List.of("kvm2", "kvm3"))
+            configure(
+                    "constraints",
+                    Element.of(
+                            "rsc_location",
+                            "id",
+                            "not-" + host,
+                            "rsc",
+                            "fence-kvm1",
+                            "node",
+                            host,
+                            "score",
+                            "-INFINITY"));
+        expect(
+                "status",
+                0,
+                "At risk: kvm1 can't be fenced: fence-kvm1 is banned from all other hosts");
+    }
+
+    @Test
+    void aFencingLevelNeedsAllItsDevices() {
+        configure(
+                "fencing-topology",
+                Element.of(
+                        "fencing-level",
+                        "id",
+                        "level",
+                        "index",
+                        "1",
+                        "target",
+                        "kvm1",
+                        "devices",
+                        "fence-kvm1,pdu"));
+        expect("status", 0, "At risk: kvm1 can't be fenced: pdu of its fencing level");
+    }
+
+    @Test
+    void withOneOfThreeHostsDeadTheNextLossCostsTheQuorum() {
+        cluster.breakDown(KVM3);
+        pass(180);
+        expect(
+                "status",
+                0,
+                "At risk: kvm3 is down. If kvm1 were lost too, the quorum would be gone, and all VMs would be stopped.",
+                "down · was fenced");
+        assertNotTold("safe to power off");
+        expect("doctor", 11, "kvm3 is down");
+    }
+
+    @Test
+    void aFencedHostIsToldFromOneThatHasLeft() {
+        expect("drain kvm3 --no-wait", 0);
+        cluster.breakDown(KVM3);
+        pass(600);
+        expect("why kvm3", 0, "kvm3 was fenced by kvm1 at 2026-");
+        expect("status", 0, "At risk: kvm3 is down.");
+        cluster.repair(KVM3);
+        pass(120);
+        cluster.shutDown(KVM3);
+        pass(60);
+        expect("why kvm3", 0, "kvm3 has left the cluster");
+        expect(
+                "status",
+                0,
+                "In maintenance: kvm3 is drained; until it is back, the cluster can lose no other host.");
+    }
+
+    @Test
+    void aFenceDeviceThatFailsIsNamedUntilTheAdviceIsFollowed() {
+        change(document -> TargetRole.stopped(document, "fence-kvm3"));
+        expect("status", 0, "At risk: kvm3 can't be fenced: no fence device can reach it.");
+        fail("fence-kvm3", Task.START);
+        change(document -> TargetRole.started(document, "fence-kvm3"));
+        String trouble = "kvm3 can't be fenced: the start of fence-kvm3 has failed on kvm";
+        expect("status", 0, "At risk: " + trouble, "systole cleanup fence-kvm3");
+        expect("fence status", 0, trouble);
+        expect("doctor", 11, "Danger: " + trouble);
+        faults = Faults.NONE;
+        expect("cleanup fence-kvm3", 0);
+        pass(60);
+        expect("status", 0, "Protected: ");
+    }
+
+    @Test
+    void whatTheClusterWouldNotRecoverIsNotProtected() {
+        expect("maintenance on web", 0);
+        expect("status", 0, "At risk: if kvm1 were lost, web would not come up again.");
+        change(document -> CibDocument.withOption(document, "maintenance-mode", "true"));
+        expect("status", 0, "Unprotected: the cluster is in maintenance mode");
+    }
+
+    @Test
+    void withoutCorosyncsFiguresTheQuorumIsCalledUnknown() {
+        var snapshot = new Snapshot(cluster.document(), cluster.now(), _ -> Policy.CONTINUITY);
+        assertEquals(
+                List.of("whether the quorum would hold, for Corosync has not told its votes"),
+                ClusterStatus.of(snapshot, ClusterView.of(snapshot), Map.of())
+                        .protection()
+                        .unknown());
+        expect("drain kvm3", 0);
+        assertInstanceOf(
+                Progress.MustStayOn.class,
+                new Request.DrainHosts(List.of(KVM3), Optional.empty())
+                        .progress(
+                                ClusterView.of(
+                                        cluster.document(), cluster.now(), Policy.CONTINUITY)));
+    }
+
+    @Test
+    void aVmWhoseMigrationsFailRunsAndItsAttemptsAreTold() {
+        fail("web", Task.MIGRATE_TO);
+        expect(
+                "drain kvm1 --timeout 4m",
+                75,
+                "kvm1 is not empty yet: web stays, for its migration has failed ",
+                "Next attempt at 2026-");
+        assertNotTold("can NOT");
+        while (!cluster.isIdle()) cluster.step();
+        expect(
+                "status",
+                0,
+                "In maintenance: kvm1 is being drained",
+                "web   kvm1  running, its migration has failed ",
+                "; next attempt at 2026-");
+        expect("why kvm1", 0, " times to kvm", " to kvm2 and ", " to kvm3. Next attempt at");
+        type("doctor");
+        assertNotTold("does not run");
+        expect("undrain kvm1 --no-wait", 0);
+        expect("status", 0, "web   kvm1  running");
+        assertNotTold("does not run");
+    }
+
+    @Test
+    void aVmIsNotCalledDownWhileTheHostsAreAskedAnew() {
+        cluster.cleanUp("web");
+        expect("status", 0, "unknown, the hosts are being asked", "Not known: whether web runs.");
+    }
+
+    @Test
+    void fencingThatFailsIsToldFirstAndCommandsSayThatTheyWaitForIt() {
+
+        cluster.breakFencing();
+        cluster.breakDown(KVM3);
+        pass(30);
+        expect(
+                "status",
+                0,
+                "At risk: kvm3 is lost, and its fencing has failed; mail",
+                "See to it that kvm3 is off, then: systole fence confirm kvm3\n");
+        expect("pin web kvm1 --until 1h --timeout 5s", 0, "and runs there");
+        expect("unpin web --timeout 1m", 75, "Waiting for the fencing of kvm3, which has failed.");
+        expect("fence confirm kvm3 --yes", 0);
+        pass(180);
+        expect("status", 0, "At risk: kvm3 is down.", "down · confirmed off");
+        assertTrue(host("mail").isPresent());
+    }
+
+    @Test
+    void aFenceTestThatFailsNamesTheDevice() {
+        expect("drain kvm3", 0);
+        cluster.breakFencing();
+        expect("fence test kvm3 --timeout 2s", 75, "up to fence-kvm3");
+        pass(30);
+        expect("fence test kvm3", 1, "up to fence-kvm3");
+        expect(
+                "status",
+                0,
+                "At risk: kvm3 can't be fenced: the last attempt with fence-kvm3 has failed.");
+    }
+
+    @Test
+    void whatIsDownIsInThePlanAndStartsBeforeAnythingMigrates() {
+        expect("drain kvm1 kvm3", 13);
+        expect("drain kvm2 --partly --yes", 12);
+        change(document -> CibDocument.withOption(document, "batch-limit", "1"));
+        expect(
+                "undrain kvm1 kvm3 --yes",
+                0,
+                "vip starts on kvm",
+                "proxy starts on kvm",
+                "proxy is started");
+        assertTrue(out.indexOf("proxy is started") < out.indexOf(" has arrived"), out);
+    }
+
+    @Test
+    void aRunTellsHowItsWorkEndedAndTheWholeCommandThatContinuesIt() {
+        expect(
+                "maintenance run kvm3 kvm1 --work false",
+                1,
+                "To repeat it: systole maintenance resume --work 'false'\n");
+        expect("maintenance status", 0, "kvm3: failed\nkvm1: waiting\n");
+        expect("status", 0, "A maintenance run is open (kvm3: failed; kvm1: waiting).");
+        expect("maintenance resume --work exit\t130", 1);
+        expect("maintenance pause", 0, "kvm3: interrupted\nkvm1: paused\n");
+        expect(
+                "maintenance abort",
+                0,
+                "kvm3: interrupted, the run was aborted\nkvm1: skipped, the run was aborted\n");
+        expect("maintenance skip", 0);
+        pass(300);
+        assertEquals(Optional.of(KVM3), host("mail"));
+        expect("status", 0);
+        assertNotTold("maintenance run");
+    }
+
+    @Test
+    void aDrainIsNotCalledOverBeforeItIsAndALostHostComesFirst() {
+        expect("drain kvm1 --no-wait", 0);
+        expect(
+                "status",
+                0,
+                "In maintenance: kvm1 is being drained",
+                "front (vip, proxy)",
+                "storage-clone (storage)  kvm1 kvm2 kvm3  running");
+        assertNotTold("After the work");
+        cluster.breakDown(KVM1);
+        pass(3);
+        expect("status", 0, "At risk: kvm1 is lost.");
+    }
+}

@@ -1,0 +1,140 @@
+package io.systole.control.status;
+
+import io.systole.control.CibDocument;
+import io.systole.control.ClusterView;
+import io.systole.control.FenceDevices;
+import io.systole.control.Snapshot;
+import io.systole.control.quorum.QuorumLoss;
+import io.systole.control.quorum.Votes;
+import io.systole.model.NodeName;
+import io.systole.scheduler.observe.PrimitiveState;
+import io.systole.scheduler.outage.ImpactReport;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/// Tries the loss of each host that is online.
+final class LossTrials {
+    /// Hosts times resources up to which the scheduler is asked about each host. Beyond, it is asked about the fullest ones.
+    private static final int MOST_TRIED = 2000;
+
+    /// The same while the state changes all the time.
+    private static final int MOST_TRIED_WHILE_BUSY = 500;
+
+    private final Snapshot snapshot;
+    private final boolean isSettled;
+    private final List<NodeName> online;
+    private final List<PlacedResource> running;
+    private final List<HostFencing> fencing;
+    private final List<MemoryShortage> shortages;
+    private final Votes votes;
+
+    /// @param resources those that must survive
+    LossTrials(
+            ClusterView view,
+            List<HostFencing> fencing,
+            List<HostStatus> hosts,
+            List<PlacedResource> resources) {
+        this.snapshot = view.snapshot();
+        this.isSettled = view.isSettled();
+        this.fencing = fencing;
+        online =
+                snapshot.hosts().stream()
+                        .filter(host -> CibDocument.isOnline(snapshot.document(), host))
+                        .toList();
+        running = resources.stream().filter(it -> !it.hosts().isEmpty()).toList();
+        shortages =
+                MemoryShortage.of(
+                        snapshot.document(),
+                        hosts,
+                        resources.stream().filter(PlacedResource::isMachine).toList());
+        votes = snapshot.votes().orElseGet(() -> Votes.oneEach(online, hosts.size()));
+    }
+
+    /// In the order of the hosts.
+    List<HostLoss> all() {
+        int most = (isSettled ? MOST_TRIED : MOST_TRIED_WHILE_BUSY) / Math.max(1, running.size());
+        List<NodeName> tried =
+                online.stream()
+                        .sorted(Comparator.comparingInt(host -> -on(host).size()))
+                        .limit(Math.max(1, most))
+                        .toList();
+        return online.stream()
+                .map(host ->
+                        evident(host)
+                                .orElseGet(() ->
+                                        tried.contains(host)
+                                                ? planned(host)
+                                                : new HostLoss.Untried(host)))
+                .toList();
+    }
+
+    /// What the trials had to assume, as clauses.
+    List<String> unknown() {
+        var unknown = new ArrayList<String>();
+        if (snapshot.votes().isEmpty())
+            unknown.add("whether the quorum would hold, for Corosync has not told its votes");
+        else if (online.stream().anyMatch(host -> votes.without(List.of(host)).isTie()))
+            unknown.add("whether the quorum would hold, for auto_tie_breaker decides");
+        List<String> listless = FenceDevices.withoutHostList(snapshot.document());
+        if (fencing.stream()
+                .anyMatch(it ->
+                        it.trouble().isEmpty()
+                                && it.proof().isEmpty()
+                                && listless.containsAll(it.devices())))
+            unknown.add(
+                    "which hosts %s can reach (`systole fence status` asks)"
+                            .formatted(String.join(", ", listless)));
+        return unknown;
+    }
+
+    private List<String> on(NodeName host) {
+        return running.stream()
+                .filter(it -> it.hosts().contains(host))
+                .map(PlacedResource::id)
+                .toList();
+    }
+
+    private Optional<HostLoss> evident(NodeName host) {
+        if (online.size() == 1 && !running.isEmpty())
+            return Optional.of(new HostLoss.StayDown(host, on(host)));
+        Votes left = votes.without(List.of(host));
+        if (!left.isQuorum() && !left.isTie() && snapshot.quorumLoss() != QuorumLoss.IGNORE)
+            return Optional.of(new HostLoss.NoQuorum(host));
+        return fencing.stream()
+                .filter(it -> it.host().equals(host))
+                .flatMap(it -> it.trouble().stream())
+                .findFirst()
+                .<HostLoss>map(trouble -> new HostLoss.NotFenced(host, trouble))
+                .or(() ->
+                        shortages.stream()
+                                .filter(it -> it.host().equals(host))
+                                .findFirst()
+                                .map(it -> new HostLoss.Overfilled(host, it.wanted(), it.free())));
+    }
+
+    private HostLoss planned(NodeName host) {
+        ImpactReport impact = snapshot.scheduleWithout(host).impact();
+        var doubtful = new HashSet<>(on(host));
+        impact.live().forEach(move -> doubtful.remove(move.resource()));
+        for (var outage : impact.outages())
+            if (outage.to().isEmpty()) doubtful.add(outage.resource());
+            else doubtful.remove(outage.resource());
+        // What the first transition leaves down may come up in a later one.
+        if (!among(doubtful).isEmpty() && isSettled && running.size() * online.size() <= MOST_TRIED)
+            for (PrimitiveState state :
+                    snapshot.withLost(List.of(host)).atRest().observe().primitives())
+                if (state.nodes().isEmpty() || state.nodes().contains(host))
+                    doubtful.add(state.id());
+                else doubtful.remove(state.id());
+        List<String> down = among(doubtful);
+        return down.isEmpty() ? new HostLoss.Survived(host) : new HostLoss.StayDown(host, down);
+    }
+
+    private List<String> among(Set<String> names) {
+        return running.stream().map(PlacedResource::id).filter(names::contains).toList();
+    }
+}

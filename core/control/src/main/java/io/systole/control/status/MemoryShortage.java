@@ -1,0 +1,51 @@
+package io.systole.control.status;
+
+import io.systole.cib.document.Element;
+import io.systole.control.CibDocument;
+import io.systole.model.NodeName;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+
+/// The VMs of a host would overfill the others, in a cluster whose scheduler does not count memory. In MB.
+public record MemoryShortage(NodeName host, long wanted, long free) {
+
+    /// Whether the scheduler itself keeps hosts from being overfilled.
+    public static boolean isPrevented(Element document) {
+        return CibDocument.option(document, "placement-strategy")
+                .filter(strategy -> !strategy.equals("default"))
+                .isPresent();
+    }
+
+    public static boolean isKnown(List<HostStatus> hosts, List<PlacedResource> machines) {
+        return hosts.stream().allMatch(host -> host.memory().isPresent())
+                && machines.stream().allMatch(machine -> machine.memory().isPresent());
+    }
+
+    public static List<MemoryShortage> of(
+            Element document, List<HostStatus> hosts, List<PlacedResource> machines) {
+        if (isPrevented(document) || !isKnown(hosts, machines)) return List.of();
+        var used = new HashMap<NodeName, Long>();
+        for (PlacedResource machine : machines)
+            machine.host()
+                    .ifPresent(host -> used.merge(host, machine.memory().orElse(0), Long::sum));
+        var shortages = new ArrayList<MemoryShortage>();
+        for (HostStatus host : hosts) {
+            long wanted = used.getOrDefault(host.name(), 0L);
+            long free =
+                    hosts.stream()
+                            .filter(other -> !other.equals(host))
+                            .filter(other ->
+                                    other.state() == HostStatus.State.ACTIVE
+                                            || other.state() == HostStatus.State.REFILLING)
+                            .mapToLong(other ->
+                                    Math.max(
+                                            0,
+                                            other.memory().orElse(0)
+                                                    - used.getOrDefault(other.name(), 0L)))
+                            .sum();
+            if (wanted > free) shortages.add(new MemoryShortage(host.name(), wanted, free));
+        }
+        return shortages;
+    }
+}

@@ -1,0 +1,294 @@
+package io.systole.control.status;
+
+import io.systole.control.ClusterView;
+import io.systole.control.Drain;
+import io.systole.control.Snapshot;
+import io.systole.control.quorum.QuorumLoss;
+import io.systole.control.status.PlacedResource.State;
+import io.systole.control.status.Protection.Level;
+import io.systole.control.text.HostStateText;
+import io.systole.control.text.ShutdownText;
+import io.systole.model.LenientParser;
+import io.systole.model.NodeName;
+import io.systole.scheduler.observe.Observation;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/// Finds out how well a cluster is protected. The most serious problem decides.
+final class ProtectionCheck {
+    private static final int MOST_NAMED = 3;
+
+    private final ClusterView view;
+    private final Snapshot snapshot;
+    private final Observation observed;
+    private final List<HostStatus> hosts;
+    private final List<PlacedResource> resources;
+    private final List<HostFencing> fencing;
+
+    ProtectionCheck(
+            ClusterView view,
+            Observation observed,
+            List<HostStatus> hosts,
+            List<PlacedResource> resources) {
+        this.view = view;
+        this.snapshot = view.snapshot();
+        this.observed = observed;
+        this.hosts = hosts;
+        this.resources =
+                resources.stream()
+                        .filter(it -> it.isMachine() || it.kind() == PlacedResource.Kind.SERVICE)
+                        .toList();
+        this.fencing =
+                HostFencing.of(snapshot, observed.primitives(), snapshot.reports().fencings());
+    }
+
+    Protection verdict() {
+        return noRecovery()
+                .or(this::lostHost)
+                .or(this::notRunning)
+                .or(this::noFencing)
+                .orElseGet(this::afterLosses);
+    }
+
+    // ---- What is wrong now.
+
+    private Optional<Protection> noRecovery() {
+        if (!LenientParser.isTrue(snapshot.document().attribute("have-quorum", "1"))
+                && snapshot.quorumLoss() != QuorumLoss.IGNORE)
+            return Optional.of(
+                    Protection.of(
+                            Level.UNPROTECTED,
+                            "the cluster has no quorum, so it starts nothing",
+                            "Bring back the hosts that are missing."));
+        return observed.isInMaintenanceMode()
+                ? Optional.of(
+                        Protection.of(
+                                Level.UNPROTECTED,
+                                "the cluster is in maintenance mode, so it recovers nothing",
+                                "`systole doctor` tells how to end it."))
+                : Optional.empty();
+    }
+
+    private Optional<Protection> lostHost() {
+        List<NodeName> lost = hosts(host -> host.state() == HostStatus.State.LOST);
+        for (NodeName host : lost) {
+            if (snapshot.fencing(host).isEmpty()) continue;
+            List<String> waiting = resources(it -> it.hosts().contains(host));
+            String reason =
+                    "%s is lost, and its fencing has failed".formatted(host)
+                            + (waiting.isEmpty()
+                                    ? ""
+                                    : "; " + subject(waiting, "waits", "wait") + " for it");
+            return Optional.of(atRisk(reason, HostStateText.confirmation(host)));
+        }
+        return lost.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        atRisk(
+                                subject(lost, "is", "are") + " lost",
+                                "Repair it, and start Pacemaker there (systemctl start pacemaker)."));
+    }
+
+    private Optional<Protection> notRunning() {
+        List<String> failed = resources(it -> it.state() == State.FAILED);
+        if (!failed.isEmpty())
+            return Optional.of(atRisk(subject(failed, "has", "have") + " failed", why(failed)));
+        // A drain restarts elsewhere what can't migrate.
+        if (!view.isSettled() && !drained().isEmpty()) return Optional.empty();
+        List<String> down =
+                resources(it ->
+                        it.state() == State.DOWN
+                                || it.state() == State.STARTING
+                                || it.state() == State.STOPPING);
+        if (!down.isEmpty())
+            return Optional.of(
+                    atRisk(
+                            subject(down, "does", "do")
+                                    + " not run"
+                                    + (view.isSettled() ? "" : ", and changes are under way"),
+                            why(down)));
+        return Optional.empty();
+    }
+
+    private static String why(List<String> resources) {
+        return "`systole why %s` tells why.".formatted(resources.getFirst());
+    }
+
+    private Optional<Protection> noFencing() {
+        if (!observed.isFencingEnabled())
+            return Optional.of(
+                    atRisk(
+                            "there is no fencing, so a VM may run twice when a host can't be reached",
+                            "Set up a fence device for each host, and stonith-enabled=true."));
+        return Optional.empty();
+    }
+
+    // ---- What would be wrong after the loss of a host.
+
+    private Protection afterLosses() {
+        var trials = new LossTrials(view, fencing, hosts, resources);
+        List<HostLoss> losses = trials.all();
+        List<NodeName> drained = drained();
+        List<NodeName> mayLose =
+                losses.stream()
+                        .filter(HostLoss.Survived.class::isInstance)
+                        .map(HostLoss::host)
+                        .filter(host -> !drained.contains(host))
+                        .toList();
+        List<NodeName> untried =
+                losses.stream()
+                        .filter(HostLoss.Untried.class::isInstance)
+                        .map(HostLoss::host)
+                        .toList();
+        List<NodeName> missing =
+                hosts(host ->
+                        host.state() == HostStatus.State.OFF
+                                && (host.drain().isEmpty()
+                                        || snapshot.fencing(host.name()).isPresent()));
+        // That a drain uses up the reserves is no news.
+        boolean isMaintained = missing.isEmpty() && !drained.isEmpty();
+        Optional<Protection> risk =
+                losses.stream()
+                        .filter(loss -> !isMaintained || loss instanceof HostLoss.NotFenced)
+                        .flatMap(loss -> risk(loss, missing).stream())
+                        .findFirst();
+        if (risk.isPresent()) return risk.get().withMayLose(mayLose);
+        if (!missing.isEmpty())
+            return atRisk(absence(missing), switchOn(missing)).withMayLose(mayLose);
+        if (isMaintained)
+            return inMaintenance(drained, mayLose.isEmpty() && drained.containsAll(untried))
+                    .withMayLose(mayLose);
+        var unknown = new ArrayList<>(trials.unknown());
+        if (!untried.isEmpty())
+            unknown.add(
+                    "whether all would fit without %s, for only the fullest hosts were tried (`systole audit` tries all)"
+                            .formatted(list(untried)));
+        List<String> unseen = resources(it -> it.state() == State.UNKNOWN);
+        if (!unseen.isEmpty()) unknown.add("whether " + subject(unseen, "runs", "run"));
+        String reason =
+                (unknown.isEmpty() ? "" : "as far as is known, ")
+                        + "all VMs run, and "
+                        + (view.isSettled() ? "each host may be lost" : "changes are under way");
+        return new Protection(
+                Level.PROTECTED,
+                reason,
+                Optional.empty(),
+                Optional.empty(),
+                mayLose,
+                List.copyOf(unknown));
+    }
+
+    /// @param missing hosts that are out of the cluster
+    private Optional<Protection> risk(HostLoss loss, List<NodeName> missing) {
+        return switch (loss) {
+            case HostLoss.Survived _, HostLoss.Untried _ -> Optional.empty();
+            case HostLoss.NotFenced(var host, var trouble) ->
+                    Optional.of(
+                            atRisk(
+                                            "%s can't be fenced: %s"
+                                                    .formatted(host, trouble.reason()),
+                                            trouble.remedy() + ", then: " + trouble.command())
+                                    .by(trouble.command()));
+            case HostLoss.NoQuorum(var host) ->
+                    ifLost(
+                            host,
+                            missing,
+                            "the quorum would be gone, and "
+                                    + ShutdownText.consequence(snapshot.quorumLoss()),
+                            "To see the votes: corosync-quorumtool -s");
+            case HostLoss.StayDown(var host, var down) ->
+                    ifLost(
+                            host,
+                            missing,
+                            list(down) + " would not come up again",
+                            "To see the reason: systole why-not %s HOST"
+                                    .formatted(down.getFirst()));
+            case HostLoss.Overfilled(var host, var wanted, var free) ->
+                    ifLost(
+                            host,
+                            missing,
+                            "its VMs would need %d MB where %d MB are free".formatted(wanted, free),
+                            "`systole doctor` tells more.");
+        };
+    }
+
+    private Optional<Protection> ifLost(
+            NodeName host, List<NodeName> missing, String harm, String remedy) {
+        return Optional.of(
+                missing.isEmpty()
+                        ? atRisk("if %s were lost, %s".formatted(host, harm), remedy)
+                        : atRisk(
+                                "%s. If %s were lost too, %s"
+                                        .formatted(absence(missing), host, harm),
+                                switchOn(missing)));
+    }
+
+    private String absence(List<NodeName> missing) {
+        boolean wasLost = missing.stream().allMatch(host -> snapshot.fencing(host).isPresent());
+        return subject(missing, "is", "are") + (wasLost ? " down" : " out of the cluster");
+    }
+
+    private static String switchOn(List<NodeName> missing) {
+        return "Switch %s on, and start Pacemaker there.".formatted(list(missing));
+    }
+
+    private Protection inMaintenance(List<NodeName> drained, boolean isLast) {
+        List<NodeName> occupied =
+                hosts(host ->
+                        drained.contains(host.name())
+                                && host.drain()
+                                        .filter(it -> !it.remaining().isEmpty())
+                                        .isPresent());
+        List<NodeName> empty = drained.stream().filter(host -> !occupied.contains(host)).toList();
+        var parts = new ArrayList<String>();
+        if (!occupied.isEmpty()) parts.add(subject(occupied, "is", "are") + " being drained");
+        if (!empty.isEmpty()) parts.add(subject(empty, "is", "are") + " drained");
+        if (isLast)
+            parts.add(
+                    "until %s back, the cluster can lose no other host"
+                            .formatted(drained.size() == 1 ? "it is" : "they are"));
+        String command =
+                "systole undrain "
+                        + drained.stream().map(NodeName::value).collect(Collectors.joining(" "));
+        return Protection.of(
+                        Level.IN_MAINTENANCE,
+                        String.join("; ", parts),
+                        (occupied.isEmpty() ? "After the work: " : "To call it off: ") + command)
+                .by(command);
+    }
+
+    // ---- Parts.
+
+    private List<NodeName> drained() {
+        return hosts(host -> Drain.isOn(snapshot.document(), host.name()));
+    }
+
+    private List<NodeName> hosts(Predicate<HostStatus> which) {
+        return hosts.stream().filter(which).map(HostStatus::name).toList();
+    }
+
+    private List<String> resources(Predicate<PlacedResource> which) {
+        return resources.stream().filter(which).map(PlacedResource::id).toList();
+    }
+
+    private static Protection atRisk(String reason, String remedy) {
+        return Protection.of(Level.AT_RISK, reason, remedy);
+    }
+
+    private static String subject(List<?> things, String ofOne, String ofMany) {
+        return list(things) + " " + (things.size() == 1 ? ofOne : ofMany);
+    }
+
+    /// `db, web, mail and 4 more`
+    private static String list(List<?> things) {
+        boolean isLong = things.size() > MOST_NAMED + 1;
+        return things.stream()
+                        .limit(isLong ? MOST_NAMED : things.size())
+                        .map(Object::toString)
+                        .collect(Collectors.joining(", "))
+                + (isLong ? " and %d more".formatted(things.size() - MOST_NAMED) : "");
+    }
+}

@@ -1,0 +1,50 @@
+package io.systole.control.text;
+
+import io.systole.control.ClusterView;
+import io.systole.control.HostState;
+import io.systole.control.Snapshot;
+import io.systole.model.NodeName;
+import io.systole.scheduler.observe.Observation;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/// What a cluster that is not at rest waits for, in words.
+public final class WaitingText {
+    private static final int MOST_NAMED = 3;
+
+    private WaitingText() {}
+
+    public static Optional<String> of(ClusterView view) {
+        if (view.isSettled())
+            return view.nextTry()
+                    .map("Waiting for the scheduler's next attempt, at %s."::formatted);
+        Snapshot cluster = view.snapshot();
+        Observation observed = cluster.observe();
+        for (NodeName host : cluster.hosts())
+            if (observed.isFencingEnabled() && view.host(host) instanceof HostState.Lost)
+                return Optional.of(
+                        "Waiting for the fencing of "
+                                + host
+                                + (cluster.fencing(host).isPresent()
+                                        ? ", which has failed. " + HostStateText.confirmation(host)
+                                        : "."));
+        String operations =
+                observed.primitives().stream()
+                        .flatMap(it ->
+                                it
+                                        .pending()
+                                        .map(pending ->
+                                                "%s of %s on %s"
+                                                        .formatted(
+                                                                pending.task(),
+                                                                it.id(),
+                                                                pending.node()))
+                                        .stream())
+                        .limit(MOST_NAMED)
+                        .collect(Collectors.joining(", "));
+        return Optional.of(
+                operations.isEmpty()
+                        ? "Waiting for the cluster to carry out its plan. `systole status` tells what is wrong."
+                        : "Waiting for: " + operations + ".");
+    }
+}
