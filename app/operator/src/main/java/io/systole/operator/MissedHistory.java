@@ -13,8 +13,10 @@ import java.io.InputStream;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.time.Period;
 import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.HashSet;
 import java.util.List;
@@ -27,11 +29,11 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/// Takes from the other hosts what happened while this one was off or did not listen. In turn it tells them how to ask it.
+/// Takes from the other hosts what happened while this one was off or did not listen, also before its first start. In turn it tells them how to ask it.
 final class MissedHistory {
     /// After its start a host needs some time to join the cluster, and the others may start at the same time.
     static final List<Duration> PAUSES =
-            Stream.of(2, 5, 10, 30, 120).map(Duration::ofSeconds).toList();
+            Stream.of(2, 5, 10, 10, 15, 15, 30, 30, 60).map(Duration::ofSeconds).toList();
 
     /// What this host has been told already is not asked again.
     private record Question(NodeName host, JournalGap gap) {}
@@ -106,7 +108,12 @@ final class MissedHistory {
 
     private void ask(NodeName host, Peer peer, boolean isLast) {
         try {
-            for (JournalGap gap : journal.gaps()) {
+            Instant oldest =
+                    LocalDate.now(ZoneOffset.UTC)
+                            .minus(kept)
+                            .atStartOfDay()
+                            .toInstant(ZoneOffset.UTC);
+            for (JournalGap gap : journal.unknownSince(oldest)) {
                 var question = new Question(host, gap);
                 if (answered.contains(question)) continue;
                 String path =
@@ -115,7 +122,7 @@ final class MissedHistory {
                     gap.fill(folder, kept, history);
                 }
                 answered.add(question);
-                if (!journal.gaps().contains(gap))
+                if (!journal.unknownSince(oldest).contains(gap))
                     log.accept("%s was taken from %s.".formatted(text(gap), host));
             }
         } catch (IOException unreachable) {

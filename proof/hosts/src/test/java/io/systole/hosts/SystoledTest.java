@@ -13,8 +13,11 @@ import io.systole.hosts.cluster.RealHosts;
 import io.systole.hosts.machine.Host;
 import io.systole.hosts.operator.Operator;
 import io.systole.hosts.operator.Systoled;
+import io.systole.pacemaker.journal.JournalGap;
 import io.systole.pacemaker.journal.JournalReader;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -44,8 +47,16 @@ class SystoledTest {
     @BeforeAll
     static void start() {
         cluster = ClusterSetup.of("xen1", "xen2", "xen3").start();
+
+        Systoled first = Systoled.on(cluster.host("xen1"));
+        until("it listens", first::isConnected);
+        // The others have to ask for what happened before their start.
         cluster.add(guest("vm1"), guest("vm2"), order("vm1", "vm2"));
-        daemons = cluster.hosts().stream().map(Systoled::on).toList();
+        daemons =
+                List.of(
+                        first,
+                        Systoled.on(cluster.host("xen2")),
+                        Systoled.on(cluster.host("xen3")));
         operator = Operator.on(cluster.host("xen1"));
     }
 
@@ -76,7 +87,27 @@ class SystoledTest {
         wish("migrate vm1 " + target);
         cluster.untilOn("vm1", target);
         until("the wish has left nothing behind", () -> !document().contains("cli-prefer"));
+        until(
+                "the daemons have told each other what they missed",
+                Duration.ofSeconds(2),
+                SystoledTest::isAllShared);
         eachHostTellsTheSameHistory(target);
+    }
+
+    private static JournalReader journal(Host host) {
+        return new JournalReader(host.disk().resolve("var/lib/systole/journal"));
+    }
+
+    private static boolean isAllShared() {
+        try {
+            for (Host host : cluster.hosts())
+                for (JournalGap gap : journal(host).unknownSince(Instant.EPOCH))
+                    for (Host other : cluster.hosts())
+                        if (other != host && !gap.knownTo(journal(other)).isEmpty()) return false;
+            return true;
+        } catch (IOException unreadable) {
+            throw new UncheckedIOException(unreadable);
+        }
     }
 
     private static void wish(String wish) {
@@ -106,7 +137,7 @@ class SystoledTest {
 
     private static void noStateOfTheRunCameTwice(Host host) throws IOException {
         var steps = new ArrayList<String>();
-        new JournalReader(host.disk().resolve("var/lib/systole/journal"))
+        journal(host)
                 .between(
                         Instant.EPOCH,
                         Instant.now(),
@@ -130,6 +161,7 @@ class SystoledTest {
         String last = histories.getFirst().lines().toList().getLast();
         assertTrue(last.contains("vm1 migrated live"), last);
         for (String history : histories) {
+            assertTrue(history.contains("vm1 started on"), history);
             assertEquals(movements(histories.getFirst()), movements(history));
             assertEquals(last, history.lines().toList().getLast());
         }

@@ -2,13 +2,15 @@ package io.systole.pacemaker.journal;
 
 import io.systole.cib.patch.Version;
 import io.systole.control.history.Entry;
+import io.systole.control.history.PastDocuments;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.Period;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 
 /// A time in which something happened that a journal does not tell, usually because its host was off.
@@ -55,23 +57,28 @@ public record JournalGap(Instant from, Version before, Instant until, Version af
     public void fill(Path folder, Period kept, InputStream other) throws IOException {
 
         try (var journal = new Journal(folder, kept)) {
-            new JournalCopy((_, _) -> other.readAllBytes())
-                    .between(
-                            earliest(),
-                            latest(),
-                            entry -> {
-                                if (contains(entry)) write(journal, entry);
-                            });
-        } catch (UncheckedIOException full) {
-            throw full.getCause();
+            for (Entry entry : knownTo(new JournalCopy((_, _) -> other.readAllBytes())))
+                journal.write(within(entry.at()), entry.update());
         }
     }
 
-    private void write(Journal journal, Entry entry) {
-        try {
-            journal.write(within(entry.at()), entry.update());
-        } catch (IOException full) {
-            throw new UncheckedIOException(full);
+    /// What another host can add. A change may raise the version by more than one, so only patches show that nothing else is
+    /// missing: those at both ends come along, the first one with the document that it applies to.
+    public List<Entry> knownTo(PastDocuments other) throws IOException {
+        var all = new ArrayList<Entry>();
+        other.between(earliest(), latest(), all::add);
+        var missed = new ArrayList<Entry>();
+        for (int at = 0; at < all.size(); at++) {
+            Entry entry = all.get(at);
+            boolean isPatch = at > 0 && entry.update().patch().isPresent();
+            boolean isEnd =
+                    isPatch
+                            && entry.update().version().equals(after)
+                            && after.compareTo(before) > 0;
+            if (!contains(entry) && !isEnd) continue;
+            if (missed.isEmpty() && isPatch) missed.add(all.get(at - 1));
+            missed.add(entry);
         }
+        return missed;
     }
 }

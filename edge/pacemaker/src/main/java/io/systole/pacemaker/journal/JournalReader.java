@@ -2,6 +2,7 @@ package io.systole.pacemaker.journal;
 
 import io.systole.cib.document.Element;
 import io.systole.cib.patch.Patch;
+import io.systole.cib.patch.Version;
 import io.systole.cib.xml.CibWriter;
 import io.systole.cib.xml.XmlTreeReader;
 import io.systole.control.history.CibUpdate;
@@ -64,6 +65,21 @@ public final class JournalReader implements PastDocuments {
             }
         }
         return gaps;
+    }
+
+    /// What other hosts may know: the gaps, and the time from a moment to the beginning of this journal.
+    public List<JournalGap> unknownSince(Instant from) throws IOException {
+        var unknown = new ArrayList<>(gaps());
+        for (Path file : files.all().values()) {
+            List<Frame> frames = Frame.all(Files.readAllBytes(file));
+            if (frames.isEmpty()) continue;
+            Frame first = frames.getFirst();
+            if (first.at().isAfter(from))
+                unknown.add(
+                        new JournalGap(from, new Version(0, 0, 0), first.at(), first.version()));
+            break;
+        }
+        return unknown;
     }
 
     /// [JournalCopy] reads it.

@@ -189,9 +189,7 @@ class JournalTest {
         assertEquals(minute(2), gap.from());
         assertEquals(minute(6), gap.until());
 
-        var copy = new ByteArrayOutputStream();
-        new JournalReader(otherFolder).copy(gap.earliest(), gap.latest(), Disclosure.SHOWN, copy);
-        gap.fill(folder, Journal.USUALLY_KEPT, new ByteArrayInputStream(copy.toByteArray()));
+        fill(gap, otherFolder);
 
         assertEquals(List.of(), reader.gaps());
         var versions = new ArrayList<Long>();
@@ -224,5 +222,44 @@ class JournalTest {
             assertEquals(
                     "rw-------",
                     PosixFilePermissions.toString(Files.getPosixFilePermissions(file)));
+    }
+
+    private void fill(JournalGap gap, Path otherFolder) throws IOException {
+        var copy = new ByteArrayOutputStream();
+        new JournalReader(otherFolder).copy(gap.earliest(), gap.latest(), Disclosure.SHOWN, copy);
+        gap.fill(folder, Journal.USUALLY_KEPT, new ByteArrayInputStream(copy.toByteArray()));
+    }
+
+    @Test
+    void aGapIsClosedAlsoWhereTheMissedChangeRaisedTheVersionByMore(@TempDir Path otherFolder)
+            throws IOException {
+        try (var own = journal();
+                var other = new Journal(otherFolder, Journal.USUALLY_KEPT)) {
+            own.write(minute(0), latest);
+            other.write(minute(0), latest);
+            other.write(minute(1), changed(3, 0, ""));
+            own.write(minute(2), new CibUpdate(latest.document(), Optional.empty()));
+        }
+        fill(reader.gaps().getFirst(), otherFolder);
+        assertEquals(List.of(), reader.gaps());
+    }
+
+    @Test
+    void aHostThatBeganToListenLaterTellsTheSameHistory(@TempDir Path otherFolder)
+            throws IOException {
+        try (var own = journal();
+                var other = new Journal(otherFolder, Journal.USUALLY_KEPT)) {
+            other.write(minute(0), latest);
+            other.write(minute(1), result(1, 1, "start", 0));
+            own.write(minute(2), latest);
+        }
+        for (JournalGap gap : reader.unknownSince(day(-90))) fill(gap, otherFolder);
+
+        var other = new JournalReader(otherFolder);
+        assertEquals(
+                ClusterHistory.of(other, NOON, day(1)).decisions().getFirst().movements(),
+                ClusterHistory.of(reader, NOON, day(1)).decisions().getFirst().movements());
+        for (JournalGap gap : reader.unknownSince(day(-90)))
+            assertEquals(List.of(), gap.knownTo(other));
     }
 }
