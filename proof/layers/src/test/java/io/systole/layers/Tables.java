@@ -108,6 +108,7 @@ final class Tables {
                             history | . secret
                             status  | . quorum text
                             request | . quorum text status
+                            comparison |
                             checkup | . text status
                             """),
                     Table.of(
@@ -161,7 +162,7 @@ final class Tables {
                     transition | . xml
                     scheduler  | . observe check obstacle explain outage
                     simulator  | . audit
-                    control    | . secret access quorum text history status request checkup
+                    control    | . secret access quorum text history status request comparison checkup
                     http       | . client
                     pacemaker  | libqb wire archive tools handover watch progress live journal
                     """);

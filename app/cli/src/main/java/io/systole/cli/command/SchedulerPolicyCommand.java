@@ -3,7 +3,9 @@ package io.systole.cli.command;
 import io.systole.cli.command.Options.Flag;
 import io.systole.cli.command.Options.Value;
 import io.systole.model.Policy;
+import io.systole.pacemaker.handover.Consent;
 import java.util.concurrent.Callable;
+import java.util.function.Supplier;
 import picocli.CommandLine.Model.CommandSpec;
 
 /// `systole scheduler policy`: by which policy Systole decides in the whole cluster.
@@ -16,13 +18,11 @@ final class SchedulerPolicyCommand implements Callable<Integer> {
                     "1",
                     Policy.class,
                     "continuity|pacemaker",
-                    "continuity: nothing that runs is interrupted needlessly. pacemaker: the decisions of Pacemaker's own"
-                            + " scheduler, exactly.");
+                    "continuity: nothing that runs is interrupted needlessly. pacemaker: the rules of Pacemaker's own"
+                            + " scheduler.");
 
-    final Flag yes =
-            options.named("--yes")
-                    .flag(
-                            "continuity: also if a host is offline. pacemaker: also if something is interrupted by it.");
+    final Supplier<Consent> consent =
+            SchedulerCommand.consent(options, "continuity: also if a host is offline.");
 
     final Value<String> reason = SchedulerCommand.reason(options);
 
@@ -38,12 +38,12 @@ final class SchedulerPolicyCommand implements Callable<Integer> {
                 .header("Choose the policy by which Systole decides in this cluster.")
                 .description(
                         "",
-                        "Sets the cluster option scheduling-policy. It takes effect at once, on all hosts.",
+                        "Plans by both policies first, and tells where they differ. Then sets the cluster option scheduling-policy. It takes effect at once, on all hosts.",
                         "")
                 .footerHeading("%nExamples:%n")
                 .footer(
                         "  systole scheduler policy continuity",
-                        "  systole scheduler policy pacemaker     what would be interrupted by it is told first");
+                        "  systole scheduler policy pacemaker --plan   what would happen by it");
     }
 
     CommandSpec command() {
@@ -54,7 +54,8 @@ final class SchedulerPolicyCommand implements Callable<Integer> {
     public Integer call() {
         return parent.answer(
                 command.commandLine(),
-                reason,
-                handover -> handover.usePolicy(policy.given().orElseThrow(), yes.isGiven()));
+                consent.get(),
+                reason.given(),
+                (handover, given) -> handover.usePolicy(policy.given().orElseThrow(), given));
     }
 }

@@ -2,10 +2,12 @@ package io.systole.cli.command;
 
 import io.systole.cli.command.Options.Flag;
 import io.systole.cli.command.Options.Value;
+import io.systole.pacemaker.handover.Consent;
 import java.util.concurrent.Callable;
+import java.util.function.Supplier;
 import picocli.CommandLine.Model.CommandSpec;
 
-/// `systole scheduler use`: exchanges the scheduler of this host. No resource is stopped.
+/// `systole scheduler use`: exchanges the scheduler of this host.
 final class SchedulerUseCommand implements Callable<Integer> {
     enum Scheduler {
         systole,
@@ -22,12 +24,12 @@ final class SchedulerUseCommand implements Callable<Integer> {
                     "systole|stock",
                     "Systole, or Pacemaker's own scheduler.");
 
-    final Flag yes =
-            options.named("--yes")
-                    .flag(
-                            "systole: also if this host is the DC and others come first."
-                                    + " stock: also set the policy of the cluster back, and have resources looked at anew"
-                                    + " where Pacemaker's own scheduler would interrupt them because of old failures.");
+    final Supplier<Consent> consent =
+            SchedulerCommand.consent(
+                    options,
+                    "systole: also if this host is the DC and others come first."
+                            + " stock, under continuity: accepts no interruption, but sets the policy back, and has resources looked at anew"
+                            + " where Pacemaker's own scheduler would interrupt them because of old failures.");
 
     final Value<String> reason = SchedulerCommand.reason(options);
 
@@ -43,12 +45,14 @@ final class SchedulerUseCommand implements Callable<Integer> {
                 .header("Exchange the scheduler of this host.")
                 .description(
                         "",
-                        "Resources go on running. If this host is the DC, the cluster is in maintenance mode for some seconds, so that the"
+                        "Both schedulers plan for the cluster first; where they differ, this is told with the reason."
+                                + " If this host is the DC, the cluster is in maintenance mode for some seconds, so that the"
                                 + " other hosts don't take it for lost. Go from host to host, the DC last.",
                         "")
                 .footerHeading("%nExamples:%n")
                 .footer(
-                        "  systole scheduler use systole       Systole decides here, as Pacemaker would",
+                        "  systole scheduler use systole       Systole decides here",
+                        "  systole scheduler use systole --plan   what it would do differently",
                         "  systole scheduler use stock         Pacemaker's own scheduler decides here",
                         "  systole scheduler use stock --yes   the same, and ends the policy continuity");
     }
@@ -61,11 +65,12 @@ final class SchedulerUseCommand implements Callable<Integer> {
     public Integer call() {
         return parent.answer(
                 command.commandLine(),
-                reason,
-                handover ->
+                consent.get(),
+                reason.given(),
+                (handover, given) ->
                         switch (scheduler.given().orElseThrow()) {
-                            case systole -> handover.useSystole(yes.isGiven());
-                            case stock -> handover.useStock(yes.isGiven());
+                            case systole -> handover.useSystole(given);
+                            case stock -> handover.useStock(given);
                         });
     }
 }

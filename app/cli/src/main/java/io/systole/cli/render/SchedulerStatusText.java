@@ -34,6 +34,7 @@ public final class SchedulerStatusText {
         json.put("policy", status.policy());
         json.put("dc", status.dc().map(HostScheduler::host));
         json.put("hosts", status.hosts().stream().map(SchedulerStatusText::json).toList());
+        status.exchange().ifPresent(it -> json.put("unfinishedExchange", it.host().value()));
         return json;
     }
 
@@ -69,6 +70,15 @@ public final class SchedulerStatusText {
     }
 
     private static Optional<String> advice(SchedulerStatus status) {
+        if (status.exchange().isPresent())
+            return status.exchange()
+                    .map(it ->
+                            "%s Next: `%s`."
+                                    .formatted(
+                                            it.sentence(),
+                                            it.command(
+                                                    !status.offlineHosts()
+                                                            .contains(it.host().value()))));
         boolean isMixed =
                 !status.stockHosts().isEmpty()
                         && status.hosts().stream().anyMatch(HostScheduler::isSystole);

@@ -10,6 +10,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 
@@ -23,6 +24,9 @@ class SchedulerCommandTest {
                                         "<r><nodes><node name='xen1' online='true' is_dc='true'/><node name='xen2' online='true'/></nodes></r>");
                         case "attrd_updater" ->
                                 said("name=\"systole-scheduler\" host=\"xen1\" value=\"1.0\"");
+                        case "cibadmin" ->
+                                said(
+                                        "<cib validate-with='pacemaker-3.9'><configuration><crm_config/></configuration><status/></cib>");
                         default -> new Result(105, "", "no such option");
                     };
 
@@ -85,7 +89,10 @@ class SchedulerCommandTest {
     }
 
     private int run(Programs programs, String... arguments) {
-        var line = new CommandLine(new SchedulerCommand(programs, Duration.ZERO).command());
+        var line =
+                new CommandLine(
+                        new SchedulerCommand(programs, _ -> Optional.empty(), Duration.ZERO)
+                                .command());
         line.registerConverter(Policy.class, new PolicyWord());
         line.setOut(new PrintWriter(out, true));
         line.setErr(new PrintWriter(err, true));

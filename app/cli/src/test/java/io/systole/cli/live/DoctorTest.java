@@ -74,6 +74,21 @@ class DoctorTest extends RehearsedCommands {
     }
 
     @Test
+    void anInterruptedExchangeIsToBeFinishedAndItsMaintenanceModeNotEndedByHand() {
+        cluster =
+                started(document ->
+                        CibDocument.withOption(
+                                CibDocument.withOption(document, "maintenance-mode", "TRUE"),
+                                "systole-exchange",
+                                "xen2 false"));
+        isFound(
+                11,
+                "The exchange of the scheduler on xen2 is not finished.",
+                "ssh xen2 systole scheduler finish");
+        assertFalse(out.contains("maintenance-mode --delete") || out.contains("mistake"), out);
+    }
+
+    @Test
     void programsGetTheFindingsAsData() {
         assertEquals(0, type("doctor -o json"));
         assertTold("\"severity\": \"advice\"");

@@ -1,6 +1,7 @@
 package io.systole.control.checkup;
 
 import io.systole.cib.document.Element;
+import io.systole.control.CibDocument;
 import io.systole.model.NodeName;
 import io.systole.model.Policy;
 import java.util.List;
@@ -12,6 +13,15 @@ final class InstallationCheck {
     private InstallationCheck() {}
 
     static void examine(Examined cluster, Consumer<Finding> found) {
+        UnfinishedExchange.in(cluster.document())
+                .ifPresent(exchange ->
+                        found.accept(
+                                Finding.danger(
+                                        exchange.sentence(),
+                                        "It keeps the cluster in maintenance mode, where nothing that fails is started again. Don't end the mode by hand: while the host's attributes are missing, resources would move.",
+                                        exchange.command(
+                                                CibDocument.isOnline(
+                                                        cluster.document(), exchange.host())))));
         schedulers(cluster, found);
         pacemaker(cluster, found);
         if (cluster.isRecorded().filter(isRecorded -> !isRecorded).isPresent())

@@ -10,7 +10,8 @@ final class OptionCheck {
     private OptionCheck() {}
 
     static void examine(Examined cluster, Consumer<Finding> found) {
-        if (isTrue(cluster, "maintenance-mode"))
+        if (isTrue(cluster, "maintenance-mode")
+                && UnfinishedExchange.in(cluster.document()).isEmpty())
             found.accept(
                     Finding.danger(
                             "The whole cluster is in maintenance mode.",

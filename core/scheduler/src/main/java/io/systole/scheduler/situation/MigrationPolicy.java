@@ -211,7 +211,14 @@ sealed interface MigrationPolicy {
             var place = outcome(resource, node.node).flatMap(it -> it.at(node.node));
             var activity = builder.of(resource);
             if (place.isEmpty()) {
-                if (found == OnFail.BLOCK || !isOnlyFailedProbe(resource, node.node)) return found;
+                // With on-fail=ignore a failed stop counts as done. Another would fail again,
+                // without end.
+                boolean isIgnored =
+                        activity.failureIgnored
+                                && found == OnFail.IGNORE
+                                && activity.role == Role.STOPPED;
+                if (isIgnored || found == OnFail.BLOCK || !isOnlyFailedProbe(resource, node.node))
+                    return found;
                 uncertainNodes.computeIfAbsent(resource, _ -> new ArrayList<>()).add(node.node);
                 return markAsStopped(activity, found);
             }

@@ -4,12 +4,15 @@ import static io.systole.pacemaker.handover.RunningScheduler.Stock;
 import static io.systole.pacemaker.handover.RunningScheduler.Systole;
 import static io.systole.pacemaker.handover.RunningScheduler.Unknown;
 
+import io.systole.control.checkup.UnfinishedExchange;
 import io.systole.model.Policy;
 import io.systole.pacemaker.handover.Outcome.Done;
+import io.systole.pacemaker.handover.Outcome.Planned;
 import io.systole.pacemaker.handover.Outcome.Refused;
 import io.systole.pacemaker.tools.ClusterNode;
 import io.systole.pacemaker.tools.PacemakerTools;
 import io.systole.pacemaker.tools.SchedulerSwitch;
+import io.systole.pacemaker.tools.SchedulerSwitch.Postponement;
 import io.systole.pacemaker.tools.SchedulerSwitch.Program;
 import io.systole.pacemaker.tools.ToolException;
 import io.systole.pacemaker.tools.ToolException.Reason;
@@ -29,15 +32,18 @@ public final class Handover {
 
     private static final String POLICY = "scheduling-policy";
 
-    /// In seconds. Much less is needed, also on a busy host.
-    private static final int START = 20;
+    private static final Planner STOCK = new Planner.Stock();
+
+    private static final String NOT_RUNNING =
+            "Pacemaker does not run on this host, so no plans can be compared.";
 
     /// In seconds. A running daemon repeats its attribute every minute.
     private static final int REPETITION = 70;
 
     private final PacemakerTools cluster;
     private final SchedulerSwitch local;
-    private final Duration second;
+    private final Forecaster forecaster;
+    private final Waiting waiting;
     private final Consumer<String> progress;
 
     /// @param second   how long to wait before looking again; nothing in tests
@@ -45,11 +51,13 @@ public final class Handover {
     public Handover(
             PacemakerTools cluster,
             SchedulerSwitch local,
+            Forecaster forecaster,
             Duration second,
             Consumer<String> progress) {
         this.cluster = cluster;
         this.local = local;
-        this.second = second;
+        this.forecaster = forecaster;
+        this.waiting = new Waiting(second);
         this.progress = progress;
     }
 
@@ -66,7 +74,8 @@ public final class Handover {
                                                 Optional.ofNullable(versions.get(node.name()))),
                                         node.isDc()))
                         .toList(),
-                cluster.clusterOption(POLICY).flatMap(Policy::named).orElse(Policy.PACEMAKER));
+                cluster.clusterOption(POLICY).flatMap(Policy::named).orElse(Policy.PACEMAKER),
+                cluster.clusterOption(UnfinishedExchange.OPTION).flatMap(UnfinishedExchange::of));
     }
 
     private static RunningScheduler scheduler(ClusterNode node, Optional<String> version) {
@@ -74,31 +83,36 @@ public final class Handover {
         return version.<RunningScheduler>map(Systole::new).orElseGet(Stock::new);
     }
 
-    /// On this host, Systole decides from now on.
-    ///
-    /// @param isConfirmed also where it is not this host's turn
-    public Outcome useSystole(boolean isConfirmed) throws ToolException {
+    /// On this host, Systole decides from now on. With consent also where it is not this host's turn.
+    public Outcome useSystole(Consent consent) throws ToolException {
         Program program = local.program();
         if (program == Program.NONE)
             throw new ToolException(
                     Reason.NOT_INSTALLED,
                     "Pacemaker is not installed on this host. If it is, in an unusual place, name its scheduler daemon in"
                             + " /etc/default/systole: PACEMAKER_SCHEDULERD=PATH");
-        Optional<SchedulerStatus> before = statusIfRunning();
+        Optional<SchedulerStatus> before = beginIfRunning(consent);
         if (before.isEmpty()) {
+            if (consent == Consent.PLAN_ONLY) return new Planned(NOT_RUNNING, false);
             local.tryOut();
             local.useSystole();
-            return new Done(
-                    "Pacemaker does not run on this host. Systole will decide here from its next start on.");
+            return new Done(NOT_RUNNING + " Systole will decide here from its next start on.");
         }
         String here = cluster.thisNode();
         Optional<HostScheduler> host = before.get().host(here);
-        if (program == Program.SYSTOLE && host.filter(HostScheduler::isSystole).isPresent())
+        if (consent != Consent.PLAN_ONLY
+                && program == Program.SYSTOLE
+                && host.filter(HostScheduler::isSystole).isPresent())
             return new Done("Systole decides on %s already.".formatted(here));
+        var objection =
+                review(
+                        forecaster.forecast(STOCK, new Planner.Systole(before.get().policy())),
+                        consent);
+        if (objection.isPresent()) return objection.get();
         boolean isDc = host.filter(HostScheduler::isDc).isPresent();
         List<String> others =
                 before.get().stockHosts().stream().filter(name -> !name.equals(here)).toList();
-        if (isDc && !others.isEmpty() && !isConfirmed)
+        if (isDc && !others.isEmpty() && consent != Consent.GIVEN)
             return new Refused(
                     "%s is the DC and comes last; Pacemaker's own scheduler still runs on %s."
                             .formatted(here, String.join(", ", others)),
@@ -106,14 +120,15 @@ public final class Handover {
         progress.accept("Trying Systole on this host, beside the cluster.");
         local.tryOut();
         progress.accept("Exchanging the scheduler daemon of %s.".formatted(here));
-        local.useSystole();
-        int patience = program == Program.SYSTOLE ? REPETITION : START;
-        if (!isTrueWithin(patience, () -> cluster.attribute(ATTRIBUTE).containsKey(here))) {
+        var postponement = local.useSystole();
+        if (postponement.isPresent()) return postponed(postponement.get());
+        if (!waiting.isTrueWithin(
+                REPETITION, () -> cluster.attribute(ATTRIBUTE).containsKey(here))) {
             local.useStock();
             throw new ToolException(
                     Reason.FAILED,
                     "Systole did not start within %d s, so Pacemaker's own scheduler is back on %s. The reason is in Pacemaker's log (usually /var/log/pacemaker/pacemaker.log)."
-                            .formatted(patience, here));
+                            .formatted(REPETITION, here));
         }
         return new Done(
                 "Systole decides on %s, by the policy %s.%s"
@@ -122,10 +137,11 @@ public final class Handover {
 
     /// On this host, Pacemaker's own scheduler decides from now on.
     ///
-    /// @param isConfirmed may set the policy back and have resources looked at anew
-    public Outcome useStock(boolean isConfirmed) throws ToolException {
+    /// Under `continuity`, consent is to setting the policy back and to having resources looked at anew, but not to an interruption:
+    /// `--yes` is the everyday way out there.
+    public Outcome useStock(Consent consent) throws ToolException {
         Program program = local.program();
-        Optional<SchedulerStatus> before = statusIfRunning();
+        Optional<SchedulerStatus> before = beginIfRunning(consent);
         String here = before.isPresent() ? cluster.thisNode() : "";
         boolean isRunning =
                 before.flatMap(status -> status.host(here))
@@ -134,12 +150,13 @@ public final class Handover {
         if (program != Program.SYSTOLE && !isRunning)
             return new Done("Pacemaker's own scheduler is the one of this host already.");
         if (before.isEmpty()) {
+            if (consent == Consent.PLAN_ONLY) return new Planned(NOT_RUNNING, false);
             local.useStock();
             return new Done(
-                    "Pacemaker does not run on this host. Its own scheduler will decide here from its next start on.");
+                    NOT_RUNNING + " Its own scheduler will decide here from its next start on.");
         }
         boolean isContinuity = before.get().policy() == Policy.CONTINUITY;
-        if (isContinuity && !isConfirmed)
+        if (isContinuity && consent == Consent.IF_HARMLESS)
             return new Refused(
                     "The cluster's policy is continuity, which only Systole knows.",
                     """
@@ -148,14 +165,21 @@ public final class Handover {
                       2. systole scheduler use stock           on each host, the DC last
                     `systole scheduler use stock --yes` does both for this host.\
                     """);
-        Optional<Refused> obstacle = obstacle(isConfirmed);
-        if (obstacle.isPresent()) return obstacle.get();
+        var objection =
+                isContinuity && consent == Consent.GIVEN
+                        ? new ContinuityExit(cluster, forecaster, waiting, progress).prepare()
+                        : review(
+                                forecaster.forecast(
+                                        new Planner.Systole(before.get().policy()), STOCK),
+                                consent);
+        if (objection.isPresent()) return objection.get();
         if (isContinuity) {
             progress.accept("Setting the policy of the cluster back to pacemaker.");
             cluster.setClusterOption(POLICY, Policy.PACEMAKER.toString());
         }
         progress.accept("Exchanging the scheduler daemon of %s.".formatted(here));
-        local.useStock();
+        var postponement = local.useStock();
+        if (postponement.isPresent()) return postponed(postponement.get());
         List<String> others =
                 before.get().hosts().stream()
                         .filter(host -> host.isSystole() && !host.host().equals(here))
@@ -166,21 +190,52 @@ public final class Handover {
                         .formatted(here, next("stock", others)));
     }
 
-    /// By which policy Systole decides, in the whole cluster.
-    ///
-    /// @param isConfirmed also if something will be interrupted, or a host is offline
-    public Outcome usePolicy(Policy policy, boolean isConfirmed) throws ToolException {
-        SchedulerStatus before = status();
+    /// The installed version of Systole takes the place of the one that runs on this host.
+    public Outcome restart(Consent consent) throws ToolException {
+        SchedulerStatus before = begin(consent);
+        String here = cluster.thisNode();
+        if (local.program() != Program.SYSTOLE)
+            return new Refused(
+                    "Systole is not the chosen scheduler of %s.".formatted(here),
+                    "`systole scheduler use systole` chooses it.");
+        var running = new Planner.Running();
+        Forecast forecast = forecaster.forecast(running, new Planner.Systole(before.policy()));
+        boolean mayStockTakeOver =
+                before.host(here).filter(HostScheduler::isDc).isPresent()
+                        && !before.stockHosts().isEmpty();
+        if (mayStockTakeOver && !forecast.needsConsent())
+            forecast = forecaster.forecast(running, STOCK);
+        var objection = review(forecast, consent);
+        if (objection.isPresent()) return objection.get();
+        return local.restart()
+                .map(Handover::postponed)
+                .orElse(new Done("Systole was started anew on %s.".formatted(here)));
+    }
+
+    /// Does what an interrupted exchange has left undone.
+    public Outcome finish() throws ToolException {
+        if (status().exchange().isEmpty()) return new Done("No exchange is unfinished.");
+        local.finish();
+        return new Done(
+                "The exchange is finished. `systole scheduler status` tells which scheduler each host has now.");
+    }
+
+    /// By which policy Systole decides, in the whole cluster. With consent also if a host is offline.
+    public Outcome usePolicy(Policy policy, Consent consent) throws ToolException {
+        SchedulerStatus before = begin(consent);
         boolean isSet = before.policy() == policy;
-        Optional<Refused> obstacle =
-                switch (policy) {
-                    // Also where it is set already: it may have been before a host with Pacemaker's
-                    // own scheduler came.
-                    case CONTINUITY -> hostWithoutSystole(before, isConfirmed || isSet);
-                    case PACEMAKER -> isConfirmed || isSet ? Optional.empty() : obstacle(false);
-                };
-        if (obstacle.isPresent()) return obstacle.get();
+        // Also where it is set already: a host with Pacemaker's own scheduler may have come since.
+        if (policy == Policy.CONTINUITY && consent != Consent.PLAN_ONLY) {
+            var refusal = hostWithoutSystole(before, consent == Consent.GIVEN || isSet);
+            if (refusal.isPresent()) return refusal.get();
+        }
         if (isSet) return new Done("The policy is %s already.".formatted(policy));
+        var objection =
+                review(
+                        forecaster.forecast(
+                                new Planner.Systole(before.policy()), new Planner.Systole(policy)),
+                        consent);
+        if (objection.isPresent()) return objection.get();
         cluster.setClusterOption(POLICY, policy.toString());
         return new Done("The policy is %s from now on.".formatted(policy));
     }
@@ -202,32 +257,22 @@ public final class Handover {
         return Optional.empty();
     }
 
-    /// What Pacemaker's own scheduler would do at once, which under `continuity` may be an interruption.
-    private Optional<Refused> obstacle(boolean mayRefresh) throws ToolException {
-        if (cluster.stockPlan().isEmpty()) return Optional.empty();
-        if (mayRefresh) {
-            if (isTrueWithin(START, () -> cluster.stockPlan().isEmpty())) return Optional.empty();
-            for (String resource : affected()) {
-                progress.accept("Having %s looked at anew.".formatted(resource));
-                cluster.refresh(resource);
-            }
-            if (isTrueWithin(START, () -> cluster.stockPlan().isEmpty())) return Optional.empty();
-        }
-        var plan = cluster.stockPlan();
-        var text = new StringBuilder("Pacemaker's own logic would act at once:");
-        plan.forEach(action -> text.append("\n  ").append(action.text()));
-        return Optional.of(
-                new Refused(
-                        text.toString(),
-                        "If this comes of an old failure, `crm_resource --refresh -r NAME` ends it. Else end what holds it (a host"
-                                + " on standby, for example), or accept it: `systole scheduler policy pacemaker --yes`."));
+    /// The answer, if the command ends here. Else what will happen is told.
+    private Optional<Outcome> review(Forecast forecast, Consent consent) {
+        if (consent == Consent.PLAN_ONLY)
+            return Optional.of(new Planned(forecast.text(), forecast.needsConsent()));
+        if (consent == Consent.IF_HARMLESS && forecast.needsConsent())
+            return Optional.of(
+                    new Refused(
+                            forecast.text(), "End the cause first, or accept this with --yes."));
+        progress.accept(forecast.text());
+        return Optional.empty();
     }
 
-    private List<String> affected() throws ToolException {
-        return cluster.stockPlan().stream()
-                .flatMap(action -> action.resource().stream())
-                .distinct()
-                .toList();
+    private static Done postponed(Postponement postponement) {
+        return new Done(
+                "The change takes effect at Pacemaker's next start on this host. "
+                        + postponement.text());
     }
 
     private static String next(String scheduler, List<String> others) {
@@ -237,31 +282,22 @@ public final class Handover {
                         .formatted(scheduler, String.join(", ", others));
     }
 
+    /// The status, once an interrupted exchange is finished.
+    private SchedulerStatus begin(Consent consent) throws ToolException {
+        SchedulerStatus status = status();
+        if (status.exchange().isEmpty()) return status;
+        progress.accept(status.exchange().get().sentence() + " That comes first.");
+        if (consent != Consent.PLAN_ONLY) local.finish();
+        return status();
+    }
+
     /// Empty where Pacemaker does not run.
-    private Optional<SchedulerStatus> statusIfRunning() throws ToolException {
+    private Optional<SchedulerStatus> beginIfRunning(Consent consent) throws ToolException {
         try {
-            return Optional.of(status());
+            return Optional.of(begin(consent));
         } catch (ToolException failure) {
             if (failure.reason() == Reason.NO_CLUSTER) return Optional.empty();
             throw failure;
         }
-    }
-
-    @FunctionalInterface
-    private interface Condition {
-        boolean isTrue() throws ToolException;
-    }
-
-    private boolean isTrueWithin(int seconds, Condition condition) throws ToolException {
-        for (int i = 0; i < seconds; i++) {
-            if (condition.isTrue()) return true;
-            try {
-                Thread.sleep(second);
-            } catch (InterruptedException ended) {
-                Thread.currentThread().interrupt();
-                throw new ToolException(Reason.FAILED, "Interrupted while waiting.");
-            }
-        }
-        return condition.isTrue();
     }
 }

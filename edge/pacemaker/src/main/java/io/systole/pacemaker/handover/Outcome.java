@@ -4,6 +4,9 @@ package io.systole.pacemaker.handover;
 public sealed interface Outcome {
     record Done(String text) implements Outcome {}
 
+    /// Only what would happen was asked for.
+    record Planned(String text, boolean needsConsent) implements Outcome {}
+
     /// Nothing has been changed.
     ///
     /// @param remedy what to do instead, or first

@@ -1,5 +1,6 @@
 package io.systole.pacemaker.handover;
 
+import io.systole.control.checkup.UnfinishedExchange;
 import io.systole.model.Policy;
 import java.util.List;
 import java.util.Optional;
@@ -7,7 +8,8 @@ import java.util.Optional;
 /// The schedulers of all hosts.
 ///
 /// @param policy what the cluster option `scheduling-policy` says; only Systole reads it
-public record SchedulerStatus(List<HostScheduler> hosts, Policy policy) {
+public record SchedulerStatus(
+        List<HostScheduler> hosts, Policy policy, Optional<UnfinishedExchange> exchange) {
     public SchedulerStatus {
         hosts = List.copyOf(hosts);
     }

@@ -133,12 +133,9 @@ public final class PacemakerTools {
         }
     }
 
-    /// What Pacemaker's own scheduler would do now, if it were asked.
-    public List<StockAction> stockPlan() throws ToolException {
-        return xml("crm_simulate", "--simulate", "--live-check", "--output-as=xml")
-                .child("actions")
-                .map(actions -> actions.children().stream().map(StockAction::of).toList())
-                .orElse(List.of());
+    /// The whole document, with its status.
+    public Element document() throws ToolException {
+        return xml("cibadmin", "--query");
     }
 
     /// Forgets what is known of a resource, and has it looked at anew on all hosts. Nothing is interrupted.

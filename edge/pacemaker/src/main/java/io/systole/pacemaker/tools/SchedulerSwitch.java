@@ -5,6 +5,7 @@ import io.systole.pacemaker.tools.ToolException.Reason;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
 /// Changes which program Pacemaker runs as its scheduler on this host, by `switch-scheduler`, which is installed with Systole.
 public final class SchedulerSwitch {
@@ -16,9 +17,15 @@ public final class SchedulerSwitch {
         NONE
     }
 
-    /// More than it ever needs: it ends by itself, and must not be ended while the cluster is in maintenance mode.
-    private static final Duration LIMIT = Duration.ofMinutes(15);
+    /// The program is in place, but the running daemon can't be ended without harm.
+    ///
+    /// @param text why, and what to do
+    public record Postponement(String text) {}
 
+    /// More than it ever needs: it ends by itself.
+    private static final Duration LIMIT = Duration.ofMinutes(30);
+
+    private static final int POSTPONED = 10;
     private static final int TIMEOUT = 75;
     private static final int NOT_INSTALLED = 69;
     private static final int NOT_ALLOWED = 77;
@@ -46,13 +53,30 @@ public final class SchedulerSwitch {
     }
 
     /// From now on Systole decides on this host; a running daemon of Pacemaker is exchanged.
-    public void useSystole() throws ToolException {
-        run("systole");
+    public Optional<Postponement> useSystole() throws ToolException {
+        return exchange("systole");
     }
 
     /// From now on Pacemaker's own scheduler decides on this host; a running Systole is exchanged.
-    public void useStock() throws ToolException {
-        run("stock");
+    public Optional<Postponement> useStock() throws ToolException {
+        return exchange("stock");
+    }
+
+    /// A running Systole is exchanged for the installed one.
+    public Optional<Postponement> restart() throws ToolException {
+        return exchange("restart");
+    }
+
+    /// Does what an interrupted exchange has left undone.
+    public void finish() throws ToolException {
+        run("finish");
+    }
+
+    private Optional<Postponement> exchange(String what) throws ToolException {
+        Result result = run(what);
+        return result.exitCode() == POSTPONED
+                ? Optional.of(new Postponement(result.errors()))
+                : Optional.empty();
     }
 
     private Result run(String what) throws ToolException {
@@ -60,7 +84,7 @@ public final class SchedulerSwitch {
         Result result = start(script, what);
         String said = (result.errors() + " " + result.output()).strip();
         return switch (result.exitCode()) {
-            case 0 -> result;
+            case 0, POSTPONED -> result;
             case NOT_INSTALLED -> throw new ToolException(Reason.NOT_INSTALLED, said);
             case NOT_ALLOWED -> throw new ToolException(Reason.NOT_ALLOWED, said);
             case TIMEOUT -> throw new ToolException(Reason.TIMEOUT, said);

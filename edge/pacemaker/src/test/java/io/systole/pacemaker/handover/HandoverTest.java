@@ -1,5 +1,8 @@
 package io.systole.pacemaker.handover;
 
+import static io.systole.pacemaker.handover.Consent.GIVEN;
+import static io.systole.pacemaker.handover.Consent.IF_HARMLESS;
+import static io.systole.pacemaker.handover.Consent.PLAN_ONLY;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -7,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.model.Policy;
 import io.systole.pacemaker.handover.Outcome.Done;
+import io.systole.pacemaker.handover.Outcome.Planned;
 import io.systole.pacemaker.handover.Outcome.Refused;
 import io.systole.pacemaker.tools.PacemakerTools;
 import io.systole.pacemaker.tools.SchedulerSwitch;
@@ -14,18 +18,25 @@ import io.systole.pacemaker.tools.ToolException;
 import io.systole.pacemaker.tools.ToolException.Reason;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class HandoverTest {
     private final FakeCluster cluster = new FakeCluster();
+    private final List<String> told = new ArrayList<>();
     private final Handover handover =
             new Handover(
                     new PacemakerTools(cluster),
                     new SchedulerSwitch(cluster, Path.of("/usr/lib/systole")),
+                    new Forecaster(
+                            new PacemakerTools(cluster),
+                            _ -> cluster.stockGraph(),
+                            InstantSource.system()),
                     Duration.ZERO,
-                    _ -> {});
+                    told::add);
 
     @Test
     void eachHostTellsItsOwnScheduler() throws ToolException {
@@ -38,26 +49,26 @@ class HandoverTest {
 
     @Test
     void aHostThatIsNotDcIsExchangedAtOnce() throws ToolException {
-        assertInstanceOf(Done.class, handover.useSystole(false));
+        assertInstanceOf(Done.class, handover.useSystole(IF_HARMLESS));
         assertEquals(List.of("systole"), cluster.changes);
     }
 
     @Test
     void theDcComesLast() throws ToolException {
         cluster.dc = "xen1";
-        var refused = assertInstanceOf(Refused.class, handover.useSystole(false));
+        var refused = assertInstanceOf(Refused.class, handover.useSystole(IF_HARMLESS));
         assertTrue(refused.reason().contains("xen2"), refused.reason());
         assertEquals(List.of(), cluster.changes);
 
         cluster.versions.put("xen2", "7");
-        assertInstanceOf(Done.class, handover.useSystole(false));
+        assertInstanceOf(Done.class, handover.useSystole(IF_HARMLESS));
         assertEquals(List.of("systole"), cluster.changes);
     }
 
     @Test
     void pacemakersOwnSchedulerComesBackIfSystoleDoesNotStart() {
         cluster.startsSystole = false;
-        var failure = assertThrows(ToolException.class, () -> handover.useSystole(false));
+        var failure = assertThrows(ToolException.class, () -> handover.useSystole(IF_HARMLESS));
         assertEquals(Reason.FAILED, failure.reason());
         assertEquals(List.of("systole", "stock"), cluster.changes);
     }
@@ -65,16 +76,16 @@ class HandoverTest {
     @Test
     void aStoppedClusterGetsItsSchedulerForTheNextStart() throws ToolException {
         cluster.isRunning = false;
-        assertInstanceOf(Done.class, handover.useSystole(false));
+        assertInstanceOf(Done.class, handover.useSystole(IF_HARMLESS));
         assertEquals("systole", cluster.program);
-        assertInstanceOf(Done.class, handover.useStock(false));
+        assertInstanceOf(Done.class, handover.useStock(IF_HARMLESS));
         assertEquals("stock", cluster.program);
     }
 
     @Test
     void continuityIsRefusedWhileAHostHasPacemakersOwnScheduler() throws ToolException {
         cluster.versions.put("xen1", "7");
-        var refused = assertInstanceOf(Refused.class, handover.usePolicy(Policy.CONTINUITY, true));
+        var refused = assertInstanceOf(Refused.class, handover.usePolicy(Policy.CONTINUITY, GIVEN));
         assertTrue(refused.reason().contains("xen2"), refused.reason());
         assertEquals("", cluster.policy);
     }
@@ -83,18 +94,18 @@ class HandoverTest {
     void continuityWithAHostOfflineNeedsAWord() throws ToolException {
         cluster.versions.put("xen1", "7");
         cluster.offline.add("xen2");
-        assertInstanceOf(Refused.class, handover.usePolicy(Policy.CONTINUITY, false));
-        assertInstanceOf(Done.class, handover.usePolicy(Policy.CONTINUITY, true));
+        assertInstanceOf(Refused.class, handover.usePolicy(Policy.CONTINUITY, IF_HARMLESS));
+        assertInstanceOf(Done.class, handover.usePolicy(Policy.CONTINUITY, GIVEN));
         assertEquals("continuity", cluster.policy);
     }
 
     @Test
     void thePolicyIsNotSetBackSilently() throws ToolException {
         decideByContinuity();
-        assertInstanceOf(Refused.class, handover.useStock(false));
+        assertInstanceOf(Refused.class, handover.useStock(IF_HARMLESS));
         assertEquals(List.of(), cluster.changes);
 
-        assertInstanceOf(Done.class, handover.useStock(true));
+        assertInstanceOf(Done.class, handover.useStock(GIVEN));
         assertEquals(List.of("policy pacemaker", "stock"), cluster.changes);
     }
 
@@ -102,7 +113,7 @@ class HandoverTest {
     void oldFailuresAreForgottenOnTheWayOut() throws ToolException {
         decideByContinuity();
         cluster.curable.add("vm1");
-        assertInstanceOf(Done.class, handover.useStock(true));
+        assertInstanceOf(Done.class, handover.useStock(GIVEN));
         assertEquals(
                 List.of("crm_resource --refresh --resource vm1", "policy pacemaker", "stock"),
                 cluster.changes);
@@ -111,14 +122,104 @@ class HandoverTest {
     @Test
     void whatWouldBeInterruptedKeepsThePolicyAndTheScheduler() throws ToolException {
         decideByContinuity();
+        cluster.isDrained = true;
         cluster.incurable.add("vm1");
-        var refused = assertInstanceOf(Refused.class, handover.useStock(true));
-        assertTrue(refused.reason().contains("restart vm1 on xen1"), refused.reason());
+        var refused = assertInstanceOf(Refused.class, handover.useStock(GIVEN));
+        assertTrue(refused.reason().contains("vm1 would be stopped on xen1"), refused.reason());
         assertEquals("continuity", cluster.policy);
         assertEquals("systole", cluster.program);
 
-        assertInstanceOf(Refused.class, handover.usePolicy(Policy.PACEMAKER, false));
-        assertInstanceOf(Done.class, handover.usePolicy(Policy.PACEMAKER, true));
+        assertInstanceOf(Refused.class, handover.usePolicy(Policy.PACEMAKER, IF_HARMLESS));
+        assertInstanceOf(Done.class, handover.usePolicy(Policy.PACEMAKER, GIVEN));
+    }
+
+    @Test
+    void whatOnlySystoleWouldStopIsNamedWithItsReasonAndNeedsConsent() throws ToolException {
+        cluster.targetRole = "Stopped";
+        String reason = assertInstanceOf(Refused.class, handover.useSystole(IF_HARMLESS)).reason();
+        assertTrue(
+                reason.contains("vm1 would be stopped on xen1, instead of left as it is."), reason);
+        assertTrue(reason.contains("target-role"), reason);
+        assertEquals(new Planned(reason, true), handover.useSystole(PLAN_ONLY));
+        assertEquals(List.of(), cluster.changes);
+
+        assertInstanceOf(Done.class, handover.useSystole(GIVEN));
+        assertEquals(reason, told.getFirst());
+    }
+
+    @Test
+    void whatBothWouldDoNeedsNoConsent() throws ToolException {
+        cluster.targetRole = "Stopped";
+        cluster.incurable.add("vm1");
+        assertInstanceOf(Done.class, handover.useSystole(IF_HARMLESS));
+    }
+
+    @Test
+    void maintenanceModeHidesNoDifference() throws ToolException {
+        cluster.targetRole = "Stopped";
+        cluster.isInMaintenance = true;
+        assertInstanceOf(Refused.class, handover.useSystole(IF_HARMLESS));
+    }
+
+    @Test
+    void aPlanChangesNothing() throws ToolException {
+        decideByContinuity();
+        cluster.exchangeNote = "xen1";
+        for (Outcome outcome :
+                List.of(
+                        handover.useSystole(PLAN_ONLY),
+                        handover.useStock(PLAN_ONLY),
+                        handover.restart(PLAN_ONLY),
+                        handover.usePolicy(Policy.PACEMAKER, PLAN_ONLY)))
+            assertInstanceOf(Planned.class, outcome);
+        cluster.isRunning = false;
+        assertInstanceOf(Planned.class, handover.useSystole(PLAN_ONLY));
+        assertInstanceOf(Planned.class, handover.useStock(PLAN_ONLY));
+        assertEquals(List.of(), cluster.changes);
+    }
+
+    @Test
+    void aSchedulerWithoutAPlanNeedsConsent() throws ToolException {
+        cluster.program = "systole";
+        cluster.stockHasPlan = false;
+        assertInstanceOf(Refused.class, handover.useStock(IF_HARMLESS));
+        assertInstanceOf(Done.class, handover.useStock(GIVEN));
+    }
+
+    @Test
+    void aNewVersionThatWouldStopSomethingIsNotStartedUnasked() throws ToolException {
+        decideByContinuity();
+        cluster.targetRole = "Stopped";
+        assertInstanceOf(Refused.class, handover.restart(IF_HARMLESS));
+        assertEquals(List.of(), cluster.changes);
+        assertInstanceOf(Done.class, handover.restart(GIVEN));
+        assertEquals(List.of("restart"), cluster.changes);
+    }
+
+    @Test
+    void aRestartOnTheDcAlsoAsksTheSchedulerOfTheNextDc() throws ToolException {
+        decideByContinuity();
+        cluster.versions.remove("xen2");
+        cluster.incurable.add("vm1");
+        assertInstanceOf(Done.class, handover.restart(IF_HARMLESS));
+        cluster.dc = "xen1";
+        assertInstanceOf(Refused.class, handover.restart(IF_HARMLESS));
+    }
+
+    @Test
+    void anInterruptedExchangeIsFinishedAlsoWhereSystoleDecidesAlready() throws ToolException {
+        decideByContinuity();
+        cluster.exchangeNote = "xen1";
+        assertInstanceOf(Done.class, handover.useSystole(IF_HARMLESS));
+        assertEquals(List.of("finish"), cluster.changes);
+    }
+
+    @Test
+    void anExchangeThatWaitsForPacemakersNextStartIsNotUndone() throws ToolException {
+        cluster.isFailFast = true;
+        String text = assertInstanceOf(Done.class, handover.useSystole(IF_HARMLESS)).text();
+        assertTrue(text.contains("next start") && text.contains("PCMK_fail_fast"), text);
+        assertEquals(List.of("systole"), cluster.changes);
     }
 
     private void decideByContinuity() {

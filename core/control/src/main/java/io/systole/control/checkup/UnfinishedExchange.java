@@ -1,0 +1,31 @@
+package io.systole.control.checkup;
+
+import io.systole.cib.document.Element;
+import io.systole.control.CibDocument;
+import io.systole.model.NodeName;
+import java.util.Optional;
+
+/// An exchange of the DC's scheduler that is under way, or was killed, as `switch-scheduler` notes it in a cluster option.
+public record UnfinishedExchange(NodeName host) {
+    public static final String OPTION = "systole-exchange";
+
+    /// @param note the option's value: the host, then what `maintenance-mode` was before
+    public static Optional<UnfinishedExchange> of(String note) {
+        return note.isBlank()
+                ? Optional.empty()
+                : Optional.of(new UnfinishedExchange(new NodeName(note.strip().split(" ", 2)[0])));
+    }
+
+    static Optional<UnfinishedExchange> in(Element document) {
+        return CibDocument.option(document, OPTION).flatMap(UnfinishedExchange::of);
+    }
+
+    public String sentence() {
+        return "The exchange of the scheduler on %s is not finished.".formatted(host);
+    }
+
+    /// Only the host itself knows which attributes it must get back; one that is offline needs none.
+    public String command(boolean isOnline) {
+        return (isOnline ? "ssh %s ".formatted(host) : "") + "systole scheduler finish";
+    }
+}

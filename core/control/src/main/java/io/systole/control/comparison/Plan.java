@@ -1,0 +1,75 @@
+package io.systole.control.comparison;
+
+import io.systole.cib.document.Element;
+import io.systole.model.NodeName;
+import io.systole.model.TaskName;
+import io.systole.scheduler.Schedule;
+import io.systole.scheduler.explain.Explanation;
+import io.systole.transition.Step;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/// What a scheduler would do, in a form that does not depend on who wrote the graph.
+///
+/// @param explanation only Systole has one
+public record Plan(List<Action> actions, Optional<Explanation> explanation) {
+    /// That of a cluster at rest.
+    public static final Plan NOTHING = new Plan(List.of(), Optional.empty());
+
+    public Plan {
+        actions =
+                actions.stream()
+                        .sorted(
+                                Comparator.comparing(Action::subject)
+                                        .thenComparing(Action::kind)
+                                        .thenComparing(action -> action.host().value())
+                                        .thenComparing(action ->
+                                                action.target().map(NodeName::value).orElse("")))
+                        .toList();
+    }
+
+    public static Plan of(Schedule schedule) {
+        return new Plan(
+                schedule.graph().steps().stream()
+                        .filter(step -> step.kind() != Step.Kind.PSEUDO)
+                        .flatMap(step -> action(step).stream())
+                        .toList(),
+                Optional.of(schedule.explanation()));
+    }
+
+    /// @param graph a `transition_graph`, as `crm_simulate` saves it
+    public static Plan ofGraph(Element graph) {
+        return new Plan(
+                graph.children("synapse")
+                        .flatMap(synapse -> synapse.children("action_set"))
+                        .flatMap(steps -> steps.children().stream())
+                        .filter(step -> !step.is("pseudo_event"))
+                        .flatMap(step -> action(step).stream())
+                        .toList(),
+                Optional.empty());
+    }
+
+    private static Optional<Action> action(Step step) {
+        return step.target()
+                .flatMap(host ->
+                        Action.of(
+                                step.operation(),
+                                step.resource().map(Step.ResourceName::id),
+                                new NodeName(host.name()),
+                                step::meta));
+    }
+
+    private static Optional<Action> action(Element step) {
+        return step.attribute("on_node")
+                .flatMap(host ->
+                        Action.of(
+                                TaskName.of(step.attribute("operation", "")),
+                                step.child("primitive").map(Element::id),
+                                new NodeName(host),
+                                name ->
+                                        step.child("attributes")
+                                                .flatMap(
+                                                        all -> all.attribute("CRM_meta_" + name))));
+    }
+}

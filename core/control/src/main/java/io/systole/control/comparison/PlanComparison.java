@@ -1,0 +1,62 @@
+package io.systole.control.comparison;
+
+import io.systole.scheduler.explain.Explanation;
+import io.systole.scheduler.explain.NodeChange;
+import io.systole.scheduler.explain.Why;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/// What happens otherwise if one plan takes the place of another. The order of the steps is not compared.
+///
+/// @param differences by the names of their subjects
+public record PlanComparison(List<Difference> differences) {
+    public PlanComparison {
+        differences = List.copyOf(differences);
+    }
+
+    public static PlanComparison of(Plan before, Plan after) {
+        var first = bySubject(before);
+        var second = bySubject(after);
+        var subjects = new TreeSet<>(first.keySet());
+        subjects.addAll(second.keySet());
+        subjects.removeIf(
+                subject -> first.getOrDefault(subject, List.of()).equals(second.get(subject)));
+        if (subjects.isEmpty()) return new PlanComparison(List.of());
+        var explanation = after.explanation().or(before::explanation);
+        Map<String, List<Why>> whys =
+                explanation.map(it -> it.why(subjects)).orElseGet(TreeMap::new);
+        return new PlanComparison(
+                subjects.stream()
+                        .map(subject ->
+                                new Difference(
+                                        subject,
+                                        first.getOrDefault(subject, List.of()),
+                                        second.getOrDefault(subject, List.of()),
+                                        whys.getOrDefault(subject, List.of()),
+                                        explanation
+                                                .map(it -> fencingReasons(it, subject))
+                                                .orElse(List.of())))
+                        .toList());
+    }
+
+    public boolean disturbs() {
+        return differences.stream().anyMatch(Difference::disturbs);
+    }
+
+    private static Map<String, List<Action>> bySubject(Plan plan) {
+        return plan.actions().stream()
+                .collect(Collectors.groupingBy(Action::subject, TreeMap::new, Collectors.toList()));
+    }
+
+    private static List<String> fencingReasons(Explanation explanation, String host) {
+        var reasons = new ArrayList<String>();
+        for (NodeChange change : explanation.summary().nodes())
+            if (change instanceof NodeChange.Fence fence && fence.node().value().equals(host))
+                reasons.add(fence.reason());
+        return reasons;
+    }
+}

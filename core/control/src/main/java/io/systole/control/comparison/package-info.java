@@ -1,0 +1,5 @@
+/// Where two plans for one document differ: those of two schedulers, or of two policies.
+@NullMarked
+package io.systole.control.comparison;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,61 @@
+package io.systole.pacemaker.handover;
+
+
+import io.systole.control.comparison.Difference;
+import io.systole.model.Policy;
+import io.systole.pacemaker.handover.Outcome.Refused;
+import io.systole.pacemaker.tools.PacemakerTools;
+import io.systole.pacemaker.tools.ToolException;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/// Prepares a cluster for the end of `continuity`. Pacemaker's logic interrupts resources for failed migrations that are long over; a
+/// refresh ends that.
+record ContinuityExit(
+        PacemakerTools cluster, Forecaster forecaster, Waiting waiting, Consumer<String> progress) {
+    /// In seconds: for the hosts to look at some resources anew.
+    private static final int PROBES = 20;
+
+    /// Empty if nothing is disturbed.
+    Optional<Outcome> prepare() throws ToolException {
+        Forecast first = afterContinuity();
+        if (!first.needsConsent()) {
+            progress.accept(first.text());
+            return Optional.empty();
+        }
+        // A transition may be under way.
+        if (waiting.isTrueWithin(PROBES, () -> !afterContinuity().needsConsent()))
+            return Optional.empty();
+        for (Difference difference : afterContinuity().differences()) {
+            if (!difference.concernsResource()) continue;
+            progress.accept("Having %s looked at anew.".formatted(difference.subject()));
+            cluster.refresh(difference.subject());
+        }
+        // Until its probes are back, a resource seems stopped, and all would start it.
+        boolean isAtRest =
+                waiting.isTrueWithin(
+                        PROBES,
+                        () ->
+                                forecaster
+                                        .forecast(new Planner.Running(), new Planner.Stock())
+                                        .differences()
+                                        .isEmpty());
+        Forecast forecast = afterContinuity();
+        if (isAtRest && !forecast.needsConsent()) return Optional.empty();
+        return Optional.of(
+                new Refused(
+                        forecast.needsConsent()
+                                ? forecast.text()
+                                : "The cluster has not come to rest.",
+                        "End the cause first (a host on standby, for example), or accept it: `systole scheduler policy pacemaker --yes`."));
+    }
+
+    /// Until all hosts are exchanged, either scheduler may decide.
+    private Forecast afterContinuity() throws ToolException {
+        var continuity = new Planner.Systole(Policy.CONTINUITY);
+        Forecast stock = forecaster.forecast(continuity, new Planner.Stock());
+        if (stock.needsConsent()) return stock;
+        Forecast systole = forecaster.forecast(continuity, new Planner.Systole(Policy.PACEMAKER));
+        return systole.differences().isEmpty() ? stock : systole;
+    }
+}

@@ -1,0 +1,38 @@
+package io.systole.pacemaker.handover;
+
+import io.systole.control.comparison.ComparisonText;
+import io.systole.control.comparison.Difference;
+import io.systole.control.comparison.PlanComparison;
+import java.util.List;
+
+/// What would happen to the cluster if another scheduler or policy decided.
+sealed interface Forecast {
+    record Compared(Planner before, Planner after, PlanComparison comparison) implements Forecast {}
+
+    /// The one that is to decide has no plan for this cluster.
+    record NoPlan(Planner after, String problem) implements Forecast {}
+
+    default boolean needsConsent() {
+        return switch (this) {
+            case Compared it -> it.comparison().disturbs();
+            case NoPlan _ -> true;
+        };
+    }
+
+    default List<Difference> differences() {
+        return switch (this) {
+            case Compared it -> it.comparison().differences();
+            case NoPlan _ -> List.of();
+        };
+    }
+
+    default String text() {
+        return switch (this) {
+            case Compared(var before, var after, var comparison) ->
+                    ComparisonText.tell(comparison, before.name(), after.name());
+            case NoPlan(var after, var problem) ->
+                    "What would happen is not known, for %s can't plan for this cluster: %s"
+                            .formatted(after.name(), problem);
+        };
+    }
+}

@@ -1,0 +1,94 @@
+package io.systole.pacemaker.handover;
+
+import io.systole.cib.document.Element;
+import io.systole.cib.xml.CibReader;
+import io.systole.control.comparison.Plan;
+import io.systole.control.comparison.PlanComparison;
+import io.systole.model.Policy;
+import io.systole.pacemaker.tools.PacemakerTools;
+import io.systole.pacemaker.tools.ToolException;
+import io.systole.pacemaker.tools.ToolException.Reason;
+import io.systole.scheduler.Scheduler;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Optional;
+import java.util.function.Function;
+
+/// Plans the live document in two ways, for the same moment.
+public final class Forecaster {
+    private final PacemakerTools cluster;
+    private final Function<Element, Optional<Element>> stock;
+    private final InstantSource clock;
+
+    /// @param stock the graph of the installed Pacemaker for a document, if it has one
+    public Forecaster(
+            PacemakerTools cluster,
+            Function<Element, Optional<Element>> stock,
+            InstantSource clock) {
+        this.cluster = cluster;
+        this.stock = stock;
+        this.clock = clock;
+    }
+
+    Forecast forecast(Planner before, Planner after) throws ToolException {
+        Instant now = clock.instant();
+        Element document =
+                cluster.document()
+                        .changingChild(
+                                "configuration",
+                                it ->
+                                        it.changingChild(
+                                                "crm_config", Forecaster::withoutMaintenanceMode))
+                        .with("execution-date", Long.toString(now.getEpochSecond()));
+        Plan present;
+        try {
+            present = plan(before, document, now);
+        } catch (ToolException noPlan) {
+            // The way out must stay open: all that the other does counts as a difference.
+            present = Plan.NOTHING;
+        }
+        try {
+            return new Forecast.Compared(
+                    before, after, PlanComparison.of(present, plan(after, document, now)));
+        } catch (ToolException noPlan) {
+            return new Forecast.NoPlan(after, noPlan.getMessage());
+        }
+    }
+
+    /// A careful administrator exchanges in maintenance mode, which would hide all differences until it ends.
+    private static Element withoutMaintenanceMode(Element options) {
+        return options.withChildren(
+                options.children().stream()
+                        .filter(child -> !child.attribute("name", "").equals("maintenance-mode"))
+                        .map(Forecaster::withoutMaintenanceMode)
+                        .toList());
+    }
+
+    private Plan plan(Planner planner, Element document, Instant now) throws ToolException {
+        return switch (planner) {
+            case Planner.Running _ -> Plan.NOTHING;
+            case Planner.Systole(var policy) -> systolePlan(document, now, policy);
+            case Planner.Stock _ ->
+                    stock.apply(document)
+                            .map(Plan::ofGraph)
+                            .orElseThrow(() ->
+                                    new ToolException(
+                                            Reason.FAILED,
+                                            "`crm_simulate --live-check --run` tells why."));
+        };
+    }
+
+    private Plan systolePlan(Element document, Instant now, Policy policy) throws ToolException {
+        var refusals = CibReader.refusals(document, "the cluster's document");
+        if (!refusals.isEmpty())
+            throw new ToolException(Reason.INVALID, refusals.getFirst().what());
+        var version = cluster.installedVersion().orElseGet(() -> CibReader.pacemakerOf(document));
+        try {
+            return Plan.of(
+                    Scheduler.scheduleLive(CibReader.understand(document, version), now, policy));
+        } catch (RuntimeException | StackOverflowError bug) {
+            throw new ToolException(
+                    Reason.FAILED, "it failed (%s). Please report this.".formatted(bug));
+        }
+    }
+}

@@ -1,0 +1,21 @@
+package io.systole.pacemaker.handover;
+
+import io.systole.model.Policy;
+
+/// Who plans, before or after a change.
+sealed interface Planner {
+    record Stock() implements Planner {}
+
+    record Systole(Policy policy) implements Planner {}
+
+    /// A daemon that can't be asked, such as the version before an upgrade. It is taken to have done all it wanted.
+    record Running() implements Planner {}
+
+    default String name() {
+        return switch (this) {
+            case Stock _ -> "Pacemaker's own scheduler";
+            case Systole(var policy) -> "Systole (policy %s)".formatted(policy);
+            case Running _ -> "the running scheduler";
+        };
+    }
+}

@@ -1,0 +1,149 @@
+package io.systole.pacemaker.handover;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+
+import io.systole.cib.document.Element;
+import io.systole.cib.xml.CibReader;
+import io.systole.cib.xml.XmlTreeReader;
+import io.systole.model.PacemakerVersion;
+import io.systole.model.Policy;
+import io.systole.pacemaker.tools.PacemakerTools;
+import io.systole.pacemaker.tools.Programs;
+import io.systole.pacemaker.tools.StockScheduler;
+import io.systole.pacemaker.tools.ToolException;
+import io.systole.scheduler.LiveScheduler;
+import io.systole.transition.xml.GraphXml;
+import java.io.IOException;
+import java.io.StringReader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+
+/// Of clusters that a real Pacemaker leaves alone, the exchange refuses exactly those that Systole would disturb.
+///
+/// `systole.at.rest` names a folder with their documents in `xml`, and with what `systole conformance --out POLICY` has made of them.
+/// `systole.at.rest.programs` names the folder with `crm_simulate` and `pacemakerd` of that Pacemaker.
+@EnabledIfSystemProperty(
+        named = "systole.at.rest",
+        matches = ".+",
+        disabledReason = "no clusters are named by -Dsystole.at.rest=FOLDER")
+class ClustersAtRestTest {
+    private static final Path FOLDER = Path.of(System.getProperty("systole.at.rest", ""));
+    private static final Path PROGRAMS =
+            Path.of(System.getProperty("systole.at.rest.programs", "/usr/sbin"));
+    private static final Pattern DISTURBANCE =
+            Pattern.compile(
+                    "<action_set>\\s*<(rsc_op|crm_event) [^>]*operation=\"(stop|demote|migrate_to|stonith)\"");
+    private static final Map<String, Optional<Element>> STOCK_GRAPHS = new HashMap<>();
+
+    private record Cluster(String name, String text, Element document) {
+        static Cluster read(Path file) throws IOException {
+            String text = Files.readString(file);
+            var tree =
+                    assertInstanceOf(
+                            XmlTreeReader.Parsed.Tree.class,
+                            XmlTreeReader.parse(new StringReader(text), file.toString()));
+            return new Cluster(
+                    file.getFileName().toString().replace(".xml", ""), text, tree.root());
+        }
+
+        Instant now() {
+            return Instant.ofEpochSecond(Long.parseLong(document.attribute("execution-date", "")));
+        }
+    }
+
+    private interface Graphs {
+        String of(Cluster cluster, Policy policy) throws IOException;
+    }
+
+    @Test
+    void refusedIsWhatTheDaemonWouldDisturbBesideThatPacemaker() throws Exception {
+        String features =
+                Programs.ofThisHost()
+                        .run(
+                                Duration.ofMinutes(1),
+                                List.of(PROGRAMS.resolve("pacemakerd").toString(), "--features"))
+                        .output();
+        var version = PacemakerVersion.ofFeatures(features).orElseThrow();
+        compare(
+                features,
+                (cluster, policy) ->
+                        GraphXml.write(
+                                LiveScheduler.decide(
+                                                CibReader.understand(cluster.document(), version),
+                                                cluster.now(),
+                                                policy,
+                                                1,
+                                                "3.16.1")
+                                        .graph()));
+    }
+
+    /// `systole conformance` plans by the rules of the newest Pacemaker.
+    @Test
+    void refusedIsWhatTheSavedPlansDisturb() throws Exception {
+        compare(
+                "Pacemaker " + PacemakerVersion.NEWEST.release(),
+                (cluster, policy) ->
+                        Files.readString(
+                                FOLDER.resolve("%s/exp/%s.exp".formatted(policy, cluster.name()))));
+    }
+
+    private static void compare(String features, Graphs graphs) throws IOException, ToolException {
+        List<Path> files;
+        try (var all = Files.list(FOLDER.resolve("xml"))) {
+            files = all.sorted().toList();
+        }
+        assertFalse(files.isEmpty());
+        var disturbed = new TreeSet<String>();
+        var refused = new TreeSet<String>();
+        for (Path file : files) {
+            var cluster = Cluster.read(file);
+            for (Policy policy : Policy.values()) {
+                String name = policy + " " + cluster.name();
+                if (DISTURBANCE.matcher(graphs.of(cluster, policy)).find()) disturbed.add(name);
+                Forecast forecast =
+                        forecaster(cluster, features)
+                                .forecast(new Planner.Stock(), new Planner.Systole(policy));
+                if (!forecast.needsConsent()) continue;
+                refused.add(name);
+                System.out.println(name + ": " + forecast.text());
+            }
+        }
+        System.out.printf(
+                "%d clusters, %d refusals, by the rules of %s%n",
+                files.size(), refused.size(), features.lines().findFirst().orElseThrow());
+        assertEquals(disturbed, refused);
+    }
+
+    private static Forecaster forecaster(Cluster cluster, String features) {
+        var stock = new StockScheduler(PROGRAMS.resolve("crm_simulate"));
+        return new Forecaster(
+                new PacemakerTools((_, command) ->
+                        new Programs.Result(
+                                0,
+                                command.getFirst().equals("cibadmin") ? cluster.text() : features,
+                                "")),
+                document ->
+                        STOCK_GRAPHS.computeIfAbsent(
+                                cluster.name(),
+                                name ->
+                                        Optional.of(
+                                                stock.decide(document)
+                                                        .orElseThrow(() ->
+                                                                new AssertionError(
+                                                                        "crm_simulate has no plan for "
+                                                                                + name)))),
+                cluster::now);
+    }
+}
