@@ -62,21 +62,24 @@ public record JournalGap(Instant from, Version before, Instant until, Version af
         }
     }
 
-    /// What another host can add. A change may raise the version by more than one, so only patches show that nothing else is
-    /// missing: those at both ends come along, the first one with the document that it applies to.
+    /// What another host can add. A change may raise the version by more than one, and then only its patch shows that nothing
+    /// else is missing: at an end of the gap it comes along, with the document that it applies to.
     public List<Entry> knownTo(PastDocuments other) throws IOException {
         var all = new ArrayList<Entry>();
         other.between(earliest(), latest(), all::add);
         var missed = new ArrayList<Entry>();
         for (int at = 0; at < all.size(); at++) {
             Entry entry = all.get(at);
-            boolean isPatch = at > 0 && entry.update().patch().isPresent();
+            boolean isLeap =
+                    at > 0
+                            && entry.update().patch().isPresent()
+                            && !entry.update()
+                                    .version()
+                                    .follows(all.get(at - 1).update().version());
             boolean isEnd =
-                    isPatch
-                            && entry.update().version().equals(after)
-                            && after.compareTo(before) > 0;
+                    isLeap && entry.update().version().equals(after) && after.compareTo(before) > 0;
             if (!contains(entry) && !isEnd) continue;
-            if (missed.isEmpty() && isPatch) missed.add(all.get(at - 1));
+            if (missed.isEmpty() && isLeap) missed.add(all.get(at - 1));
             missed.add(entry);
         }
         return missed;
