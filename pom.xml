@@ -435,7 +435,7 @@
       </properties>
     </profile>
 
-    <!-- The Debian package, in app/debian/target. -->
+    <!-- The Debian package and the RPM, in app/debian/target. -->
     <profile>
       <id>packages</id>
       <modules>

@@ -14,7 +14,7 @@
   <artifactId>systole-debian</artifactId>
   <packaging>pom</packaging>
   <name>Systole · app/debian</name>
-  <description>The Debian package: both daemons and the command line, with a Java runtime of their own.</description>
+  <description>The Debian package and the RPM: both daemons and the command line, with a Java runtime of their own.</description>
 
   <!-- What is packed; it must have been built before. -->
   <dependencies>
@@ -40,7 +40,7 @@
         <artifactId>exec-maven-plugin</artifactId>
         <executions>
           <execution>
-            <id>debian-package</id>
+            <id>packages</id>
             <phase>package</phase>
             <goals>
               <goal>exec</goal>

@@ -46,7 +46,8 @@ record Document(Element cib) {
     List<String> members() {
         return elements("node_state").stream()
                 .filter(node -> node.getAttribute("join").equals("member"))
-                .filter(node -> node.getAttribute("crmd").equals("online"))
+                // Newer versions write since when it is online, or 0.
+                .filter(node -> node.getAttribute("crmd").matches("online|[1-9][0-9]*"))
                 .map(node -> node.getAttribute("uname"))
                 .toList();
     }

@@ -45,6 +45,8 @@ public @interface RealHosts {
                                 entry("fuser", "psmisc"),
                                 entry("modprobe", "kmod"),
                                 entry("gcc", "gcc"),
+                                entry("rpmbuild", "rpm"),
+                                entry("qemu-x86_64", "qemu-user"),
                                 entry("fence_ipmilan", "fence-agents"),
                                 entry("ipmi_sim", "openipmi"),
                                 entry("libvirtd", "libvirt-daemon libvirt-daemon-driver-qemu"),
