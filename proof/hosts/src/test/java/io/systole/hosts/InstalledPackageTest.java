@@ -40,10 +40,17 @@ class InstalledPackageTest {
                 END
                 mkdir -p /run/systole /var/lib/systole && touch /tmp/log
                 """);
-        assertStarts("systole simulate /tmp/cib.xml --standby xen1", () -> hasSaid("Migrate *domU1"));
-        assertStarts("echo -e 'hacluster\\nwrong' | /usr/lib/systole/check-password", () -> hasSaid("^no$"));
-        assertStarts("PCMK_logfile=/tmp/log /usr/lib/systole/pacemaker-schedulerd", () -> hasSaid("is ready to decide"));
-        assertStarts("/usr/lib/systole/systoled", () -> Api.ofThisHost(host).call("GET", "/v1/openapi.json", "").succeeded());
+        assertStarts(
+                "systole simulate /tmp/cib.xml --standby xen1", () -> hasSaid("Migrate *domU1"));
+        assertStarts(
+                "echo -e 'hacluster\\nwrong' | /usr/lib/systole/check-password",
+                () -> hasSaid("^no$"));
+        assertStarts(
+                "PCMK_logfile=/tmp/log /usr/lib/systole/pacemaker-schedulerd",
+                () -> hasSaid("is ready to decide"));
+        assertStarts(
+                "/usr/lib/systole/systoled",
+                () -> Api.ofThisHost(host).call("GET", "/v1/openapi.json", "").succeeded());
     }
 
     @Test
@@ -84,17 +91,25 @@ class InstalledPackageTest {
         assumeTrue(host.attempt("git init /tmp").succeeded(), "the hosts have no git");
         String before = "0.1.0~SNAPSHOT";
         for (int commit = 1; commit <= 11; commit++) {
-            host.run("git -C /tmp -c user.name=test -c user.email=test commit --allow-empty -m next");
+            host.run(
+                    "git -C /tmp -c user.name=test -c user.email=test commit --allow-empty -m next");
             String version = host.run("/tmp/version 0.1.0-SNAPSHOT");
             host.run("dpkg --compare-versions %s lt %s".formatted(before, version));
-            assertEquals("-1", host.run("rpm --eval '%%{lua:print(rpm.vercmp(\"%s\", \"%s\"))}'".formatted(before, version)));
+            assertEquals(
+                    "-1",
+                    host.run(
+                            "rpm --eval '%%{lua:print(rpm.vercmp(\"%s\", \"%s\"))}'"
+                                    .formatted(before, version)));
             before = version;
         }
     }
 
     private void assertServicesAreOnAfterARemovalOf(Path first) throws IOException {
-        // The hosts have no systemd as process 1. Offline, systemctl switches on and off, and starts nothing.
-        host.write("/usr/local/bin/systemctl", "#!/bin/sh\nSYSTEMD_OFFLINE=1 exec /bin/systemctl $(echo \"$@\" | sed s/--now//)\n");
+        // The hosts have no systemd as process 1. Offline, systemctl switches on and off, and
+        // starts nothing.
+        host.write(
+                "/usr/local/bin/systemctl",
+                "#!/bin/sh\nSYSTEMD_OFFLINE=1 exec /bin/systemctl $(echo \"$@\" | sed s/--now//)\n");
         host.run("chmod +x /usr/local/bin/systemctl; mkdir -p /run/systemd/system");
         Packages.install(host, first);
         assertEquals("enabled\nenabled", services());

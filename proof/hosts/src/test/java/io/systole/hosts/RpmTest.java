@@ -28,7 +28,11 @@ class RpmTest {
     @Test
     void systoleOutlastsUpgradesAndLeavesTheNewestSchedulerBehind() throws Exception {
         Path rpm = Packages.systoleRpm();
-        try (var cluster = ClusterSetup.of("xen1", "xen2").scheduler(Scheduler.STOCK, "xen1", "xen2").withFencing().start()) {
+        try (var cluster =
+                ClusterSetup.of("xen1", "xen2")
+                        .scheduler(Scheduler.STOCK, "xen1", "xen2")
+                        .withFencing()
+                        .start()) {
             cluster.add(everywhere("storages", dummy("storage")));
             Host dc = cluster.coordinator();
             dc.run("crm_attribute --type crm_config --name scheduling-policy --delete");
@@ -37,7 +41,9 @@ class RpmTest {
             install(host, rpm);
             assertEquals("enabled", host.run("systemctl is-enabled systoled"));
             assertEquals(List.of("yes", "no"), signIns(host));
-            host.run("SYSTOLE_JAVA_OPTS=-XX:AOTMode=on systole --version"); // fails unless the cache fits
+            host.run(
+                    "SYSTOLE_JAVA_OPTS=-XX:AOTMode=on systole --version"); // fails unless the cache
+                                                                           // fits
             host.run("systole scheduler use systole");
             String daemon = host.run(DAEMON);
 
@@ -66,7 +72,9 @@ class RpmTest {
         Path rpm = Packages.systoleRpm();
         try (var hosts = Hosts.boot(List.of("alone"))) {
             Host host = hosts.named("alone");
-            host.receive(Path.of(RpmTest.class.getResource("/disk/usr/local/sbin").toURI()), "/usr/local/sbin");
+            host.receive(
+                    Path.of(RpmTest.class.getResource("/disk/usr/local/sbin").toURI()),
+                    "/usr/local/sbin");
             host.run("chmod +x /usr/local/sbin/*");
             // As with Red Hat.
             host.run("cd /etc/pam.d; cat common-auth common-account >password-auth");
@@ -78,9 +86,13 @@ class RpmTest {
             assertEquals("stock", host.run(SWITCH + "which"), "nobody has asked for Systole");
 
             host.run(SWITCH + "systole");
-            host.run("rpm --reinstall --notriggers /tmp/stand-in.rpm; echo old >" + LIB + "/pacemaker-schedulerd.stock");
+            host.run(
+                    "rpm --reinstall --notriggers /tmp/stand-in.rpm; echo old >"
+                            + LIB
+                            + "/pacemaker-schedulerd.stock");
             host.run(SWITCH + "stock");
-            assertEquals("", host.run("rpm --verify pacemaker"), "an outdated program is not put back");
+            assertEquals(
+                    "", host.run("rpm --verify pacemaker"), "an outdated program is not put back");
 
             host.run(SWITCH + "systole");
             host.run("rpm --erase pacemaker; stand-in-rpm pacemaker 3 " + LIB);
@@ -92,7 +104,10 @@ class RpmTest {
             assertSystoleBeside("version 5", host, LIB);
 
             host.run("rpm --erase pacemaker; rpm --erase systole");
-            assertEquals("", host.run("ls -d /usr/lib*/pacemaker/*schedulerd* /usr/lib/systole /etc/systemd/system/*/systole* 2>/dev/null || true"));
+            assertEquals(
+                    "",
+                    host.run(
+                            "ls -d /usr/lib*/pacemaker/*schedulerd* /usr/lib/systole /etc/systemd/system/*/systole* 2>/dev/null || true"));
         }
     }
 
@@ -107,7 +122,10 @@ class RpmTest {
 
     /// With the right password, and with a wrong one.
     private static List<String> signIns(Host host) {
-        return host.run("for word in secret wrong; do printf 'anna\\n%s\\n' $word | /usr/lib/systole/check-password; done").lines().toList();
+        return host.run(
+                        "for word in secret wrong; do printf 'anna\\n%s\\n' $word | /usr/lib/systole/check-password; done")
+                .lines()
+                .toList();
     }
 
     private static void assertSystoleBeside(String stock, Host host, String folder) {

@@ -44,6 +44,23 @@ class SettingsFileTest {
     }
 
     @Test
+    void theFileOfAnEarlierVersionKeepsItsMeaning() throws IOException {
+        String shipped = Files.readString(Path.of("src/test/resources/promised/systoled.toml"));
+        assertEquals(new Result.Understood(Settings.USUAL), read(shipped));
+        String edited =
+                shipped.replaceAll("(?m)^#(?=\\w)", "").replace("7410", "443").replace("90", "7");
+        var settings = ((Result.Understood) read(edited)).settings();
+        assertEquals(new InetSocketAddress("127.0.0.1", 443), settings.listen());
+        assertEquals(Period.ofDays(7), settings.keptHistory());
+        assertEquals(
+                Optional.of(
+                        new Settings.PemFiles(
+                                Path.of("/etc/ssl/certs/systoled.pem"),
+                                Path.of("/etc/ssl/private/systoled.pem"))),
+                settings.certificate());
+    }
+
+    @Test
     void whatIsSetHolds() throws IOException {
         assertEquals(
                 new Result.Understood(
