@@ -42,7 +42,7 @@ final class AbsentControllers {
     }
 
     /// Since 2.1.7 both attributes hold the time since when it is so, or 0.
-    private static boolean isYes(String value) {
+    static boolean isYes(String value) {
         return switch (value) {
             case "", "0", "false", "offline" -> false;
             default -> true;

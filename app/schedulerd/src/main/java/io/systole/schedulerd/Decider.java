@@ -13,6 +13,7 @@ import io.systole.model.PacemakerVersion;
 import io.systole.model.Policy;
 import io.systole.pacemaker.archive.InputArchive;
 import io.systole.pacemaker.archive.Series;
+import io.systole.pacemaker.tools.NodeAttributes;
 import io.systole.pacemaker.tools.StockScheduler;
 import io.systole.pacemaker.wire.Question;
 import io.systole.scheduler.LiveScheduler;
@@ -74,6 +75,8 @@ final class Decider {
     private int failures;
     private int stockPlans;
     private final AbsentControllers absences = new AbsentControllers();
+    private final ErasedAttributes erasures = new ErasedAttributes();
+    private final NodeAttributes attributes;
     private Future<?> calculation = CompletableFuture.completedFuture("none yet");
 
     Decider(
@@ -81,7 +84,9 @@ final class Decider {
             InstantSource clock,
             PacemakerLog log,
             Scheduling scheduling,
-            Optional<PacemakerVersion> installed) {
+            Optional<PacemakerVersion> installed,
+            NodeAttributes attributes) {
+        this.attributes = attributes;
         this.installed = installed;
         this.problems = new ConfigurationProblems(log);
         this.limit = settings.calculation();
@@ -101,7 +106,21 @@ final class Decider {
         List<Problem> refusals = CibReader.refusals(document, "the document");
 
         Optional<String> awaited = absences.awaited(document, now);
-        if (awaited.isPresent()) return waitingFor(awaited.get(), document, now);
+        if (awaited.isPresent())
+            return waiting(
+                    "The controller of %s has died. Nothing is decided until it is back, for 30 s at most."
+                            .formatted(awaited.get()),
+                    document,
+                    now);
+        var erased = erasures.awaited(document, now);
+        if (erased.isPresent()) {
+            attributes.refresh();
+            return waiting(
+                    "The attributes of %s are missing from the CIB. Nothing is decided until they are written again, for 10 s at most."
+                            .formatted(erased.get()),
+                    document,
+                    now);
+        }
         if (!refusals.isEmpty())
             return byStock(
                     stock.decide(document),
@@ -242,10 +261,8 @@ final class Decider {
                         .orElse(series.usualLimit());
     }
 
-    private Decision waitingFor(String host, Element document, Instant now) {
-        log.notice(
-                "The controller of %s has died. Nothing is decided until it is back, for 30 s at most."
-                        .formatted(host));
+    private Decision waiting(String why, Element document, Instant now) {
+        log.notice(why);
         return new Decision(
                 transition,
                 emptyGraph(now.plus(MOMENT)),

@@ -58,7 +58,8 @@ final class SchedulerDaemon {
             PacemakerTools tools) {
         this.log = log;
         this.watchdog = new Watchdog(settings.detector(), this::endAtOnce);
-        this.decider = new Decider(settings, clock, log, scheduling, tools.installedVersion());
+        this.decider =
+                new Decider(settings, clock, log, scheduling, tools.installedVersion(), attributes);
         this.recheck = new RecheckTimer(tools, attributes, clock);
         this.records = new Records(new InputArchive(settings.inputs()), log);
         this.told = new ToldAttributes(attributes);

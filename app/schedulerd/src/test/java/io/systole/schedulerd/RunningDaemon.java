@@ -70,6 +70,11 @@ abstract class RunningDaemon {
         var recorded =
                 new NodeAttributes() {
                     @Override
+                    public void refresh() {
+                        attributes.add("refreshed");
+                    }
+
+                    @Override
                     public void set(String node, String name, String value) {
                         attributes.add(node + " " + name + "=" + value);
                     }

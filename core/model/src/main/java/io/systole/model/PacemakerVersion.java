@@ -7,6 +7,7 @@ import java.util.Optional;
 ///
 /// @param concurrentFencingBuiltIn a 2.x that was built with `default-concurrent-fencing`; only its programs tell
 public record PacemakerVersion(Version release, boolean concurrentFencingBuiltIn) {
+    private static final Version V2_1_5 = Version.parse("2.1.5");
     private static final Version V2_1_8 = Version.parse("2.1.8");
     private static final Version V3 = Version.parse("3");
     private static final Version V3_0_1 = Version.parse("3.0.1");
@@ -46,6 +47,11 @@ public record PacemakerVersion(Version release, boolean concurrentFencingBuiltIn
         return release.above(V3_0_1)
                 ? Optional.empty()
                 : Optional.ofNullable(OLD_OPTION_NAMES.get(option));
+    }
+
+    /// As the transient attribute `#feature-set`.
+    public boolean recordsFeatureSetOfEachHost() {
+        return !release.below(V2_1_5);
     }
 
     public boolean hashesOldEscapes() {

@@ -12,6 +12,9 @@ public interface NodeAttributes {
 
     void delete(String node, String name);
 
+    /// Has all attributes of all nodes written to the document again.
+    void refresh();
+
     static NodeAttributes byTool() {
         return new ByTool();
     }
@@ -19,16 +22,21 @@ public interface NodeAttributes {
     record ByTool() implements NodeAttributes {
         @Override
         public void set(String node, String name, String value) {
-            run(node, name, "--update", value);
+            run("--node", node, "--name", name, "--update", value);
         }
 
         @Override
         public void delete(String node, String name) {
-            run(node, name, "--delete");
+            run("--node", node, "--name", name, "--delete");
         }
 
-        private static void run(String node, String name, String... what) {
-            var command = new ArrayList<>(List.of("attrd_updater", "--node", node, "--name", name));
+        @Override
+        public void refresh() {
+            run("--refresh");
+        }
+
+        private static void run(String... what) {
+            var command = new ArrayList<>(List.of("attrd_updater"));
             command.addAll(List.of(what));
             try {
                 new ProcessBuilder(command)
@@ -36,7 +44,7 @@ public interface NodeAttributes {
                         .redirectError(ProcessBuilder.Redirect.DISCARD)
                         .start();
             } catch (IOException missing) {
-                // Such attributes only inform: without them everything goes on.
+                // Deciding goes on without it.
             }
         }
     }

@@ -1,0 +1,53 @@
+package io.systole.schedulerd;
+
+import io.systole.cib.document.Element;
+import io.systole.control.CibDocument;
+import io.systole.model.PacemakerVersion;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// Finds hosts whose transient attributes are missing from the document, and gives them a while to come back.
+///
+/// When a controller dies, as the DC's does with its scheduler, the others erase the attributes of its host. The attribute
+/// daemons still have them, and so see no reason to write them again. A plan without them would move all that depends on
+/// `pingd` or on a promotion score.
+final class ErasedAttributes {
+    private static final Duration PATIENCE = Duration.ofSeconds(10);
+
+    /// Each controller sets it when it starts.
+    private static final String ALWAYS_THERE = "#feature-set";
+
+    private final Map<String, Instant> erasedSince = new HashMap<>();
+
+    /// A host that is worth waiting for now.
+    Optional<String> awaited(Element document, Instant now) {
+        boolean canTell =
+                CibDocument.option(document, "dc-version")
+                        .flatMap(PacemakerVersion::parse)
+                        .filter(PacemakerVersion::recordsFeatureSetOfEachHost)
+                        .isPresent();
+        if (!canTell) return Optional.empty();
+        Optional<String> awaited = Optional.empty();
+        for (Element state : document.child("status").map(Element::children).orElse(List.of())) {
+            String host = state.attribute("uname", "");
+            if (!isErased(state)) {
+                erasedSince.remove(host);
+            } else if (now.isBefore(erasedSince.computeIfAbsent(host, _ -> now).plus(PATIENCE))) {
+                awaited = Optional.of(host);
+            }
+        }
+        return awaited;
+    }
+
+    private static boolean isErased(Element state) {
+        return state.attribute("join", "").equals("member")
+                && AbsentControllers.isYes(state.attribute("crmd", ""))
+                && state.children("transient_attributes")
+                        .flatMap(Element::everything)
+                        .noneMatch(pair -> pair.attribute("name", "").equals(ALWAYS_THERE));
+    }
+}
