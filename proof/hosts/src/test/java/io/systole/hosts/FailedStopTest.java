@@ -17,7 +17,7 @@ class FailedStopTest {
 
     @Test
     void guestsLeaveLiveBeforeTheirHostIsFenced() throws Exception {
-        try (var cluster = ClusterSetup.of("xen1", "xen2", "xen3").withFencing().start()) {
+        try (var cluster = ClusterSetup.textbook("xen1", "xen2", "xen3").start()) {
             cluster.add(guest("vm1"), guest("vm2"), guest("vm3"), dummy("broken"));
             Host host = cluster.host(cluster.where("broken"));
             for (var guest : List.of("vm1", "vm2", "vm3")) cluster.move(guest, host);

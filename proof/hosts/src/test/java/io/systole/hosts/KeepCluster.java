@@ -19,7 +19,7 @@ final class KeepCluster {
             return;
         }
         System.out.println("Starting three hosts …");
-        Cluster cluster = ClusterSetup.of("xen1", "xen2", "xen3").withFencing().start();
+        Cluster cluster = ClusterSetup.textbook("xen1", "xen2", "xen3").start();
         cluster.add(guest("vm1"), guest("vm2"), order("vm1", "vm2"));
 
         System.out.println(

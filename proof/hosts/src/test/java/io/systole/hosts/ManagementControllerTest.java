@@ -18,7 +18,9 @@ class ManagementControllerTest {
     @Test
     void aFrozenHostIsFencedAndComesBack() throws Exception {
         try (var cluster =
-                ClusterSetup.of("xen1", "xen2").fencing(Fencing.MANAGEMENT_CONTROLLERS).start()) {
+                ClusterSetup.textbook("xen1", "xen2")
+                        .fencing(Fencing.MANAGEMENT_CONTROLLERS)
+                        .start()) {
             cluster.add(guest("vm1"), guest("vm2"));
             Host frozen = cluster.host("xen2");
             cluster.move("vm1", cluster.host("xen1"));

@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /// A Pacemaker cluster on its own hosts. `ClusterSetup` starts one.
@@ -125,6 +126,20 @@ public final class Cluster implements AutoCloseable {
                 .run(
                         "crm_resource --meta --resource %s --set-parameter target-role --parameter-value Stopped"
                                 .formatted(resource));
+    }
+
+    public void enable(String resource) {
+        anyHost()
+                .run(
+                        "crm_resource --meta --resource %s --delete-parameter target-role"
+                                .formatted(resource));
+    }
+
+    /// Ends Pacemaker and Corosync in good order, and switches the host off.
+    public void shutDown(Host host) {
+        for (String daemon : List.of("pacemakerd", "corosync"))
+            host.run("kill $(pidof %1$s); while pidof %1$s; do sleep 0.5; done".formatted(daemon));
+        host.cutPower();
     }
 
     /// Sends a signal to a host's scheduler daemon, Systole's or Pacemaker's own, but not to the shell that watches it.
@@ -253,8 +268,17 @@ public final class Cluster implements AutoCloseable {
         return Quorum.read(log(host, "corosync/corosync.log")).wasLost(from, until);
     }
 
+    /// The lines in all hosts' logs of Pacemaker in which this pattern is found.
+    public List<LogLine> logged(String pattern) {
+        var wanted = Pattern.compile(pattern).asPredicate();
+        return hosts().stream()
+                .flatMap(host ->
+                        LogLine.read(log(host.name(), "pacemaker/pacemaker.log"), wanted).stream())
+                .toList();
+    }
+
     /// A file below `/var/log` of a host, which may be off.
-    Path log(String host, String file) {
+    private Path log(String host, String file) {
         return shared().resolveSibling(host).resolve("written/var/log").resolve(file);
     }
 

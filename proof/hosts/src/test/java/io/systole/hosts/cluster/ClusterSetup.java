@@ -24,6 +24,7 @@ public final class ClusterSetup {
     private final List<String> names;
     private final Map<String, Scheduler> schedulers = new TreeMap<>();
     private Fencing fencing = Fencing.NONE;
+    private Optional<Path> installed = Optional.empty();
     private boolean isTextbook;
     private Function<String, ConfigurationPart> groupMember = ConfigurationPart::dummy;
     private final List<ConfigurationPart> extras = new ArrayList<>();
@@ -56,6 +57,12 @@ public final class ClusterSetup {
     /// Adds `replica-clone`, whose promotion scores are transient attributes.
     public ClusterSetup withPromotableClone() {
         extras.add(Textbook.promotable());
+        return this;
+    }
+
+    /// The hosts have this package of Systole, and its scheduler from their first boot on.
+    public ClusterSetup withPackage(Path file) {
+        installed = Optional.of(file);
         return this;
     }
 
@@ -131,7 +138,10 @@ public final class ClusterSetup {
         host.run("bash /usr/local/sbin/install-cluster");
         if (!isTextbook) host.run("ln -s /shared/disks /vms");
         Optional<Path> folder = Scheduler.folder();
-        if (schedulers.get(host.name()) == Scheduler.SYSTOLE && folder.isPresent()) {
+        if (installed.isPresent()) {
+            Packages.install(host, installed.get());
+            host.run("/usr/lib/systole/switch-scheduler systole");
+        } else if (schedulers.get(host.name()) == Scheduler.SYSTOLE && folder.isPresent()) {
             host.run("mkdir -p /opt/scheduler");
             host.receive(folder.get(), "/opt/scheduler");
             host.run(

@@ -13,7 +13,7 @@ import java.util.Locale;
 import java.util.function.Predicate;
 
 /// A line that Corosync or Pacemaker has written to a host's log.
-record LogLine(Instant at, String text) {
+public record LogLine(Instant at, String text) {
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("yyyy MMM dd HH:mm:ss.SSS", Locale.ENGLISH);
 

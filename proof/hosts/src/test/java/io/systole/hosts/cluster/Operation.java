@@ -21,7 +21,7 @@ public record Operation(
                 words.length > 5);
     }
 
-    boolean is(String what, String of) {
+    public boolean is(String what, String of) {
         return action.equals(what) && resource.equals(of);
     }
 
@@ -29,7 +29,7 @@ public record Operation(
         return exitCode != RUNNING;
     }
 
-    boolean done(String what) {
+    public boolean done(String what) {
         return action.equals(what) && exitCode == 0;
     }
 }

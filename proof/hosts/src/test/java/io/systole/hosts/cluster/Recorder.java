@@ -53,6 +53,14 @@ public final class Recorder implements AutoCloseable {
         return copy;
     }
 
+    /// The host on which a guest has just ticked; empty if it has not.
+    public synchronized String where(String guest) {
+        List<GuestStay> known = stays.getOrDefault(guest, List.of());
+        boolean ticks =
+                !known.isEmpty() && known.getLast().until().plusSeconds(2).isAfter(Instant.now());
+        return ticks ? known.getLast().host() : "";
+    }
+
     /// Output that a guest can't write if it runs only once and never stands still, each as a sentence.
     public synchronized List<String> contradictions() {
         return List.copyOf(contradictions);

@@ -10,15 +10,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
 
 /// Observes the resources from outside the cluster, from its creation on.
 ///
 /// Its sources are the agents' log, the guests' serial ports, and the hosts' power cuts.
 public final class ServiceWatch {
     /// Operations that failed, decisions to fence a host, and requests to do so.
-    private static final Pattern FENCING =
-            Pattern.compile("error: Result of|Actions: Fence|wants to fence");
+    private static final String FENCING = "error: Result of|Actions: Fence|wants to fence";
 
     private final Cluster cluster;
     private final Instant began = Instant.now();
@@ -92,9 +90,7 @@ public final class ServiceWatch {
     }
 
     private String reasons(Instant fenced) {
-        return cluster.hosts().stream()
-                .map(host -> cluster.log(host.name(), "pacemaker/pacemaker.log"))
-                .flatMap(log -> LogLine.read(log, FENCING.asPredicate()).stream())
+        return cluster.logged(FENCING).stream()
                 .filter(line -> line.at().isAfter(began) && line.at().isBefore(fenced))
                 .sorted(Comparator.comparing(LogLine::at))
                 .map(LogLine::text)

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,8 +13,6 @@ import java.util.concurrent.CopyOnWriteArrayList;
 
 /// One host: its power, its network cable, and programs to run on it.
 public final class Host {
-    private static final String TIMEOUT_SECONDS = "60";
-
     private final String name;
     private final int number;
     private final long allHosts;
@@ -179,7 +178,12 @@ public final class Host {
 
     /// Runs a line of bash that may fail.
     public Command attempt(String line) {
-        return Command.run(inside("timeout", "-s", "KILL", TIMEOUT_SECONDS, "bash", "-c", line));
+        return attempt(line, Duration.ofMinutes(1));
+    }
+
+    public Command attempt(String line, Duration limit) {
+        return Command.run(
+                inside("timeout", "-s", "KILL", limit.toSeconds() + "s", "bash", "-c", line));
     }
 
     /// Starts a program on the host and returns at once, for interactive use.
