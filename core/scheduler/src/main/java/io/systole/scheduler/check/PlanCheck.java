@@ -21,13 +21,17 @@ public final class PlanCheck {
     private final Constraints constraints;
     private final Copies copies;
     private final StepOrder order;
-    private final List<Breach> breaches = new ArrayList<>();
+    
+/// The stops and demotions of failed resources.
+private final List<Step> recoveries;
+
+private final List<Breach> breaches = new ArrayList<>();
 
     private PlanCheck(Situation situation, Constraints constraints, TransitionGraph graph) {
         this.situation = situation;
         this.constraints = constraints;
         this.copies = new Copies(situation, graph);
-        this.order = new StepOrder(graph);
+        this.order = new StepOrder(graph); this.recoveries = copies.all().stream().filter(it -> situation.of(it.resource).failed()).flatMap(it -> it.down(false).or(() -> it.down(true)).stream()).toList();
     }
 
     public static List<Breach> breaches(
@@ -79,16 +83,22 @@ public final class PlanCheck {
     /// A shutdown is consent to the end of what the cluster can't stop itself.
     private boolean mayGoOn(Copy user) {
         var node = situation.of(user.node);
-        var activity = situation.of(user.resource);
-        if (node.shuttingDown() && (!activity.managed() || activity.blocked())) return false;
+        if (node.shuttingDown() && isUntouchable(user)) return false;
         return node.isClean() || (node.online() && user.departure().isPresent());
     }
 
-    private boolean isMissed(Copy copy, Step down, Copy user, Requirement need, List<Copy> used) {
+    private boolean isUntouchable(Copy user) { var activity = situation.of(user.resource); return !activity.managed() || activity.blocked(); }
+
+private boolean isForRecovery(Step down) { return recoveries.stream().anyMatch(it -> it.id() == down.id() || order.precedes(Optional.of(down), it)); }
+
+/// What has failed is lost already. Its recovery only waits for the users on its node that are ordered after it.
+private boolean isMissed(Copy copy, Step down, Copy user, Requirement need, List<Copy> used) {
         Optional<Step> end = user.down(need.whenPromoted());
         if (order.precedes(end, down)) return false;
         boolean isBeneath = copy.node == user.node && !order.precedes(user.departure(), down);
-        boolean isNeedless = end.isEmpty() && !situation.of(copy.resource).failed();
+        boolean recovers = isForRecovery(down);
+if (recovers && isUntouchable(user)) return false;
+boolean isNeedless = end.isEmpty() && !recovers;
         return switch (need.kind()) {
             case TO_START -> false;
             case TO_RUN ->

@@ -183,7 +183,8 @@ final class DependencyOrders {
     /// up. Nor is a resource restarted because an instance starts on its node while the instances it has used so far
     /// stay up.
     private boolean isDispensable(Event supplier, Primitive server, Primitive runs, Node to) {
-        boolean ofClone = supplier.resource() instanceof Clone;
+        if (situation.of(runs).failed()) return false;
+boolean ofClone = supplier.resource() instanceof Clone;
         if (ofClone && !isOn(runs, to)) return false;
         if (runs.isMigratable() && !serving.isUp(server, supplier.task())) return true;
         return ofClone
