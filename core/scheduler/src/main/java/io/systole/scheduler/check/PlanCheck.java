@@ -80,10 +80,10 @@ private final List<Breach> breaches = new ArrayList<>();
         return lacksQuorum || constraints.lacksTicket(copy.resource);
     }
 
-    /// A shutdown is consent to the end of what the cluster can't stop itself.
+    
     private boolean mayGoOn(Copy user) {
         var node = situation.of(user.node);
-        if (node.shuttingDown() && isUntouchable(user)) return false;
+        
         return node.isClean() || (node.online() && user.departure().isPresent());
     }
 
@@ -91,14 +91,14 @@ private final List<Breach> breaches = new ArrayList<>();
 
 private boolean isForRecovery(Step down) { return recoveries.stream().anyMatch(it -> it.id() == down.id() || order.precedes(Optional.of(down), it)); }
 
-/// What has failed is lost already. Its recovery only waits for the users on its node that are ordered after it.
+/// A recovery and a shutdown can't wait for ever: only for the users on their node that the cluster may stop.
 private boolean isMissed(Copy copy, Step down, Copy user, Requirement need, List<Copy> used) {
         Optional<Step> end = user.down(need.whenPromoted());
         if (order.precedes(end, down)) return false;
         boolean isBeneath = copy.node == user.node && !order.precedes(user.departure(), down);
-        boolean recovers = isForRecovery(down);
-if (recovers && isUntouchable(user)) return false;
-boolean isNeedless = end.isEmpty() && !recovers;
+        boolean isForced = isForRecovery(down) || (situation.of(copy.node).shuttingDown() && (!isBeneath || isUntouchable(user)));
+if (isForced && isUntouchable(user)) return false;
+boolean isNeedless = end.isEmpty() && !isForced;
         return switch (need.kind()) {
             case TO_START -> false;
             case TO_RUN ->

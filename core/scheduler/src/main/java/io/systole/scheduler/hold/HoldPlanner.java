@@ -44,7 +44,7 @@ public final class HoldPlanner {
         var review =
                 new PlanReview(situation, constraints, running, shutdowns, assignment, analysis);
         var holds = new ArrayList<>(new EvacuationBeforeRecovery(review).holds());
-        var bans = new ArrayList<Holds.Ban>();
+        var bans = new ArrayList<>(IncompleteInstances.bans(review, needs));
         var rules = rules(review);
         for (Interruption interruption : analysis.interruptions()) {
 
@@ -60,7 +60,7 @@ public final class HoldPlanner {
         // Only now is it known what stays: the rules above may still move it.
         if (review.holds().with(holds, bans).equals(review.holds()))
             holds.addAll(new NeededResources(review, needs).holds());
-        if (holds.isEmpty() && bans.isEmpty())
+        if (review.holds().with(holds, bans).equals(review.holds()))
             holds.addAll(
                     new DeadlockResolver(situation, running).resolve(analysis.plan(), assignment));
         var more = review.holds().with(companions.addTo(holds), bans);

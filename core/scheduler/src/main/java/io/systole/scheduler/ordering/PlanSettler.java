@@ -25,7 +25,7 @@ public final class PlanSettler {
         for (var order : orders) relations.apply(order);
         if (policy == Policy.CONTINUITY) {
             new LiveArrivals(draft, assignment).draw();
-            new ColocatedMigrations(draft, new Needs(constraints)).draw(assignment);
+            var needs = new Needs(constraints); new ColocatedMigrations(draft, needs).draw(assignment); ProbesOfUsers.draw(draft, needs);
         }
 
         var blocking = new ColocationBlocking(draft, constraints, situation, assignment);
