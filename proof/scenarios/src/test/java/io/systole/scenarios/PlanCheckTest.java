@@ -44,39 +44,60 @@ class PlanCheckTest {
     void storageIsNotStoppedWhileAMigrationMayStillFail() {
         for (String rule : List.of("order disks then web", "colocate web with disks")) {
             var checked = overlooking(rule, DRAIN);
-            assertEquals(List.of("web_migrate_from_0", "web_migrate_to_0", "web_stop_0"), run(checked));
-            assertTrue(words(checked.prevented()).startsWith("the stop of disk on xen1 may come while web runs on xen1 and needs it"));
+            assertEquals(
+                    List.of("web_migrate_from_0", "web_migrate_to_0", "web_stop_0"), run(checked));
+            assertTrue(
+                    words(checked.prevented())
+                            .startsWith(
+                                    "the stop of disk on xen1 may come while web runs on xen1 and needs it"));
         }
     }
 
     @Test
     void onMoveKeepIsConsent() {
-        assertEquals(List.of(), overlooking("order disks then web on-move=keep", DRAIN).prevented());
+        assertEquals(
+                List.of(), overlooking("order disks then web on-move=keep", DRAIN).prevented());
     }
 
     @Test
     void aVmThatMayNotMigrateOntoASecondaryKeepsItsPrimary() {
-        String cluster = DRAIN.replace("of disk", "of disk promotable=true promoted-max=2") + "promoted disk on xen1\nset xen2 master-disk=100\n"; var checked = overlooking("order disks then web first-action=promote then-action=start", cluster);
-        assertTrue(words(checked.prevented()).contains("the migrate_to of web on xen1 may come before disk is promoted for it on xen2"));
+        String cluster =
+                DRAIN.replace("of disk", "of disk promotable=true promoted-max=2")
+                        + "promoted disk on xen1\nset xen2 master-disk=100\n";
+        var checked =
+                overlooking("order disks then web first-action=promote then-action=start", cluster);
+        assertTrue(
+                words(checked.prevented())
+                        .contains(
+                                "the migrate_to of web on xen1 may come before disk is promoted for it on xen2"));
         assertEquals(List.of(), run(checked));
     }
 
     @Test
     void nothingIsStoppedForAStartThatIsLeftOut() {
-        var checked = withoutInputsOf("shop_start_0", "nodes xen1 xen2\nservice shop on xen1\nset xen1 standby");
-        assertEquals("the start of shop on xen2 may come while it is active on xen1", words(checked.prevented()));
+        var checked =
+                withoutInputsOf(
+                        "shop_start_0", "nodes xen1 xen2\nservice shop on xen1\nset xen1 standby");
+        assertEquals(
+                "the start of shop on xen2 may come while it is active on xen1",
+                words(checked.prevented()));
         assertEquals(List.of(), run(checked));
     }
 
     @Test
     void aStartThatDoesNotWaitForFencingIsFound() {
-        var checked = withoutInputsOf("web_start_0", "nodes xen1 xen2\nfencing\nvm web on xen2\nlost xen2");
-        assertEquals("the start of web on xen1 may come while it is active on xen2", words(checked.accepted()));
+        var checked =
+                withoutInputsOf(
+                        "web_start_0", "nodes xen1 xen2\nfencing\nvm web on xen2\nlost xen2");
+        assertEquals(
+                "the start of web on xen1 may come while it is active on xen2",
+                words(checked.accepted()));
     }
 
     @Test
     void aStepOfHighestPriorityDoesNotWaitForSuccess() {
-        String cluster = "nodes xen1 xen2\nservice shop on xen1 priority=INFINITY\nset xen1 standby";
+        String cluster =
+                "nodes xen1 xen2\nservice shop on xen1 priority=INFINITY\nset xen1 standby";
         var stock = Scheduler.schedule(read(cluster), NOW, Policy.PACEMAKER);
         assertEquals(1, stock.breaches().size());
         assertEquals(List.of(), check(cluster, plan(cluster)).prevented());
@@ -84,21 +105,28 @@ class PlanCheckTest {
 
     @Test
     void theRecoveryOfWhatHasFailedGoesOn() {
-        var checked = overlooking("order db then web",
-            """
-            nodes xen1
-            service db on xen1 monitor 10s
-            vm web on xen1
-            failed db monitor on xen1 answering 1
-            """);
+        var checked =
+                overlooking(
+                        "order db then web",
+                        """
+                        nodes xen1
+                        service db on xen1 monitor 10s
+                        vm web on xen1
+                        failed db monitor on xen1 answering 1
+                        """);
         assertEquals(1, checked.accepted().size());
         assertEquals(List.of("db_monitor_10000", "db_start_0", "db_stop_0"), run(checked));
     }
 
     @Test
     void fencingDoesNotWaitForAMigrationThatIsLeftOut() throws IOException {
-        var evacuation = Scenario.read(ProjectFolder.path().resolve("proof/scenarios/src/test/resources/scenarios/a-host-that-is-up-is-evacuated-before-it-is-fenced.txt"));
-        String cluster = String.join("\n", evacuation.statements()) + "\nservice disk target-role=Stopped\n";
+        var evacuation =
+                Scenario.read(
+                        ProjectFolder.path()
+                                .resolve(
+                                        "proof/scenarios/src/test/resources/scenarios/a-host-that-is-up-is-evacuated-before-it-is-fenced.txt"));
+        String cluster =
+                String.join("\n", evacuation.statements()) + "\nservice disk target-role=Stopped\n";
         var checked = overlooking("colocate web with disk", cluster);
         assertEquals(1, checked.prevented().size());
         assertTrue(run(checked).stream().anyMatch(it -> it.startsWith("stonith")));
@@ -107,12 +135,17 @@ class PlanCheckTest {
 
     @Test
     void storageStaysBeneathTheWaitingVmOfARealCluster() throws IOException {
-        var file = ProjectFolder.path().resolveSibling("shared/reports/44-storage-stopped-under-vm.xml");
+        var file =
+                ProjectFolder.path()
+                        .resolveSibling("shared/reports/44-storage-stopped-under-vm.xml");
         assumeTrue(Files.exists(file), "there is no " + file);
         Cib cib = ((ReadResult.Read) CibReader.read(Files.readString(file), "report")).cib();
-        var schedule = Scheduler.schedule(cib, cib.executionDate().orElseThrow(), Policy.CONTINUITY);
+        var schedule =
+                Scheduler.schedule(cib, cib.executionDate().orElseThrow(), Policy.CONTINUITY);
         assertFalse(schedule.graph().hasWork());
-        assertTrue(schedule.impact().stays().stream().anyMatch(it -> it.resource().equals("storage:1")));
+        assertTrue(
+                schedule.impact().stays().stream()
+                        .anyMatch(it -> it.resource().equals("storage:1")));
     }
 
     private static CheckedGraph overlooking(String rule, String cluster) {
@@ -121,8 +154,14 @@ class PlanCheckTest {
 
     private static CheckedGraph withoutInputsOf(String key, String cluster) {
         var graph = plan(cluster);
-        UnaryOperator<Synapse> cut = it -> it.step().key().equals(key) ? new Synapse(it.id(), it.priority(), it.step(), List.of()) : it;
-        return check(cluster, new TransitionGraph(graph.header(), graph.synapses().stream().map(cut).toList()));
+        UnaryOperator<Synapse> cut =
+                it ->
+                        it.step().key().equals(key)
+                                ? new Synapse(it.id(), it.priority(), it.step(), List.of())
+                                : it;
+        return check(
+                cluster,
+                new TransitionGraph(graph.header(), graph.synapses().stream().map(cut).toList()));
     }
 
     private static TransitionGraph plan(String cluster) {
@@ -130,8 +169,10 @@ class PlanCheckTest {
     }
 
     private static CheckedGraph check(String cluster, TransitionGraph graph) {
-        var situation = Situation.interpret(Inventory.expand(read(cluster), NOW, Policy.CONTINUITY));
-        return CheckedGraph.of(situation, Constraints.resolve(situation.inventory(), situation), graph);
+        var situation =
+                Situation.interpret(Inventory.expand(read(cluster), NOW, Policy.CONTINUITY));
+        return CheckedGraph.of(
+                situation, Constraints.resolve(situation.inventory(), situation), graph);
     }
 
     private static Cib read(String cluster) {

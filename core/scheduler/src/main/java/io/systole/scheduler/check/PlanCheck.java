@@ -21,17 +21,22 @@ public final class PlanCheck {
     private final Constraints constraints;
     private final Copies copies;
     private final StepOrder order;
-    
-/// The stops and demotions of failed resources.
-private final List<Step> recoveries;
 
-private final List<Breach> breaches = new ArrayList<>();
+    /// The stops and demotions of failed resources.
+    private final List<Step> recoveries;
+
+    private final List<Breach> breaches = new ArrayList<>();
 
     private PlanCheck(Situation situation, Constraints constraints, TransitionGraph graph) {
         this.situation = situation;
         this.constraints = constraints;
         this.copies = new Copies(situation, graph);
-        this.order = new StepOrder(graph); this.recoveries = copies.all().stream().filter(it -> situation.of(it.resource).failed()).flatMap(it -> it.down(false).or(() -> it.down(true)).stream()).toList();
+        this.order = new StepOrder(graph);
+        this.recoveries =
+                copies.all().stream()
+                        .filter(it -> situation.of(it.resource).failed())
+                        .flatMap(it -> it.down(false).or(() -> it.down(true)).stream())
+                        .toList();
     }
 
     public static List<Breach> breaches(
@@ -80,25 +85,33 @@ private final List<Breach> breaches = new ArrayList<>();
         return lacksQuorum || constraints.lacksTicket(copy.resource);
     }
 
-    
     private boolean mayGoOn(Copy user) {
         var node = situation.of(user.node);
-        
+
         return node.isClean() || (node.online() && user.departure().isPresent());
     }
 
-    private boolean isUntouchable(Copy user) { var activity = situation.of(user.resource); return !activity.managed() || activity.blocked(); }
+    private boolean isUntouchable(Copy user) {
+        var activity = situation.of(user.resource);
+        return !activity.managed() || activity.blocked();
+    }
 
-private boolean isForRecovery(Step down) { return recoveries.stream().anyMatch(it -> it.id() == down.id() || order.precedes(Optional.of(down), it)); }
+    private boolean isForRecovery(Step down) {
+        return recoveries.stream()
+                .anyMatch(it -> it.id() == down.id() || order.precedes(Optional.of(down), it));
+    }
 
-/// A recovery and a shutdown can't wait for ever: only for the users on their node that the cluster may stop.
-private boolean isMissed(Copy copy, Step down, Copy user, Requirement need, List<Copy> used) {
+    /// A recovery and a shutdown can't wait for ever: only for the users on their node that the cluster may stop.
+    private boolean isMissed(Copy copy, Step down, Copy user, Requirement need, List<Copy> used) {
         Optional<Step> end = user.down(need.whenPromoted());
         if (order.precedes(end, down)) return false;
         boolean isBeneath = copy.node == user.node && !order.precedes(user.departure(), down);
-        boolean isForced = isForRecovery(down) || (situation.of(copy.node).shuttingDown() && (!isBeneath || isUntouchable(user)));
-if (isForced && isUntouchable(user)) return false;
-boolean isNeedless = end.isEmpty() && !isForced;
+        boolean isForced =
+                isForRecovery(down)
+                        || (situation.of(copy.node).shuttingDown()
+                                && (!isBeneath || isUntouchable(user)));
+        if (isForced && isUntouchable(user)) return false;
+        boolean isNeedless = end.isEmpty() && !isForced;
         return switch (need.kind()) {
             case TO_START -> false;
             case TO_RUN ->

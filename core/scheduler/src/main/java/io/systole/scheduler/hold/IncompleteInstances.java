@@ -21,17 +21,22 @@ final class IncompleteInstances {
     static List<Ban> bans(PlanReview review, Needs needs) {
         var bans = new ArrayList<Ban>();
         for (PlannedAction action : review.analysis().plan().chosen()) {
-            if (!action.is(Task.START) || action.primitive().isEmpty() || action.node().isEmpty()) continue;
+            if (!action.is(Task.START) || action.primitive().isEmpty() || action.node().isEmpty())
+                continue;
             Primitive user = action.primitive().get();
             Node target = action.node().get();
             for (Need need : needs.of(user))
-                if (need.kind() == Need.Kind.COLOCATION && !need.whenPromoted() && need.resource() instanceof Clone clone)
-                    missingMember(clone, target, review.assignment()).ifPresent(missing -> bans.add(new Ban(user, target, missing)));
+                if (need.kind() == Need.Kind.COLOCATION
+                        && !need.whenPromoted()
+                        && need.resource() instanceof Clone clone)
+                    missingMember(clone, target, review.assignment())
+                            .ifPresent(missing -> bans.add(new Ban(user, target, missing)));
         }
         return bans;
     }
 
-    private static Optional<Primitive> missingMember(Clone clone, Node node, Assignment assignment) {
+    private static Optional<Primitive> missingMember(
+            Clone clone, Node node, Assignment assignment) {
         return clone.children().stream()
                 .filter(instance -> assignment.location(instance).equals(Optional.of(node)))
                 .flatMap(instance -> instance.children().stream())

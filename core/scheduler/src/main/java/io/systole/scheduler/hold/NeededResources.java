@@ -1,6 +1,5 @@
 package io.systole.scheduler.hold;
 
-import java.util.HashSet;
 import io.systole.model.Role;
 import io.systole.model.Task;
 import io.systole.scheduler.constraint.Ordering;
@@ -19,6 +18,7 @@ import io.systole.scheduler.situation.Situation;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -153,18 +153,21 @@ final class NeededResources {
     }
 
     /// Whether it has to stop for the recovery of something beneath it.
-private boolean runsOnFailed(Primitive resource, Set<Primitive> seen) {
-if (situation.of(resource).failed()) return true;
-if (!seen.add(resource)) return false;
-Node node = review.running().node(resource);
-return needs.of(resource).stream().filter(need -> need.kind() == Need.Kind.ORDERING).flatMap(need -> lostOn(node, need).stream()).anyMatch(it -> situation.of(it).active().contains(node) && runsOnFailed(it, seen));
-}
+    private boolean runsOnFailed(Primitive resource, Set<Primitive> seen) {
+        if (situation.of(resource).failed()) return true;
+        if (!seen.add(resource)) return false;
+        Node node = review.running().node(resource);
+        return needs.of(resource).stream()
+                .filter(need -> need.kind() == Need.Kind.ORDERING)
+                .flatMap(need -> lostOn(node, need).stream())
+                .anyMatch(it -> situation.of(it).active().contains(node) && runsOnFailed(it, seen));
+    }
 
-/// If holding it on its node was not enough, the next hold also exempts it from orderings.
+    /// If holding it on its node was not enough, the next hold also exempts it from orderings.
     private void hold(Primitive needed, Primitive user, Node node) {
         if (!review.running().isWell(needed) || review.running().mustStop(needed)) return;
         if (runsOnFailed(needed, new HashSet<>())) return;
-boolean isHeld = review.holds().of(needed).filter(it -> !it.isTemporary()).isPresent();
+        boolean isHeld = review.holds().of(needed).filter(it -> !it.isTemporary()).isPresent();
         Hold ofUser = review.holds().of(user).orElse(found.get(user));
         found.put(
                 needed,

@@ -184,7 +184,7 @@ final class DependencyOrders {
     /// stay up.
     private boolean isDispensable(Event supplier, Primitive server, Primitive runs, Node to) {
         if (situation.of(runs).failed()) return false;
-boolean ofClone = supplier.resource() instanceof Clone;
+        boolean ofClone = supplier.resource() instanceof Clone;
         if (ofClone && !isOn(runs, to)) return false;
         if (runs.isMigratable() && !serving.isUp(server, supplier.task())) return true;
         return ofClone

@@ -25,7 +25,9 @@ public final class PlanSettler {
         for (var order : orders) relations.apply(order);
         if (policy == Policy.CONTINUITY) {
             new LiveArrivals(draft, assignment).draw();
-            var needs = new Needs(constraints); new ColocatedMigrations(draft, needs).draw(assignment); ProbesOfUsers.draw(draft, needs);
+            var needs = new Needs(constraints);
+            new ColocatedMigrations(draft, needs).draw(assignment);
+            ProbesOfUsers.draw(draft, needs);
         }
 
         var blocking = new ColocationBlocking(draft, constraints, situation, assignment);

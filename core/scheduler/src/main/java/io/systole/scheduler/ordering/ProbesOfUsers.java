@@ -20,8 +20,13 @@ final class ProbesOfUsers {
     static void draw(PlanDraft draft, Needs needs) {
         var ends = new HashMap<Node, List<Action>>();
         for (Action action : draft.actions())
-            if ((action.is(Task.STOP) || action.is(Task.DEMOTE)) && action.isRequired() && !action.isPseudo() && !action.isMigratable())
-                action.node().ifPresent(node -> ends.computeIfAbsent(node, _ -> new ArrayList<>()).add(action));
+            if ((action.is(Task.STOP) || action.is(Task.DEMOTE))
+                    && action.isRequired()
+                    && !action.isPseudo()
+                    && !action.isMigratable())
+                action.node()
+                        .ifPresent(node ->
+                                ends.computeIfAbsent(node, _ -> new ArrayList<>()).add(action));
         for (Action probe : draft.actions())
             if (probe.isProbe() && probe.resource().orElse(null) instanceof Primitive user)
                 for (Action end : probe.node().map(ends::get).orElse(List.of()))
@@ -30,6 +35,8 @@ final class ProbesOfUsers {
     }
 
     private static boolean concerns(Action end, Need need) {
-        return end.resource().filter(it -> it == need.resource() || need.resource().isAncestorOf(it)).isPresent();
+        return end.resource()
+                .filter(it -> it == need.resource() || need.resource().isAncestorOf(it))
+                .isPresent();
     }
 }

@@ -203,7 +203,14 @@ final class ImpactJudge {
                                                 && !facts.situation().of(it).failed()
                                                 && facts.situation().of(it).active().stream()
                                                         .anyMatch(node ->
-                                                                node.attribute("master-" + it.baseId()).isPresent() && facts.situation().of(node).isClean()
+                                                                node.attribute(
+                                                                                        "master-"
+                                                                                                + it
+                                                                                                        .baseId())
+                                                                                .isPresent()
+                                                                        && facts.situation()
+                                                                                .of(node)
+                                                                                .isClean()
                                                                         && !facts.situation()
                                                                                 .of(node)
                                                                                 .shuttingDown())));
@@ -233,7 +240,8 @@ final class ImpactJudge {
                                         || rule.dependent().isAncestorOf(resource));
                 boolean together =
                         facts.home(other).equals(facts.home(resource))
-                                || (facts.home(other).isPresent() && facts.home(other).equals(arrival(resource)));
+                                || (facts.home(other).isPresent()
+                                        && facts.home(other).equals(arrival(resource)));
                 if (bound && together && isUnavoidablyGone(other)) return true;
             }
         }

@@ -144,7 +144,8 @@ final class SafetyChecks {
                     if (gone) load -= amount(resident.utilization(), kind);
                 }
                 for (Arrival other : arrivals) {
-                    boolean there = other.equals(last) || changes.isBefore(other.step(), last.step());
+                    boolean there =
+                            other.equals(last) || changes.isBefore(other.step(), last.step());
                     if (there) load += amount(other.resource().utilization(), kind);
                 }
                 if (load > Math.max(capacity, Math.max(now, end)))
