@@ -14,6 +14,7 @@ import io.systole.pacemaker.progress.DepartureReport;
 import io.systole.pacemaker.tools.PacemakerTools;
 import io.systole.pacemaker.tools.Programs;
 import io.systole.pacemaker.tools.ToolException;
+import io.systole.pacemaker.xen.DomainWatch;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -70,6 +71,7 @@ final class Daemon {
                     drive(cluster, driver);
                 });
         start("progress", () -> tellProgress(cluster));
+        start("xen", () -> watchDomains(cluster));
     }
 
     @FunctionalInterface
@@ -127,6 +129,14 @@ final class Daemon {
         while (true) {
             Thread.sleep(Duration.ofSeconds(1));
             thisHost.name().ifPresent(name -> report.update(cluster.document(), name));
+        }
+    }
+
+    private void watchDomains(LiveCluster cluster) throws InterruptedException {
+        var watch = new DomainWatch(tools, cluster::document, clock, log);
+        while (true) {
+            Thread.sleep(Duration.ofSeconds(1));
+            if (cluster.trouble().isEmpty()) thisHost.name().ifPresent(watch::update);
         }
     }
 

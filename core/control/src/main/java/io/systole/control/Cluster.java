@@ -66,6 +66,11 @@ public interface Cluster {
         return Map.of();
     }
 
+    /// What failed migrations have left in the hypervisors, as far as the hosts tell it. It may be asked often.
+    default List<DomainTrouble> domainTroubles() {
+        return List.of();
+    }
+
     /// Clears the failures of a resource, and probes it again.
     ///
     /// @return why it was refused, if it was

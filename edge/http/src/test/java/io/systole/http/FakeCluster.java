@@ -6,6 +6,7 @@ import io.systole.cib.xml.CibReader;
 import io.systole.cib.xml.ReadResult;
 import io.systole.control.CibDocument;
 import io.systole.control.Cluster;
+import io.systole.control.DomainTrouble;
 import io.systole.control.FenceAction;
 import io.systole.control.PastFencing;
 import io.systole.control.history.CibUpdate;
@@ -35,6 +36,13 @@ final class FakeCluster implements Cluster, PastDocuments {
 
     /// What was done to it, except for changes of the document.
     final List<String> deeds = new CopyOnWriteArrayList<>();
+
+    volatile List<DomainTrouble> troubles = List.of();
+
+    @Override
+    public List<DomainTrouble> domainTroubles() {
+        return troubles;
+    }
 
     private static Element office() {
         Path file = Path.of(System.getProperty("systole.home"), "examples/office/cib.xml");

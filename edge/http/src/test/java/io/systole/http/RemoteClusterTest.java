@@ -6,11 +6,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.cib.document.Element;
 import io.systole.control.CibDocument;
+import io.systole.control.DomainTrouble;
 import io.systole.control.secret.Disclosure;
 import io.systole.http.client.RemoteCluster;
 import io.systole.http.client.RemoteException;
 import io.systole.http.client.RemoteServer;
 import io.systole.http.client.RemoteServer.Credentials;
+import io.systole.model.NodeName;
 import io.systole.model.Policy;
 import java.net.URI;
 import java.util.List;
@@ -19,6 +21,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 class RemoteClusterTest {
     private static RemoteServer server(TestServer server, String user, Predicate<String> isKnown) {
@@ -64,6 +67,27 @@ class RemoteClusterTest {
                     history.changes().getLast().changes());
             Element earlier = history.document(history.changes().getFirst());
             assertEquals("bureau", CibDocument.option(earlier, "cluster-name").get());
+        }
+    }
+
+    @Test
+    @Timeout(120)
+    void aSuspendedGuestIsToldAlthoughTheDocumentStaysTheSame() throws Exception {
+        try (var server = TestServer.open();
+                var remote = RemoteCluster.connect(server(server, "anna", _ -> false))) {
+            var trouble =
+                    new DomainTrouble(
+                            "vm1",
+                            new NodeName("kvm1"),
+                            DomainTrouble.Kind.SUSPENDED,
+                            "It stands still.",
+                            "Try",
+                            "systole cleanup vm1");
+            server.cluster.troubles = List.of(trouble);
+            while (!server.get("/v1/state").body().contains("vm1 is suspended on kvm1"))
+                remote.pause();
+            assertTrue(server.get("/v1/why/kvm1").body().contains(trouble.sentence()));
+            assertEquals(List.of(trouble), remote.domainTroubles());
         }
     }
 

@@ -105,6 +105,7 @@ final class Tables {
                             .       | quorum secret
                             access  | .
                             text    | . quorum
+                            xen     | .
                             history | . secret
                             status  | . quorum text
                             request | . quorum text status
@@ -121,7 +122,8 @@ final class Tables {
                             handover | tools
                             watch    | libqb wire
                             progress | tools
-                            live     | tools watch progress
+                            xen      | tools
+                            live     | tools watch progress xen
                             journal  | watch
                             """),
                     Table.of(
@@ -162,9 +164,9 @@ final class Tables {
                     transition | . xml
                     scheduler  | . observe check obstacle explain outage
                     simulator  | . audit
-                    control    | . secret access quorum text history status request comparison checkup
+                    control    | . secret access quorum text xen history status request comparison checkup
                     http       | . client
-                    pacemaker  | libqb wire archive tools handover watch progress live journal
+                    pacemaker  | libqb wire archive tools handover watch progress xen live journal
                     """);
 
     /// Exported packages that only some modules may use: the package, then these modules.

@@ -4,6 +4,7 @@ import io.systole.cli.command.ExitCodes;
 import io.systole.cli.command.Layout;
 import io.systole.cli.command.Options;
 import io.systole.cli.command.Options.Value;
+import io.systole.control.DomainTrouble;
 import io.systole.control.Snapshot;
 import io.systole.control.request.Reasons;
 import io.systole.control.request.WhyReport;
@@ -39,10 +40,16 @@ final class WhyCommand extends ClusterCommand {
         Snapshot snapshot = cluster.snapshot();
         String name = thing.given().orElseThrow();
         var host = new NodeName(name);
+        var troubles = cluster.cluster().domainTroubles();
+        if (!layout.isData())
+            DomainTrouble.about(name, troubles).forEach(it -> out().println(it.sentence()));
         if (snapshot.hosts().contains(host)) {
             out().print(
                             layout.tell(
-                                    () -> List.of(WhyReport.of(cluster.view(), host)),
+                                    () ->
+                                            List.of(
+                                                    WhyReport.of(cluster.view(), host)
+                                                            .with(troubles)),
                                     () -> HostStateText.why(cluster.view(), host) + "\n"));
         } else {
             var known = new ArrayList<>(snapshot.resources());
@@ -50,7 +57,10 @@ final class WhyCommand extends ClusterCommand {
             known("VM or host", name, known);
             out().print(
                             layout.tell(
-                                    () -> WhyReport.of(snapshot, name),
+                                    () ->
+                                            WhyReport.of(snapshot, name).stream()
+                                                    .map(it -> it.with(troubles))
+                                                    .toList(),
                                     () -> WhyText.tell(Reasons.why(snapshot, name))));
         }
         out().flush();

@@ -1,22 +1,28 @@
 package io.systole.cli.render;
 
+import io.systole.control.DomainTrouble;
+import io.systole.control.status.ClusterStatus;
 import io.systole.control.status.PlacedResource;
 import io.systole.control.status.PlacedResource.Migration;
 import io.systole.control.status.PlacedResource.State;
 import io.systole.model.NodeName;
+import java.time.Duration;
 import java.util.Optional;
 
 /// What `StatusTable` shows of a virtual machine.
 ///
 /// @param target where it migrates to
 /// @param share  how much of the migration is done, in percent, if known
+/// @param lasted how long the migration has lasted, if known
 public record MachineLine(
         String name,
         Optional<NodeName> host,
         State state,
         Optional<NodeName> target,
         Optional<Integer> share,
-        Optional<String> note) {
+        Optional<String> note,
+        Optional<Duration> lasted,
+        boolean isSuspended) {
 
     public MachineLine(
             String name,
@@ -24,16 +30,33 @@ public record MachineLine(
             State state,
             Optional<NodeName> target,
             Optional<Integer> share) {
-        this(name, host, state, target, share, Optional.empty());
+        this(name, host, state, target, share, Optional.empty(), Optional.empty(), false);
     }
 
-    static MachineLine of(PlacedResource machine) {
+    static MachineLine of(PlacedResource resource) {
+        return of(resource, Optional.empty(), false);
+    }
+
+    static MachineLine of(PlacedResource machine, ClusterStatus status) {
+        return of(
+                machine,
+                machine.migration()
+                        .map(it -> Duration.between(it.began(), status.at()))
+                        .filter(Duration::isPositive),
+                DomainTrouble.about(machine.id(), status.troubles()).stream()
+                        .anyMatch(it -> it.kind() == DomainTrouble.Kind.SUSPENDED));
+    }
+
+    private static MachineLine of(
+            PlacedResource machine, Optional<Duration> lasted, boolean isSuspended) {
         return new MachineLine(
                 machine.id(),
                 machine.host(),
                 machine.state(),
                 machine.migration().map(Migration::to),
                 machine.migration().flatMap(Migration::share).map(share -> (int) (share * 100)),
-                machine.note());
+                machine.note(),
+                lasted,
+                isSuspended);
     }
 }

@@ -40,11 +40,12 @@ public final class StatusTable {
     /// The answer to `systole status`.
     public static String of(ClusterStatus status, ClusterView view, AnsiColors ink) {
         var hosts = status.hosts().stream().map(HostStatus::name).toList();
-        var machines = status.machines().stream().map(MachineLine::of).toList();
+        var machines = status.machines().stream().map(it -> MachineLine.of(it, status)).toList();
         var table = new StatusTable(view, hosts, machines, ink);
         var lines = table.linesWith(status.resources());
         MaintenanceText.summary(view.document()).ifPresent(lines::add);
         status.hosts().forEach(host -> host.quorumNote().ifPresent(lines::add));
+        status.troubles().forEach(trouble -> lines.add(trouble.sentence()));
         // Those of a group are those of each member.
         status.resources().stream()
                 .flatMap(resource ->
@@ -168,7 +169,7 @@ public final class StatusTable {
 
     private String word(MachineLine machine) {
         return switch (machine.state()) {
-            case RUNNING -> ink.good("running");
+            case RUNNING -> machine.isSuspended() ? ink.bad("suspended") : ink.good("running");
             case MIGRATING -> ink.busy("migrating" + target(machine)) + share(machine);
             case STARTING -> ink.busy("starting");
             case STOPPING -> ink.bad("stopping");
@@ -215,7 +216,8 @@ public final class StatusTable {
     }
 
     private String share(MachineLine machine) {
-        if (machine.share().isEmpty()) return "";
+        if (machine.share().isEmpty())
+            return machine.lasted().map(it -> ", for " + it.toSeconds() + " s").orElse("");
         int percent = machine.share().get();
         int full = percent * BAR / 100;
         int gap = width - machine.target().map(host -> host.value().length()).orElse(0);

@@ -1,6 +1,7 @@
 package io.systole.operator.certificate;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -42,6 +43,13 @@ public final class OwnCertificate {
             run(
                     List.of(
                             Path.of(System.getProperty("java.home"), "bin/keytool").toString(),
+                            // A slow host needs its processor for the cluster. The password is no
+                            // secret, so nothing is gained by stretching it.
+                            "-J-XX:TieredStopAtLevel=1",
+                            "-J-XX:+UseSerialGC",
+                            "-J-Dkeystore.pkcs12.keyPbeIterationCount=1",
+                            "-J-Dkeystore.pkcs12.certPbeIterationCount=1",
+                            "-J-Dkeystore.pkcs12.macIterationCount=1",
                             "-genkeypair",
                             "-keystore",
                             made.toString(),
@@ -71,7 +79,7 @@ public final class OwnCertificate {
 
     private static void run(List<String> command) throws IOException, InterruptedException {
         Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
-        var output = new String(process.getInputStream().readAllBytes());
+        var output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         if (process.waitFor() != 0) throw new IOException("keytool: " + output.strip());
     }
 }

@@ -20,6 +20,7 @@ public final class Checkup {
                     OptionCheck::examine,
                     MaintenanceCheck::examine,
                     MachineCheck::examine,
+                    DomainCheck::examine,
                     RoomCheck::examine,
                     InstallationCheck::examine,
                     ConstraintCheck::examine,

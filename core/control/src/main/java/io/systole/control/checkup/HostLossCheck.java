@@ -1,6 +1,7 @@
 package io.systole.control.checkup;
 
 import io.systole.control.checkup.Finding.Severity;
+import io.systole.control.status.DomainRisk;
 import io.systole.control.status.HostStatus;
 import io.systole.control.status.Protection;
 import io.systole.control.status.Protection.Level;
@@ -26,7 +27,9 @@ final class HostLossCheck {
         boolean isLastHost =
                 protection.level() == Level.IN_MAINTENANCE && protection.mayLose().isEmpty();
         // The audit tells the same of all hosts.
-        if ((isAtRisk || isLastHost) && homeless.isEmpty())
+        if ((isAtRisk || isLastHost)
+                && homeless.isEmpty()
+                && !DomainRisk.isTheOnlyOne(cluster.status()))
             found.accept(
                     new Finding(
                             isAtRisk ? Severity.DANGER : Severity.WARNING,

@@ -109,7 +109,8 @@ public final class OperatedCluster {
 
     /// At the moment of this view, however the cluster has changed since.
     public ClusterStatus status(ClusterView present) {
-        return ClusterStatus.of(snapshot().with(present.document()), present, cluster.migrations());
+        return ClusterStatus.of(snapshot().with(present.document()), present, cluster.migrations())
+                .with(cluster.domainTroubles());
     }
 
     /// Computed again only if the cluster has changed or the next decision is due.

@@ -1,10 +1,12 @@
 package io.systole.control.request;
 
 import io.systole.control.ClusterView;
+import io.systole.control.DomainTrouble;
 import io.systole.control.request.OperatedCluster.Event;
 import io.systole.control.text.WaitingText;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
@@ -18,6 +20,7 @@ public final class ProgressWatcher {
     private int told;
     private Instant lastNews;
     private String awaited = "";
+    private List<DomainTrouble> troubles = List.of();
 
     /// @param news gets all events from now on
     public ProgressWatcher(OperatedCluster cluster, Consumer<Event> news) {
@@ -40,6 +43,7 @@ public final class ProgressWatcher {
                 if (!note.isEmpty() && !note.equals(lastNote)) cluster.tell(note);
                 lastNote = note;
             }
+            tellTroubles();
             tellNews();
             boolean isOver = !isChanged && !(progress instanceof Progress.UnderWay);
             if (isOver) return progress;
@@ -47,6 +51,12 @@ public final class ProgressWatcher {
             if (lastNote.isEmpty()) breakSilence();
             cluster.pause();
         }
+    }
+
+    private void tellTroubles() {
+        List<DomainTrouble> known = troubles;
+        troubles = cluster.cluster().domainTroubles();
+        for (DomainTrouble it : troubles) if (!known.contains(it)) cluster.tell(it.sentence());
     }
 
     private void tellNews() {

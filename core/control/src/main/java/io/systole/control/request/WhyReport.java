@@ -2,6 +2,7 @@ package io.systole.control.request;
 
 import io.systole.cib.document.Element;
 import io.systole.control.ClusterView;
+import io.systole.control.DomainTrouble;
 import io.systole.control.RequestedConstraints;
 import io.systole.control.Snapshot;
 import io.systole.control.text.HostStateText;
@@ -12,6 +13,7 @@ import io.systole.scheduler.explain.Why;
 import io.systole.scheduler.explain.WhyNot;
 import io.systole.scheduler.obstacle.Obstacle;
 import java.util.List;
+import java.util.stream.Stream;
 
 /// The answer to "why?" or "why not there?", as the API tells it.
 ///
@@ -42,6 +44,13 @@ public record WhyReport(
     public static WhyReport of(ClusterView view, NodeName host) {
         return new WhyReport(
                 host.value(), HostStateText.why(view, host), List.of(), List.of(), List.of());
+    }
+
+    /// The same with those of the troubles that concern it.
+    public WhyReport with(List<DomainTrouble> troubles) {
+        var sentences = DomainTrouble.about(thing, troubles).stream().map(DomainTrouble::sentence);
+        return new WhyReport(
+                thing, answer, because, Stream.concat(sentences, advice.stream()).toList(), hosts);
     }
 
     /// For a group or clone, about all that belongs to it.

@@ -5,6 +5,7 @@ import io.systole.cib.patch.Version;
 import io.systole.cib.xml.CibReader;
 import io.systole.control.CibDocument;
 import io.systole.control.ClusterView;
+import io.systole.control.DomainTrouble;
 import io.systole.control.MigrationProgress;
 import io.systole.control.Snapshot;
 import io.systole.model.LenientParser;
@@ -24,6 +25,7 @@ import java.util.stream.Collectors;
 /// @param at      by the cluster's clock
 /// @param dc      the host whose controller coordinates the cluster
 /// @param settled nothing is under way, and nothing is to be done
+/// @param troubles what failed migrations have left in the hypervisors
 public record ClusterStatus(
         String index,
         Instant at,
@@ -34,7 +36,8 @@ public record ClusterStatus(
         Policy policy,
         Protection protection,
         List<HostStatus> hosts,
-        List<PlacedResource> resources) {
+        List<PlacedResource> resources,
+        List<DomainTrouble> troubles) {
 
     public static ClusterStatus of(
             Snapshot snapshot, ClusterView view, Map<String, MigrationProgress> migrations) {
@@ -62,13 +65,40 @@ public record ClusterStatus(
                 snapshot.policy(),
                 new ProtectionCheck(view, observed, hosts, resources).verdict(),
                 hosts,
-                resources);
+                resources,
+                List.of());
     }
 
     /// The same with another name of the cluster.
     public ClusterStatus named(String name) {
         return new ClusterStatus(
-                index, at, name, dc, quorum, settled, policy, protection, hosts, resources);
+                index,
+                at,
+                name,
+                dc,
+                quorum,
+                settled,
+                policy,
+                protection,
+                hosts,
+                resources,
+                troubles);
+    }
+
+    /// The same with what the hosts tell of their hypervisors.
+    public ClusterStatus with(List<DomainTrouble> told) {
+        return new ClusterStatus(
+                index,
+                at,
+                cluster,
+                dc,
+                quorum,
+                settled,
+                policy,
+                DomainRisk.of(protection, told),
+                hosts,
+                resources,
+                told);
     }
 
     /// The virtual machines; in a cluster without any, the services.

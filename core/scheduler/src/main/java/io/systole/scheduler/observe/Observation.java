@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -181,6 +182,24 @@ public final class Observation {
     /// Whether the cluster only observes.
     public boolean isInMaintenanceMode() {
         return situation.inventory().options().maintenanceMode();
+    }
+
+    /// What the agent of a resource gets on a node; empty for an unknown resource.
+    public Map<String, String> parameters(String resourceName, NodeName node) {
+        var inventory = situation.inventory();
+        return inventory
+                .resource(resourceName)
+                .map(it -> inventory.parameters(it, inventory.node(node.value())))
+                .orElse(Map.of());
+    }
+
+    /// Whether the node itself is in maintenance mode.
+    public boolean isInMaintenance(NodeName node) {
+        return situation
+                .inventory()
+                .node(node.value())
+                .filter(it -> situation.of(it).maintenance())
+                .isPresent();
     }
 
     /// Whether a single failed start is enough to ban a resource from a node.

@@ -51,15 +51,16 @@ final class QuestionRoutes {
 
     private Data<WhyReport> why(String thing) throws InterruptedException {
         Picture now = feed.latest();
+        var troubles = now.status().troubles();
         for (NodeName host : now.snapshot().hosts())
-            if (host.isSame(thing)) return Data.of(WhyReport.of(now.view(), host));
+            if (host.isSame(thing)) return Data.of(WhyReport.of(now.view(), host).with(troubles));
         return questions.ask(
                 now.document(),
-                "why " + thing,
+                "why " + thing + troubles,
                 () -> {
                     var known = now.snapshot().resources();
                     Known.name(404, "host or resource", thing, known);
-                    return joined(thing, WhyReport.of(now.snapshot(), thing));
+                    return joined(thing, WhyReport.of(now.snapshot(), thing)).with(troubles);
                 });
     }
 

@@ -6,6 +6,7 @@ import io.systole.cib.xml.CibWriter;
 import io.systole.cib.xml.XmlTreeReader;
 import io.systole.control.Cluster;
 import io.systole.control.DaemonReports;
+import io.systole.control.DomainTrouble;
 import io.systole.control.FenceAction;
 import io.systole.control.MigrationProgress;
 import io.systole.control.PastFencing;
@@ -49,6 +50,7 @@ public final class RemoteCluster implements Cluster, ClusterTime, AutoCloseable 
     /// @param taken when that was, by the clock of this process
     private record Reading(Element document, Instant time, long taken) {}
 
+    private final RemoteTroubles troubles = new RemoteTroubles();
     private final RemoteServer server;
     private final List<Consumer<Element>> listeners = new CopyOnWriteArrayList<>();
     private final Thread listening = Thread.ofVirtual().unstarted(this::listen);
@@ -314,6 +316,11 @@ public final class RemoteCluster implements Cluster, ClusterTime, AutoCloseable 
                                     number(migration.get("rate")),
                                     number(migration.get("left"))));
         return progress;
+    }
+
+    @Override
+    public List<DomainTrouble> domainTroubles() {
+        return troubles.of(() -> server.json("/v1/state"));
     }
 
     private static OptionalLong number(@Nullable Object value) {

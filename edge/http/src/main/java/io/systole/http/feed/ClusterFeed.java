@@ -121,7 +121,8 @@ public final class ClusterFeed implements AutoCloseable {
         try {
             while (true) {
                 List<Arrival> arrivals = inbox.take(TICK);
-                if (arrivals.isEmpty() && !isOutdated(latest.view())) tellProgress();
+                if (arrivals.isEmpty() && !isOutdated(latest.view()) && !hasOtherTroubles())
+                    tellProgress();
                 else {
                     worked = update(arrivals);
                     rest(worked);
@@ -130,6 +131,11 @@ public final class ClusterFeed implements AutoCloseable {
         } catch (InterruptedException closed) {
             // Nobody reads any more.
         }
+    }
+
+    /// They change without the document.
+    private boolean hasOtherTroubles() {
+        return !cluster.domainTroubles().equals(latest.status().troubles());
     }
 
     private boolean isOutdated(ClusterView view) {
@@ -192,7 +198,11 @@ public final class ClusterFeed implements AutoCloseable {
         var snapshot = new Snapshot(document, time.instant(), policy, cluster.reports());
         var view = ClusterView.of(snapshot);
         return Picture.of(
-                snapshot, view, ClusterStatus.of(snapshot, view, cluster.migrations()), name);
+                snapshot,
+                view,
+                ClusterStatus.of(snapshot, view, cluster.migrations())
+                        .with(cluster.domainTroubles()),
+                name);
     }
 
     private static List<Event> news(Element before, List<Arrival> arrivals) {

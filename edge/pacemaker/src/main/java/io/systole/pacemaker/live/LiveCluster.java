@@ -5,6 +5,7 @@ import io.systole.cib.patch.Version;
 import io.systole.control.CibDocument;
 import io.systole.control.Cluster;
 import io.systole.control.DaemonReports;
+import io.systole.control.DomainTrouble;
 import io.systole.control.FenceAction;
 import io.systole.control.MigrationProgress;
 import io.systole.control.PastFencing;
@@ -19,8 +20,10 @@ import io.systole.pacemaker.tools.Programs;
 import io.systole.pacemaker.tools.ToolException;
 import io.systole.pacemaker.tools.ToolException.Reason;
 import io.systole.pacemaker.watch.CibWatch;
+import io.systole.pacemaker.xen.ReportedDomains;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -47,6 +50,7 @@ public final class LiveCluster implements Cluster, AutoCloseable {
     private final LatestDocument latest = new LatestDocument();
     private final PacemakerTools tools = new PacemakerTools(Programs.ofThisHost());
     private final ReportedMigrations migrations = new ReportedMigrations(tools);
+    private final ReportedDomains domains = new ReportedDomains(tools, InstantSource.system());
 
     /// Listeners may take their time, and change the cluster: what watches it does not wait for them.
     private final ExecutorService telling =
@@ -225,6 +229,11 @@ public final class LiveCluster implements Cluster, AutoCloseable {
     @Override
     public Map<String, MigrationProgress> migrations() {
         return migrations.of(document());
+    }
+
+    @Override
+    public List<DomainTrouble> domainTroubles() {
+        return domains.troubles(document());
     }
 
     @FunctionalInterface

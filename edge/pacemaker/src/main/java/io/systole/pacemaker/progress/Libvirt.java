@@ -1,6 +1,5 @@
 package io.systole.pacemaker.progress;
 
-import io.systole.cib.document.Element;
 import io.systole.control.MigrationProgress;
 import io.systole.pacemaker.tools.Programs;
 import io.systole.pacemaker.tools.ToolException;
@@ -27,15 +26,17 @@ final class Libvirt {
         this.programs = programs;
     }
 
-    /// The name that a resource has in libvirt; empty if it isn't a VM of libvirt.
-    static Optional<String> domain(Element document, String resource) {
-        return document.everything()
-                .filter(element -> element.is("primitive") && element.id().equals(resource))
-                .flatMap(primitive -> primitive.children("instance_attributes"))
-                .flatMap(parameters -> parameters.children("nvpair"))
-                .filter(parameter -> parameter.attribute("name", "").equals("config"))
-                .map(parameter -> domain(Path.of(parameter.attribute("value", ""))))
-                .findFirst();
+    /// @param hypervisor the URI of its libvirt
+    record Guest(String name, String hypervisor) {}
+
+    /// Empty if the resource isn't a VM of libvirt.
+    static Optional<Guest> guest(Map<String, String> parameters) {
+        String hypervisor = parameters.getOrDefault("hypervisor", "");
+        return Optional.ofNullable(parameters.get("config"))
+                .map(file ->
+                        new Guest(
+                                domain(Path.of(file)),
+                                hypervisor.isEmpty() ? "qemu:///system" : hypervisor));
     }
 
     /// libvirt names its own files, which only root may read, after their domains.
@@ -50,7 +51,7 @@ final class Libvirt {
     }
 
     /// Empty if nothing is copied at present.
-    Optional<MigrationProgress> progress(String domain) {
+    Optional<MigrationProgress> progress(Guest guest) {
         try {
             var answer =
                     programs.run(
@@ -59,9 +60,9 @@ final class Libvirt {
                                     "virsh",
                                     "--readonly",
                                     "--connect",
-                                    "qemu:///system",
+                                    guest.hypervisor(),
                                     "domjobinfo",
-                                    domain,
+                                    guest.name(),
                                     "--rawstats"));
             return answer.exitCode() == 0 ? read(answer.output()) : Optional.empty();
         } catch (ToolException absent) {

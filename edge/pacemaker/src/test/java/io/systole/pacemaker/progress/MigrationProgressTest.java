@@ -19,7 +19,7 @@ import java.util.Map;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 
-/// `web` leaves xen1. Its libvirt calls it `www`.
+/// `web` leaves xen1. Its libvirt, which a template names, calls it `www`.
 class MigrationProgressTest {
     private static final NodeName XEN1 = new NodeName("xen1");
 
@@ -34,6 +34,7 @@ class MigrationProgressTest {
                     calls.add(command.getFirst());
                     if (command.getFirst().equals("virsh")) {
                         if (!hasLibvirt) throw new ToolException(Reason.NOT_INSTALLED, "no virsh");
+                        assertEquals("xen:///system", command.get(3));
                         assertEquals("www", command.get(5));
                         return new Result(
                                 0,
@@ -57,7 +58,9 @@ class MigrationProgressTest {
     private static Element document(String host, int status) {
         var text =
                 """
-                <cib><configuration><resources><primitive id='web' type='VirtualDomain'><instance_attributes>
+                <cib><configuration><resources><template id='vm' class='ocf' provider='heartbeat' type='VirtualDomain'>
+                <instance_attributes id='all'><nvpair name='hypervisor' value='xen:///system'/></instance_attributes></template>
+                <primitive id='web' template='vm'><instance_attributes id='own'>
                 <nvpair name='config' value='/etc/libvirt/qemu/www.xml'/></instance_attributes></primitive></resources></configuration>
                 <status><node_state uname='%s'><lrm><lrm_resources><lrm_resource id='web'>
                 <lrm_rsc_op operation='migrate_to' op-status='%d'/></lrm_resource></lrm_resources></lrm></node_state></status></cib>

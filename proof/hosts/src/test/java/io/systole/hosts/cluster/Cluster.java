@@ -186,6 +186,12 @@ public final class Cluster implements AutoCloseable {
         endFaults();
         migrationsTake(Duration.ZERO);
         hosts.reconnect();
+        // What killed migrations have left would fail each retry where no systoled runs.
+        if (hosts().stream()
+                .noneMatch(host -> host.attempt("pgrep -f 'xl [m]igrate '").succeeded()))
+            for (Host host : hosts())
+                host.attempt(
+                        "xl list | grep -oE '^[^ ]+--(incoming|migratedaway)' | xargs -rn1 xl destroy");
     }
 
     /// The host that coordinates the cluster (DC).

@@ -5,12 +5,14 @@ import static io.systole.hosts.cluster.Await.until;
 import io.systole.hosts.machine.Command;
 import io.systole.hosts.machine.Host;
 import io.systole.operator.signin.PasswordCheck;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
 /// The operator's daemon on a host, as the user it has in the package. It is started again whenever it ends, as by systemd.
 public final class Systoled implements AutoCloseable {
     private static final String PASSWORD_CHECK = "/run/systole-check-password.sock";
+    private static final String XEN = "/run/systole-xen.sock";
     private static final String LOG = "/var/log/systoled.log";
 
     private final Host host;
@@ -44,19 +46,23 @@ public final class Systoled implements AutoCloseable {
                 printf '@include common-auth\n@include common-account\n' >/etc/pam.d/systole
                 """);
         HostJava java = HostJava.on(host);
-        startPasswordCheck(host, java);
+        serve(host, PASSWORD_CHECK, java.program(PasswordCheck.class));
+        host.receive(
+                Path.of(
+                        System.getProperty("systole.home"),
+                        "app/debian/src/main/systole/xen-domains"),
+                "/opt/xen-domains");
+        serve(host, XEN, List.of("/bin/sh", "/opt/xen-domains"));
         return new Systoled(host, java);
     }
 
-    /// As the socket of the package, but without systemd as process 1.
-    private static void startPasswordCheck(Host host, HostJava java) {
+    /// As a socket of the package, but without systemd as process 1.
+    private static void serve(Host host, String socket, List<String> program) {
         var command = new ArrayList<>(List.of("systemd-socket-activate", "--accept", "--inetd"));
-        command.add("--listen=" + PASSWORD_CHECK);
-        command.addAll(java.program(PasswordCheck.class));
+        command.add("--listen=" + socket);
+        command.addAll(program);
         host.start(command.toArray(String[]::new));
-        until(
-                "passwords can be checked",
-                () -> host.attempt("chown hacluster " + PASSWORD_CHECK).succeeded());
+        until(socket + " is there", () -> host.attempt("chown hacluster " + socket).succeeded());
     }
 
     public void kill() {

@@ -1,0 +1,39 @@
+package io.systole.control.status;
+
+import io.systole.control.DomainTrouble;
+import io.systole.control.status.Protection.Level;
+import java.util.List;
+import java.util.Optional;
+
+/// Corrects the protection by what only the hypervisors know.
+public final class DomainRisk {
+    private DomainRisk() {}
+
+    /// @param troubles the worst first
+    static Protection of(Protection byDocument, List<DomainTrouble> troubles) {
+        if (troubles.isEmpty() || byDocument.level().compareTo(Level.AT_RISK) >= 0)
+            return byDocument;
+        DomainTrouble worst = troubles.getFirst();
+        return new Protection(
+                Level.AT_RISK,
+                reason(worst),
+                Optional.of("`systole why %s` tells what helps.".formatted(worst.resource())),
+                Optional.empty(),
+                byDocument.mayLose(),
+                byDocument.unknown());
+    }
+
+    /// Whether nothing else puts the cluster at risk.
+    public static boolean isTheOnlyOne(ClusterStatus status) {
+        return status.troubles().stream()
+                .map(DomainRisk::reason)
+                .anyMatch(status.protection().reason()::equals);
+    }
+
+    private static String reason(DomainTrouble trouble) {
+        return switch (trouble.kind()) {
+            case SUSPENDED -> trouble.resource() + " is suspended on " + trouble.host();
+            case LEFTOVER -> trouble.resource() + " has a second domain on " + trouble.host();
+        };
+    }
+}

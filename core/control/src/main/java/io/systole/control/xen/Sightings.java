@@ -1,0 +1,43 @@
+package io.systole.control.xen;
+
+import io.systole.model.NodeName;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/// Selects what a host has to tell: its copies, its suspended guests, and its guests of which some host has a copy.
+public final class Sightings {
+    private Sightings() {}
+
+    /// @param heard     what all hosts had told before the domains were listed
+    /// @param resources by the names of their guests; other domains are not ours
+    /// @param run       differs from host to host and from boot to boot, as the ids of domains do not
+    public static List<Sighting> of(
+            NodeName host,
+            List<Sighting> heard,
+            List<Domain> domains,
+            Map<String, String> resources,
+            String run) {
+        var sightings = new ArrayList<Sighting>();
+        for (Domain domain : domains) {
+            String resource = resources.get(domain.guest());
+            if (resource == null) continue;
+            List<String> marks =
+                    (domain.isCopy() ? Stream.of(mark(domain, run)) : marksOfCopies(domain, heard))
+                            .toList();
+            if (domain.isInTransit() || (!domain.isCopy() && !marks.isEmpty()))
+                sightings.add(new Sighting(host, resource, domain, marks));
+        }
+        return List.copyOf(sightings);
+    }
+
+    /// A domain arrives and leaves under the same id.
+    private static String mark(Domain copy, String run) {
+        return run + (copy.isIncoming() ? "-in-" : "-away-") + copy.id();
+    }
+
+    private static Stream<String> marksOfCopies(Domain guest, List<Sighting> heard) {
+        return heard.stream().filter(it -> it.isCopyOf(guest)).flatMap(it -> it.marks().stream());
+    }
+}

@@ -1,0 +1,131 @@
+package io.systole.pacemaker.xen;
+
+import io.systole.cib.document.Element;
+import io.systole.control.DomainTrouble;
+import io.systole.control.xen.Domain;
+import io.systole.control.xen.Removal;
+import io.systole.control.xen.Sighting;
+import io.systole.control.xen.Sightings;
+import io.systole.control.xen.XenResources;
+import io.systole.control.xen.XenTroubles;
+import io.systole.model.NodeName;
+import io.systole.pacemaker.tools.PacemakerTools;
+import io.systole.pacemaker.tools.ToolException;
+import java.io.IOException;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/// Tells all hosts what failed migrations have left on this one, and removes what may be removed. To be used by one thread.
+public final class DomainWatch {
+    private final Xl xl;
+    private final PacemakerTools tools;
+    private final Supplier<Element> document;
+    private final InstantSource clock;
+    private final Consumer<String> log;
+    private final LookSchedule schedule = new LookSchedule();
+    private final String run = Long.toHexString(new Random().nextLong());
+    private List<String> logged = List.of();
+
+    public DomainWatch(
+            PacemakerTools tools,
+            Supplier<Element> document,
+            InstantSource clock,
+            Consumer<String> log) {
+        this(Xl.ofThisHost(), tools, document, clock, log);
+    }
+
+    DomainWatch(
+            Xl xl,
+            PacemakerTools tools,
+            Supplier<Element> document,
+            InstantSource clock,
+            Consumer<String> log) {
+        this.xl = xl;
+        this.tools = tools;
+        this.document = document;
+        this.clock = clock;
+        this.log = log;
+    }
+
+    /// To be called every second while the document is up to date.
+    public void update(NodeName thisHost) {
+        Instant began = clock.instant();
+        if (!schedule.isDue(document.get(), began)) return;
+        var news = new ArrayList<String>();
+        List<Sighting> all = List.of();
+        try {
+            all = look(thisHost);
+            for (Sighting sighting : all)
+                if (thisHost.isSame(sighting.host().value()) && sighting.domain().isInTransit())
+                    news.addAll(handle(sighting, all));
+        } catch (IOException blind) {
+            news.add(
+                    "Xen's domains can't be listed (%s), so leftovers of failed migrations are not seen on this host. If it runs Xen, check `xl list` and `systemctl status systole-xen.socket`."
+                            .formatted(blind.getMessage()));
+        } catch (ToolException unheard) {
+            news.add("The other hosts can't be told of Xen's domains: " + unheard.getMessage());
+        }
+        news.stream().filter(it -> !logged.contains(it)).distinct().forEach(log);
+        logged = news;
+        schedule.looked(began, clock.instant(), all);
+    }
+
+    /// @return what all hosts tell now
+    private List<Sighting> look(NodeName thisHost) throws IOException, ToolException {
+        // In this order: an answer must be newer than what it answers.
+        Map<String, String> texts = tools.attribute(SightingText.ATTRIBUTE);
+        List<Sighting> heard = SightingText.read(texts, clock.instant());
+        List<Sighting> own = sightings(thisHost, heard);
+        String text = SightingText.write(own, clock.instant());
+        if (!text.equals(texts.getOrDefault(thisHost.value(), "")))
+            tools.setPrivateAttribute(SightingText.ATTRIBUTE, text);
+        var all = new ArrayList<>(own);
+        heard.stream().filter(it -> !thisHost.isSame(it.host().value())).forEach(all::add);
+        return all;
+    }
+
+    private List<Sighting> sightings(NodeName thisHost, List<Sighting> heard) throws IOException {
+        Element before = document.get();
+        List<Domain> domains = xl.list();
+        Element after = document.get();
+        if (heard.isEmpty() && domains.stream().noneMatch(Domain::isInTransit)) return List.of();
+        var resources = GuestNames.on(thisHost, new XenResources(after, clock.instant()));
+        // What is first seen during a migration belongs to it.
+        return Sightings.of(thisHost, heard, domains, resources, run).stream()
+                .filter(it ->
+                        heard.contains(it)
+                                || !(XenResources.isMigrating(before, it.resource())
+                                        || XenResources.isMigrating(after, it.resource())))
+                .toList();
+    }
+
+    /// @return what is to be logged
+    private List<String> handle(Sighting own, List<Sighting> all) {
+        var cluster = new XenResources(document.get(), clock.instant());
+        if (own.domain().isCopy()
+                && Removal.of(own, all, cluster) instanceof Removal.Allowed(var runsOn))
+            return List.of(remove(own, runsOn));
+        return XenTroubles.of(all, cluster).stream()
+                .filter(it -> it.host().equals(own.host()) && it.resource().equals(own.resource()))
+                .map(DomainTrouble::sentence)
+                .toList();
+    }
+
+    private String remove(Sighting copy, NodeName runsOn) {
+        Domain domain = copy.domain();
+        try {
+            xl.destroy(domain);
+            return "Removed the domain %s (id %d), which a failed migration had left. %s runs on %s."
+                    .formatted(domain.name(), domain.id(), copy.resource(), runsOn);
+        } catch (IOException refused) {
+            return "The domain %s (id %d), which a failed migration has left, can't be removed: %s. `systole status` has the command to try by hand."
+                    .formatted(domain.name(), domain.id(), refused.getMessage());
+        }
+    }
+}

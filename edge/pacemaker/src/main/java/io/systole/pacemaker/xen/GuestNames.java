@@ -1,0 +1,43 @@
+package io.systole.pacemaker.xen;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.systole.control.xen.XenResources;
+import io.systole.model.NodeName;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+
+/// Names guests as the agent does: by the parameter `name`, else by their configuration file, else like the resource.
+final class GuestNames {
+    private static final Pattern NAME =
+            Pattern.compile("(?m)^\\h*name\\h*=\\h*[\"']?([^\\s%\"']+)[\"']?$");
+
+    private GuestNames() {}
+
+    /// The resources by the names of their guests.
+    static Map<String, String> on(NodeName host, XenResources cluster) {
+        var resources = new TreeMap<String, String>();
+        for (String resource : cluster.names()) {
+            Map<String, String> parameters = cluster.parameters(resource, host);
+            String name = parameters.getOrDefault("name", "");
+            if (name.isEmpty()) name = in(parameters.getOrDefault("xmfile", "")).orElse(resource);
+            resources.put(name, resource);
+        }
+        return resources;
+    }
+
+    private static Optional<String> in(String file) {
+        try {
+            var name = NAME.matcher(new String(Files.readAllBytes(Path.of(file)), UTF_8));
+            return name.find() ? Optional.of(name.group(1)) : Optional.empty();
+        } catch (IOException | InvalidPathException unreadable) {
+            return Optional.empty();
+        }
+    }
+}

@@ -1,0 +1,81 @@
+package io.systole.pacemaker.xen;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.systole.control.xen.Domain;
+import io.systole.control.xen.Domain.State;
+import java.io.IOException;
+import java.net.UnixDomainSocketAddress;
+import java.nio.channels.Channels;
+import java.nio.channels.SocketChannel;
+import java.util.List;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+
+/// Xen's command. Only root may use it, so the script `xen-domains` of the package runs it for us.
+final class Xl {
+    private static final String SOCKET = "/run/systole-xen.sock";
+    private static final Pattern ROW =
+            Pattern.compile(
+                    "(?m)^(\\S+) +(\\d{1,9}) +\\d+ +\\d+ +([-r][-b][-p][-s]\\S[-d]) +[\\d.]+$");
+
+    /// Takes a request of one line, and returns all that the script writes.
+    @FunctionalInterface
+    interface Script {
+        String ask(String request) throws IOException;
+    }
+
+    private final Script script;
+
+    Xl(Script script) {
+        this.script = script;
+    }
+
+    /// systemd ends a script that hangs.
+    static Xl ofThisHost() {
+        return new Xl(request -> {
+            try (var socket = SocketChannel.open(UnixDomainSocketAddress.of(SOCKET))) {
+                Channels.newOutputStream(socket).write((request + "\n").getBytes(UTF_8));
+                return new String(Channels.newInputStream(socket).readAllBytes(), UTF_8);
+            }
+        });
+    }
+
+    List<Domain> list() throws IOException {
+        String[] parts = ask("list").split("(?m)^--$", -1);
+        if (parts.length != 3 || !ROW.matcher(parts[1]).find())
+            throw new IOException("`xl list` answers in an unknown form");
+        // Without the id of each process, which could be taken for that of a domain.
+        List<String> sent =
+                List.of((parts[0] + parts[2]).replaceAll("(?m)^(\\d+ |ok$)", "").split("\\s+"));
+        return ROW.matcher(parts[1]).results().map(row -> domain(row, sent)).toList();
+    }
+
+    /// @param sent the words in the command lines of all senders
+    private static Domain domain(MatchResult row, List<String> sent) {
+        String name = row.group(1);
+        String id = row.group(2);
+        boolean isSent =
+                sent.contains(id) || sent.contains(name) || sent.contains(Domain.guest(name));
+        return new Domain(name, Integer.parseInt(id), state(row.group(3)), isSent);
+    }
+
+    /// The columns: running, blocked, paused, shut down, the reason for that, dying.
+    private static State state(String flags) {
+        if (flags.endsWith("----")) return State.RUNNING;
+        if (flags.endsWith("p---")) return State.PAUSED;
+        return flags.endsWith("ss-") ? State.SUSPENDED : State.ENDED;
+    }
+
+    /// By its id: a retry may have given the name to another domain.
+    void destroy(Domain leftover) throws IOException {
+        ask("destroy " + leftover.id() + " " + leftover.name());
+    }
+
+    private String ask(String request) throws IOException {
+        String answer = script.ask(request).strip();
+        String last = answer.substring(answer.lastIndexOf('\n') + 1);
+        if (last.equals("ok")) return answer;
+        throw new IOException(last.matches("-*") ? "xl does not answer" : last);
+    }
+}

@@ -1,0 +1,253 @@
+package io.systole.pacemaker.xen;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.systole.cib.document.Element;
+import io.systole.cib.xml.XmlTreeReader;
+import io.systole.control.DomainTrouble;
+import io.systole.model.NodeName;
+import io.systole.pacemaker.tools.PacemakerTools;
+import io.systole.pacemaker.tools.Programs.Result;
+import java.io.IOException;
+import java.io.StringReader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// The resource `web`, which Xen calls `www`, has failed to migrate from xen1 to xen2. Nothing pending is recorded.
+class DomainWatchTest {
+    private static final String DOCUMENT =
+            """
+            <cib have-quorum='1'><configuration><crm_config/>
+            <nodes><node id='1' uname='xen1'/><node id='2' uname='xen2'/></nodes>
+            <resources><primitive id='web' class='ocf' provider='heartbeat' type='Xen'><operations/>
+            <instance_attributes id='p'><nvpair id='n' name='name' value='www'/></instance_attributes></primitive></resources>
+            <constraints/></configuration><status>
+            <node_state id='1' uname='xen1' in_ccm='true' crmd='online' join='member' expected='member'><lrm/></node_state>
+            <node_state id='2' uname='xen2' in_ccm='true' crmd='online' join='member' expected='member'/></status></cib>
+            """;
+    private static final String MIGRATION =
+            "<lrm><lrm_resources><lrm_resource id='web' class='ocf' provider='heartbeat' type='Xen'><lrm_rsc_op id='web_last_0' operation='migrate_to' interval='0' %s/></lrm_resource></lrm_resources></lrm>";
+    private static final String SENDER = "2231 /usr/lib/xen-4.17/bin/xl migrate www xen2\n";
+
+    private final Map<String, String> attribute = new TreeMap<>();
+    private final List<String> destroyed = new ArrayList<>();
+    private final List<String> log = new ArrayList<>();
+    private Element document = read(DOCUMENT);
+    private Instant now = Instant.parse("2026-01-01T00:00:00Z");
+    private final Host xen1 = new Host("xen1", row("www", 3, "-b----"));
+    private final Host xen2 = new Host("xen2", row("www--incoming", 7, "--p---"));
+
+    private final class Host {
+        final String name;
+        final PacemakerTools tools = new PacemakerTools((_, command) -> attrdUpdater(command));
+        final DomainWatch watch =
+                new DomainWatch(new Xl(this::script), tools, () -> document, () -> now, log::add);
+        String domains;
+        String senders = "";
+        String end = "ok\n";
+        int looks;
+
+        Host(String name, String domains) {
+            this.name = name;
+            this.domains = domains;
+        }
+
+        Result attrdUpdater(List<String> command) {
+            if (command.contains("--update")) attribute.put(name, command.getLast());
+            var answer = new StringBuilder("<pacemaker-result>");
+            attribute.forEach((host, value) ->
+                    answer.append("<attribute host='%s' value='%s'/>".formatted(host, value)));
+            return new Result(0, answer + "</pacemaker-result>", "");
+        }
+
+        String script(String request) {
+            if (!request.equals("list")) {
+                destroyed.add(name + " " + request);
+                domains = "";
+                return end;
+            }
+            looks++;
+            return senders
+                    + "--\nName                                        ID   Mem VCPUs\tState\tTime(s)\n"
+                    + row("Domain-0", 0, "r-----")
+                    + domains
+                    + "--\n"
+                    + end;
+        }
+    }
+
+    private static String row(String name, int id, String state) {
+        return "%-40s %5d   128     1     %s      12.3\n".formatted(name, id, state);
+    }
+
+    private static Element read(String text) {
+        return ((XmlTreeReader.Parsed.Tree) XmlTreeReader.parse(new StringReader(text), "a test"))
+                .root();
+    }
+
+    private void documentWith(String instead, String text) {
+        document = read(DOCUMENT.replace(instead, text));
+    }
+
+    private void pass(int seconds, Host... watching) {
+        for (int i = 0; i < seconds; i++) {
+            now = now.plusSeconds(1);
+            for (Host host : watching) host.watch.update(new NodeName(host.name));
+        }
+    }
+
+    private List<String> told() {
+        return new ReportedDomains(xen1.tools, () -> now)
+                .troubles(document).stream().map(DomainTrouble::sentence).toList();
+    }
+
+    private void assertKept(String... reasons) {
+        pass(5, xen2, xen1);
+        assertEquals(List.of(), destroyed);
+        List<String> told = told();
+        assertEquals(reasons.length, told.size(), told::toString);
+        for (int i = 0; i < reasons.length; i++)
+            assertTrue(told.get(i).contains(reasons[i]), told::toString);
+    }
+
+    private void assertRemoved() {
+        pass(70, xen2, xen1);
+        assertEquals(List.of("xen2 destroy 7 www--incoming"), destroyed);
+        assertEquals(Map.of("xen1", "", "xen2", ""), attribute);
+    }
+
+    @Test
+    void aLeftoverIsRemovedOnlyAfterTheHostOfTheGuestHasAnswered() {
+        pass(70, xen2);
+        assertEquals(List.of(), destroyed);
+        assertEquals(told(), log);
+        assertTrue(log.getFirst().endsWith("on xen2: xl destroy www--incoming"), log::toString);
+        assertRemoved();
+    }
+
+    @Test
+    void anAnswerHoldsNeitherForTheDomainOfARetryNorAfterAReboot() {
+        pass(1, xen2, xen1);
+        var rebooted = new Host("xen2", xen2.domains);
+        xen2.domains = row("www--incoming", 8, "--p---");
+        pass(5, xen2);
+        pass(5, rebooted);
+        assertEquals(List.of(), destroyed);
+    }
+
+    @Test
+    void aMigrationThatTheClusterDoesNotRecordIsLeftAlone() {
+        xen1.senders = SENDER;
+        assertKept();
+        xen1.senders = SENDER.replace("www", "3");
+        assertKept();
+        xen1.senders = SENDER.replace("www", "www2").replace("2231", "3");
+        assertRemoved();
+    }
+
+    @Test
+    void nothingIsRemovedWhileARetryIsPending() {
+        pass(1, xen2, xen1);
+        documentWith("<lrm/>", MIGRATION.formatted("op-status='-1' rc-code='193' call-id='-1'"));
+        assertKept();
+    }
+
+    @Test
+    void theLeftoverOfAGuestThatStandsStillStaysUntilItRuns() {
+        xen1.domains = row("www", 3, "---ss-");
+        assertKept("web is suspended on xen1", "Keep it while web stands still");
+        xen1.domains = row("www", 3, "--p---");
+        assertKept("Keep it while web stands still");
+        xen1.domains = row("www", 3, "------");
+        assertRemoved();
+    }
+
+    @Test
+    void whatHasMigratedAwayIsRemovedOnlyIfTheGuestHasArrivedAndItsSenderIsGone() {
+        xen1.domains = row("www--migratedaway", 3, "---ss-");
+        assertKept("keeps it until", "keeps it until");
+        xen2.domains = row("www", 7, "r-----");
+        xen1.senders = SENDER;
+        assertKept();
+        xen1.senders = "";
+        pass(5, xen1, xen2);
+        assertEquals(List.of("xen1 destroy 3 www--migratedaway"), destroyed);
+    }
+
+    @Test
+    void aLeftoverBesideItsGuestStays() {
+        xen2.domains += xen1.domains;
+        xen1.domains = "";
+        assertKept("on the same host");
+    }
+
+    @Test
+    void whatTheClusterMayNotTouchIsOnlyNamed() {
+        documentWith(
+                "<crm_config/>",
+                "<crm_config><cluster_property_set id='o'><nvpair id='m' name='maintenance-mode' value='true'/></cluster_property_set></crm_config>");
+        assertKept("in maintenance");
+        documentWith(
+                "<operations/>",
+                "<meta_attributes id='o'><nvpair id='m' name='is-managed' value='false'/></meta_attributes>");
+        assertKept("unmanaged");
+        documentWith(
+                "uname='xen2'/>",
+                "uname='xen2'><instance_attributes id='o'><nvpair id='m' name='maintenance' value='true'/></instance_attributes></node>");
+        assertKept("in maintenance");
+        documentWith("have-quorum='1'", "have-quorum='0'");
+        assertKept("without quorum");
+    }
+
+    @Test
+    void theAnswerOfALostHostProvesNothing() {
+        documentWith("'xen1' in_ccm='true'", "'xen1' in_ccm='false'");
+        assertKept("keeps it until");
+    }
+
+    @Test
+    void onlyGuestsThatAResourceNamesAreOurs(@TempDir Path folder) throws IOException {
+        Path file = Files.writeString(folder.resolve("web.cfg"), "name = 'other'\n");
+        documentWith("name='name' value='www'", "name='xmfile' value='" + file + "'");
+        assertKept();
+        Files.writeString(file, "# name = 'other'\nname = \"www\"\n");
+        assertRemoved();
+    }
+
+    @Test
+    void whatAnEndedDaemonHasToldIsForgotten() {
+        pass(1, xen2);
+        assertEquals(1, told().size());
+        pass(400);
+        assertEquals(List.of(), told());
+    }
+
+    @Test
+    void xenIsAskedSeldomAtRestOftenAfterAFailureAndNeverWithoutItsResources() {
+        documentWith("'Xen'", "'Dummy'");
+        pass(120, xen1);
+        assertEquals(0, xen1.looks);
+        document = read(DOCUMENT);
+        pass(120, xen1);
+        assertEquals(2, xen1.looks);
+        documentWith("<lrm/>", MIGRATION.formatted("op-status='0' rc-code='1' call-id='9'"));
+        pass(5, xen1);
+        assertEquals(7, xen1.looks);
+    }
+
+    @Test
+    void aFailingXlProvesNothingAndIsLoggedOnce() {
+        xen1.end = "libxl_list_domain failed.\n";
+        pass(130, xen2, xen1);
+        assertEquals(List.of(), destroyed);
+        assertEquals(1, log.stream().filter(it -> it.contains("libxl_list_domain")).count());
+    }
+}
