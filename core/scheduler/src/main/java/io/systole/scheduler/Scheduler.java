@@ -10,9 +10,11 @@ import io.systole.scheduler.explain.Explanation;
 import io.systole.scheduler.fencing.FencingActions;
 import io.systole.scheduler.fencing.FencingPlanner;
 import io.systole.scheduler.graph.GraphWriter;
+import io.systole.scheduler.hold.PostponedRecoveries;
 import io.systole.scheduler.inventory.Inventory;
 import io.systole.scheduler.migration.MigrationHistoryCleanup;
 import io.systole.scheduler.migration.MigrationTimeout;
+import io.systole.scheduler.need.Needs;
 import io.systole.scheduler.notification.Notifications;
 import io.systole.scheduler.observe.Observation;
 import io.systole.scheduler.operation.AccompanyingActions;
@@ -41,6 +43,7 @@ import io.systole.scheduler.situation.RecoveryNeed;
 import io.systole.scheduler.situation.Situation;
 import io.systole.transition.TransitionGraph;
 import java.time.Instant;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 
@@ -108,12 +111,13 @@ public final class Scheduler {
                         settled.analysis()::stuckActions));
     }
 
-    /// Leaves out the actions that could never begin: even with holds, some may remain.
+    /// Leaves out the actions that could never begin, or must not yet: even with holds, some may remain.
     private static CandidatePlan withoutStuckActions(
             CandidatePlan candidate, Situation situation, Constraints constraints, Drift drift) {
-        var stuckActions = candidate.analysis().stuckActions();
-        if (stuckActions.isEmpty()) return candidate;
-        var plan = candidate.plan().without(stuckActions);
+        var left = new LinkedHashSet<>(candidate.analysis().stuckActions());
+        left.addAll(PostponedRecoveries.of(candidate.plan(), new Needs(constraints)));
+        if (left.isEmpty()) return candidate;
+        var plan = candidate.plan().without(left);
         return new CandidatePlan(
                 candidate.assignment(),
                 plan,

@@ -44,7 +44,7 @@ public final class HoldPlanner {
         var review =
                 new PlanReview(situation, constraints, running, shutdowns, assignment, analysis);
         var holds = new ArrayList<>(new EvacuationBeforeRecovery(review).holds());
-        var bans = new ArrayList<>(IncompleteInstances.bans(review, needs));
+        var bans = new ArrayList<>(UnreadyTargets.bans(review, needs));
         var rules = rules(review);
         for (Interruption interruption : analysis.interruptions()) {
 

@@ -13,4 +13,8 @@ public record Need(
         ORDERING,
         COLOCATION
     }
+
+    public boolean includes(Resource part) {
+        return resource == part || resource.isAncestorOf(part);
+    }
 }

@@ -236,6 +236,19 @@ final class DependencyOrders {
                 flags.has(OrderFlag.PULLS_FIRST) ? flags.with(OrderFlag.LEAVES_FIRST) : flags;
         boolean startsAfterOthers = startsAfterOthers(supplier, arriving);
         for (Primitive server : leaving) {
+            // A failed instance can't be held, so what stays on top of it restarts, and then uses
+            // another.
+            boolean restarts =
+                    servedBy == ServedBy.OTHER_NODES
+                            && minimum == null
+                            && pair.force() == Force.MANDATORY_INVERSE
+                            && situation.of(server).failed()
+                            && isOn(runs, assignment.node(runs).orElseThrow());
+            if (restarts)
+                order(
+                        new Event(server, supplier.task()),
+                        new Event(runs, dependant.task().inverse().orElseThrow()),
+                        OrderFlags.of(OrderFlag.PLAIN, OrderFlag.PULLS_THEN));
             boolean servesOnTarget =
                     startsAfterOthers
                             || (arriving.contains(server) && !handover.startsBeforeStop(server));

@@ -3,7 +3,6 @@ package io.systole.scheduler.ordering;
 import io.systole.model.Task;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
-import io.systole.scheduler.need.Need;
 import io.systole.scheduler.need.Needs;
 import io.systole.scheduler.plan.Action;
 import io.systole.scheduler.plan.OrderFlag;
@@ -30,13 +29,8 @@ final class ProbesOfUsers {
         for (Action probe : draft.actions())
             if (probe.isProbe() && probe.resource().orElse(null) instanceof Primitive user)
                 for (Action end : probe.node().map(ends::get).orElse(List.of()))
-                    if (needs.of(user).stream().anyMatch(need -> concerns(end, need)))
+                    if (needs.of(user).stream()
+                            .anyMatch(need -> end.resource().filter(need::includes).isPresent()))
                         draft.relate(probe, end, OrderFlag.PLAIN, OrderFlag.YIELDS);
-    }
-
-    private static boolean concerns(Action end, Need need) {
-        return end.resource()
-                .filter(it -> it == need.resource() || need.resource().isAncestorOf(it))
-                .isPresent();
     }
 }
