@@ -57,6 +57,7 @@
     <picocli.version>4.7.7</picocli.version>
     <aalto.version>1.3.4</aalto.version>
     <commons-compress.version>1.28.0</commons-compress.version>
+    <xz.version>1.12</xz.version>
     <jline.version>4.6.0</jline.version>
     <javalin.version>7.2.3</javalin.version>
     <jetty.version>12.1.12</jetty.version>
@@ -173,6 +174,11 @@
         <groupId>org.apache.commons</groupId>
         <artifactId>commons-compress</artifactId>
         <version>${commons-compress.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.tukaani</groupId>
+        <artifactId>xz</artifactId>
+        <version>${xz.version}</version>
       </dependency>
       <dependency>
         <groupId>org.jline</groupId>

@@ -1,5 +1,6 @@
 package io.systole.schedulerd;
 
+import java.time.ZoneId;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
@@ -81,7 +82,7 @@ final class PacemakerLog {
         var line =
                 "%s %s pacemaker-schedulerd[%d] (systole) \t%s: %s%n"
                         .formatted(
-                                TIME.format(LocalDateTime.now()),
+                                TIME.format(LocalDateTime.now(ZoneId.systemDefault())),
                                 host,
                                 process,
                                 severity,

@@ -57,7 +57,7 @@ final class SchedulerDaemon {
             NodeAttributes attributes,
             PacemakerTools tools) {
         this.log = log;
-        this.watchdog = new Watchdog(settings.detector(), this::endAtOnce);
+        this.watchdog = new Watchdog(settings.standstill(), this::endAtOnce);
         this.decider =
                 new Decider(settings, clock, log, scheduling, tools.installedVersion(), attributes);
         this.recheck = new RecheckTimer(tools, attributes, clock);

@@ -18,7 +18,7 @@ record Settings(
         Path inputs,
         Path simulator,
         Duration calculation,
-        Duration detector) {
+        Duration standstill) {
     /// The controller waits for two minutes; after that Pacemaker ends on its host.
     private static final Duration CALCULATION = Duration.ofSeconds(60);
 
@@ -26,7 +26,7 @@ record Settings(
 
     /// The same beside a cluster, under another name and with another folder for inputs.
     Settings forPractice(String otherService, Path otherInputs) {
-        return new Settings(otherService, transport, otherInputs, simulator, calculation, detector);
+        return new Settings(otherService, transport, otherInputs, simulator, calculation, standstill);
     }
 
     /// As Pacemaker starts its scheduler.

@@ -21,7 +21,7 @@ final class Watchdog {
     Watchdog(Duration limit, Runnable end) {
         this.limit = limit;
         this.end = end;
-        timer.scheduleWithFixedDelay(() -> {}, 10, 10, TimeUnit.SECONDS);
+        var _ = timer.scheduleWithFixedDelay(() -> {}, 10, 10, TimeUnit.SECONDS);
     }
 
     void watch(Runnable task) {

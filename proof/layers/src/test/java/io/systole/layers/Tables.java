@@ -148,9 +148,10 @@ final class Tables {
                             "cli",
                             """
                             render      |
+                            files       |
                             conformance |
                             dev         | render
-                            command     | render conformance dev
+                            command     | render files conformance dev
                             live        | render command
                             .       | *
                             """));
@@ -176,7 +177,7 @@ final class Tables {
                     """
                     cib.xml        | simulator control rehearsal pacemaker http schedulerd cli
                     cib.check      | simulator control http schedulerd operator cli
-                    cib.patch      | control pacemaker http operator
+                    cib.patch      | control pacemaker http operator cli
                     transition.xml | simulator pacemaker schedulerd cli
                     """);
 

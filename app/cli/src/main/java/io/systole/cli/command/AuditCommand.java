@@ -64,7 +64,7 @@ public final class AuditCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         CommandLine line = command.commandLine();
-        var document = Documents.read(file.given().orElseThrow());
+        var document = Documents.read(file.given().orElseThrow(), line.getErr());
         var errors =
                 DocumentChecks.check(document.cib(), document.title()).stream()
                         .filter(Problem::isError)

@@ -33,7 +33,7 @@ final class DevDocument {
         var cib =
                 options.file
                         .given()
-                        .map(name -> read(Documents.read(name)))
+                        .map(name -> read(Documents.read(name, options.command().commandLine().getErr())))
                         .orElseGet(() -> read(example()));
         if (cib.configuration().nodes().isEmpty()) {
             throw new Failure(

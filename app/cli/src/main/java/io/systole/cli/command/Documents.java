@@ -1,5 +1,14 @@
 package io.systole.cli.command;
 
+import io.systole.cli.files.Excerpt;
+import io.systole.cli.files.OtherText;
+import io.systole.cib.xml.XmlTreeReader;
+import io.systole.cli.files.Found;
+import io.systole.model.Limits;
+import java.io.PrintWriter;
+import io.systole.cli.files.NewestDocument;
+import java.io.BufferedInputStream;
+import io.systole.cli.files.Format;
 import io.systole.cib.Cib;
 import io.systole.cib.Problem;
 import io.systole.cib.check.DocumentChecks;
@@ -23,8 +32,7 @@ import java.util.stream.Collectors;
 import java.util.zip.GZIPInputStream;
 import org.apache.commons.compress.compressors.bzip2.BZip2CompressorInputStream;
 
-/// Reads and writes documents: plain, compressed by gzip or bzip2 (as the scheduler's archive has them), from a file or
-/// from standard input.
+/// Reads the one document that a command works with, from a file, a folder or standard input, and writes documents.
 public final class Documents {
     /// Stands for standard input.
     public static final String STANDARD_INPUT = "-";
@@ -36,89 +44,57 @@ public final class Documents {
     public record Document(String name, String title, Cib cib) {}
 
     /// Reads a document that can be worked with. One that can't is refused with all that is wrong with it.
-    public static Document read(String name) {
-        String title = name.equals(STANDARD_INPUT) ? "standard input" : name;
-        byte[] text = text(name, title);
-        return switch (CibReader.read(new ByteArrayInputStream(text), title)) {
-            case ReadResult.Read(var cib) -> new Document(name, title, cib);
-            case ReadResult.Refused(var first) -> {
-                var all = DocumentChecks.check(new ByteArrayInputStream(text), title);
-                throw new Failure(Failure.CONFIGURATION, tell(all.isEmpty() ? first : all));
-            }
-        };
-    }
+    ///
+/// @param notes is told what was chosen or passed over
+public static Document read(String name, PrintWriter notes) {
+var limits = Limits.ofDocuments(Runtime.getRuntime().maxMemory());
+try { var text = find(name, limits, notes); return new Document(name, text.name(), parse(text, limits, notes));
+} catch (InvalidPathException _) { throw new Failure(Failure.NO_INPUT, name + ": this is no file name");
+} catch (OutOfMemoryError _) {
+// Headers of archives may ask for any amount.
+throw new Failure(Failure.NO_INPUT, name + ": it is too large for the memory. " + limits.advice());
+} finally { notes.flush(); } }
 
-    public static String tell(List<Problem> problems) {
+private static Found.Text find(String name, Limits limits, PrintWriter notes) {
+if (name.isEmpty()) throw new Failure(Failure.NO_INPUT, "The file name is empty.");
+var newest = new NewestDocument();
+boolean isPiped = name.equals(STANDARD_INPUT);
+String title = isPiped ? "standard input" : Path.of(name).toString();
+if (isPiped) newest.within(limits).search(System.in, title); else newest.within(limits).search(Path.of(name));
+var troubles = newest.unreadable().stream().map(it -> it.name() + ": " + it.why()).toList();
+String none = title + ": there is no cib.xml and no pe-input file in this folder or archive." + " Make one on a host of the cluster: cibadmin --query > cib.xml";
+var text = newest.text().orElseThrow(() -> new Failure(Failure.NO_INPUT, troubles.isEmpty() ? none : String.join("\n", troubles)));
+troubles.forEach(notes::println);
+if (!text.name().equals(title)) notes.println("Reading " + text.name() + (isPiped ? "" : " (for another one, give its path in this form)"));
+return text; }
+
+private static Cib parse(Found.Text text, Limits limits, PrintWriter notes) {
+var parsed = XmlTreeReader.parse(new ByteArrayInputStream(text.bytes()), text.name(), limits);
+if (parsed instanceof XmlTreeReader.Parsed.Tree(var root) && CibReader.refusals(root, text.name()).isEmpty()) return CibReader.understand(root);
+var other = OtherText.recognise(text);
+if (other.isPresent()) throw new Failure(Failure.CONFIGURATION, other.get().toString());
+return switch (parsed) {
+case XmlTreeReader.Parsed.Tree(var root) -> throw new Failure(Failure.CONFIGURATION, tell(DocumentChecks.check(root, text.name())));
+case XmlTreeReader.Parsed.Broken(var problem) -> {
+var excerpt = Excerpt.of(text.bytes()).orElseThrow(() -> new Failure(Failure.CONFIGURATION, problem.toString()));
+notes.printf("%s: reading lines %d to %d, without the text around them%n", text.name(), excerpt.firstLine(), excerpt.lastLine());
+yield parse(new Found.Text(text.name(), excerpt.bytes()), limits, notes); } }; }
+
+public static String tell(List<Problem> problems) {
         return problems.stream().map(Problem::toString).collect(Collectors.joining("\n"));
     }
 
-    private static byte[] text(String name, String title) {
-        try {
-            byte[] written = written(name);
-            refuseOtherCompression(written, title);
-            return unpacked(written);
-        } catch (NoSuchFileException _) {
-            throw new Failure(Failure.NO_INPUT, title + ": there is no such file");
-        } catch (AccessDeniedException _) {
-            throw new Failure(Failure.NO_INPUT, title + ": we may not read it");
-        } catch (InvalidPathException _) {
-            throw new Failure(Failure.NO_INPUT, title + ": this is no file name");
-        } catch (IOException wrong) {
-            throw new Failure(
-                    Failure.NO_INPUT, title + ": can't be read (" + wrong.getMessage() + ")");
-        }
-    }
+    /// Whether the document is packed, or only a part of the file or folder: writing it back would destroy the rest.
+static boolean isWrapped(Path file) {
+if (Files.isDirectory(file)) return true;
+try (var in = new BufferedInputStream(Files.newInputStream(file))) {
+if (Format.of(in) != Format.PLAIN) return true;
+var limits = Limits.ofDocuments(Runtime.getRuntime().maxMemory());
+byte[] text = in.readNBytes(limits.bytes());
+return Excerpt.of(text).isPresent() && XmlTreeReader.parse(new ByteArrayInputStream(text), "", limits) instanceof XmlTreeReader.Parsed.Broken;
+} catch (IOException _) { return false; } }
 
-    private static byte[] written(String name) throws IOException {
-        if (name.equals(STANDARD_INPUT)) return System.in.readAllBytes();
-        var path = Path.of(name);
-        if (Files.isDirectory(path)) throw new IOException("it is a folder");
-        return Files.readAllBytes(path);
-    }
-
-    /// Compressed documents are known by their first bytes, whatever they are called.
-    private static byte[] unpacked(byte[] written) throws IOException {
-        if (!isBzip2(written) && !isGzip(written)) return written;
-        var packed = new ByteArrayInputStream(written);
-        try (InputStream in =
-                isGzip(written)
-                        ? new GZIPInputStream(packed)
-                        : new BZip2CompressorInputStream(packed, true)) {
-            return in.readAllBytes();
-        }
-    }
-
-    private static void refuseOtherCompression(byte[] written, String title) {
-        for (var packer : Map.of("xz", "FD377A58", "zstd", "28B52FFD").entrySet()) {
-            byte[] mark = HexFormat.of().parseHex(packer.getValue());
-            if (written.length > mark.length
-                    && Arrays.equals(written, 0, mark.length, mark, 0, mark.length))
-                throw new Failure(
-                        Failure.NO_INPUT,
-                        "%s: it is compressed by %s, which we don't read. Unpack it first (%s -d)"
-                                .formatted(title, packer.getKey(), packer.getKey()));
-        }
-    }
-
-    /// Whether the file holds a packed document, which we read and do not write.
-    static boolean isPacked(Path file) {
-        try (InputStream in = Files.newInputStream(file)) {
-            byte[] start = in.readNBytes(3);
-            return isBzip2(start) || isGzip(start);
-        } catch (IOException _) {
-            return false;
-        }
-    }
-
-    private static boolean isBzip2(byte[] start) {
-        return start.length >= 3 && start[0] == 'B' && start[1] == 'Z' && start[2] == 'h';
-    }
-
-    private static boolean isGzip(byte[] start) {
-        return start.length >= 2 && (start[0] & 0xFF) == 0x1F && (start[1] & 0xFF) == 0x8B;
-    }
-
-    static void write(Path file, Element root) {
+static void write(Path file, Element root) {
         write(file, CibWriter.write(root));
     }
 

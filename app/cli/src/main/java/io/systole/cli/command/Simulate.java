@@ -46,7 +46,7 @@ public final class Simulate implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        var document = Documents.read(options.documentName());
+        var document = Documents.read(options.documentName(), command.commandLine().getErr());
         var request = options.request(document.cib(), Instant.now(), this::warn);
         var problems = DocumentProblems.find(document, options);
         DocumentProblems.tell(document, problems, options, this::warn);

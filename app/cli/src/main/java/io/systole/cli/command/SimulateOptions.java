@@ -27,7 +27,7 @@ final class SimulateOptions {
                     "0..1",
                     String.class,
                     "FILE",
-                    "The document: as `cibadmin -Q` prints it, or a pe-input-*.bz2; - for standard input.");
+                    "The document: as `cibadmin -Q` prints it, a pe-input-*.bz2, or a folder, crm_report or sosreport that holds one; - for standard input.");
 
     final Value<String> xmlFile = options.named("-x", "--xml-file").text("FILE", "The same.");
 
@@ -111,10 +111,10 @@ final class SimulateOptions {
             throw new Failure(
                     Failure.USAGE, "-X writes back to the file, and standard input is none.");
         }
-        if (inPlace.isGiven() && Documents.isPacked(Path.of(given.getFirst()))) {
+        if (inPlace.isGiven() && Documents.isWrapped(Path.of(given.getFirst()))) {
             throw new Failure(
                     Failure.USAGE,
-                    "-X writes back to the file, and this one is compressed. Unpack it first.");
+                    "-X writes back to the file, and this one is compressed, or holds more than the document. Save to another file with -O.");
         }
         return given.getFirst();
     }

@@ -407,11 +407,11 @@ class SimulateTest {
 
     @Test
     void otherCompressionIsCalledByItsName() throws IOException {
-        Path packed = folder.resolve("cib.xml.xz");
-        Files.write(packed, new byte[] {(byte) 0xFD, '7', 'z', 'X', 'Z', 0, 0, 4});
+        Path packed = folder.resolve("cib.xml.zst");
+        Files.write(packed, new byte[] {0x28, (byte) 0xB5, 0x2F, (byte) 0xFD, 0, 0, 4});
         var answer = run("simulate", packed.toString());
         assertEquals(66, answer.exitCode());
-        assertTrue(answer.err().contains("compressed by xz"), answer.err());
+        assertTrue(answer.err().contains("compressed by zstd"), answer.err());
     }
 
     @Test

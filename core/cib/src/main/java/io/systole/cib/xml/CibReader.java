@@ -24,9 +24,7 @@ public final class CibReader {
         return result(XmlTreeReader.parse(in, fileName), fileName);
     }
 
-    public static ReadResult read(InputStream in, String fileName, Limits limits) {
-        return result(XmlTreeReader.parse(in, fileName, limits), fileName);
-    }
+    
 
     public static ReadResult read(Reader in, String fileName) {
         return result(XmlTreeReader.parse(in, fileName), fileName);

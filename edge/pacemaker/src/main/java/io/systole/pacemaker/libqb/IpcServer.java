@@ -23,8 +23,11 @@ import org.jspecify.annotations.Nullable;
 public final class IpcServer {
     /// How messages travel, with libqb's own numbers.
     public enum Transport {
-        SOCKET,
-        SHARED_MEMORY
+        SOCKET(0), SHARED_MEMORY(1);
+
+private final int number;
+
+Transport(int number) { this.number = number; }
     }
 
     /// What is called for each message. An exception ends the server: [#run] throws it.
@@ -75,7 +78,7 @@ public final class IpcServer {
                             CREATE.invokeExact(
                                     arena.allocateFrom(name),
                                     0,
-                                    transport.ordinal(),
+                                    transport.number,
                                     serviceHandlers());
             if (service.equals(MemorySegment.NULL))
                 throw new IpcException("libqb refused to create the service " + name);

@@ -101,7 +101,7 @@ class MessagesTest {
         long seed = Long.getLong("systole.random.seed", new Random().nextLong());
         var random = new Random(seed);
         for (int i = 0; i < 20_000; i++) {
-            Layout layout = Layout.values()[random.nextInt(2)];
+            Layout layout = random.nextBoolean() ? Layout.UNTIL_3_0_0 : Layout.FROM_3_0_1;
             String text = "<a>%s</a>".formatted("x".repeat(random.nextInt(300)));
             byte[] frame =
                     MessageWriter.event(layout, i, text, random.nextInt(100, 1000)).getFirst();
