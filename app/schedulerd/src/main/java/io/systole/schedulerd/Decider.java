@@ -1,5 +1,7 @@
 package io.systole.schedulerd;
 
+import java.util.Comparator;
+import io.systole.scheduler.check.Breach;
 import io.systole.cib.Cib;
 import io.systole.cib.Problem;
 import io.systole.cib.document.Element;
@@ -64,6 +66,7 @@ final class Decider {
     private final StockScheduler stock;
     private final Optional<PacemakerVersion> installed;
     private final ConfigurationProblems problems;
+private Optional<String> accepted = Optional.empty();
     private final ExecutorService worker =
             Executors.newSingleThreadExecutor(task ->
                     Thread.ofPlatform()
@@ -172,7 +175,8 @@ final class Decider {
                         document, installed.orElseGet(() -> CibReader.pacemakerOf(document)));
         Policy policy = Scheduler.policyOf(cib, now).orElse(Policy.PACEMAKER);
         var decision = scheduling.decide(cib, now, policy, transition, question.version());
-        Series series = seriesOf(decision.graph(), problems.check(document));
+        logAccepted(words(decision.accepted()));
+Series series = seriesOf(decision.graph(), problems.check(document));
         return new Decision(
                 transition,
                 GraphXml.write(decision.graph()),
@@ -182,15 +186,21 @@ final class Decider {
                 decision.schedule().explanation().summary().tell(),
                 decision.graph().hasWork()
                         ? Optional.empty()
-                        : Optional.of(decision.schedule().impact().stays()),
-                Optional.empty(),
+                        : Optional.of(decision.schedule().impact().stays()), words(decision.prevented()).map(it -> new SchedulerNotice(Kind.INCOMPLETE, it)),
                 decision.graph()
                         .header("recheck-by")
                         .filter(_ -> policy == Policy.CONTINUITY)
                         .map(seconds -> Instant.ofEpochSecond(Long.parseLong(seconds))));
     }
 
-    private static Series seriesOf(TransitionGraph graph, Series ofConfiguration) {
+    /// One stands for all, the same in each plan.
+private static Optional<String> words(List<Breach> breaches) { return breaches.stream().map(Breach::words).min(Comparator.naturalOrder()); }
+
+private void logAccepted(Optional<String> breach) {
+if (breach.isPresent() && !breach.equals(accepted)) log.warning("The plan check lets a step pass because a recovery needs it: " + breach.get() + ".");
+accepted = breach; }
+
+private static Series seriesOf(TransitionGraph graph, Series ofConfiguration) {
         boolean fences = graph.steps().stream().anyMatch(Step::isFencing);
         return fences && ofConfiguration == Series.INPUT ? Series.WARNING : ofConfiguration;
     }

@@ -96,7 +96,8 @@ public record Snapshot(
     }
 
     private Policy policy(Cib cib) {
-        return choice.apply(Scheduler.policyOf(cib, now));
+        if (SchedulerNotice.in(document).stream().anyMatch(SchedulerNotice::isStockDeciding)) return Policy.PACEMAKER;
+return choice.apply(Scheduler.policyOf(cib, now));
     }
 
     public Schedule schedule() {

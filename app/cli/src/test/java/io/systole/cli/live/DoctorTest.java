@@ -1,5 +1,6 @@
 package io.systole.cli.live;
 
+import io.systole.cib.document.Element;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
@@ -93,4 +94,13 @@ class DoctorTest extends RehearsedCommands {
         assertEquals(0, type("doctor -o json"));
         assertTold("\"severity\": \"advice\"");
     }
+
+@Test void stepsThatTheSchedulerLeavesOutAreToldByDoctorAndStatus() {
+var pair = Element.of("nvpair", "id", "n", "name", "systole-notice-incomplete", "value", "the stop of storage");
+var attributes = Element.of("transient_attributes", "id", "t").adding(Element.of("instance_attributes", "id", "i").adding(pair));
+cluster = started(document -> document.changingChild("status", status -> status.withChildren(status.children().stream().map(state -> state.adding(attributes)).toList())));
+assertEquals(10, type("doctor"), () -> out + err);
+assertTold("Warning: The plan check has left out steps that could do harm: the stop of storage.");
+type("status");
+assertTold("At risk: the plan check has left out steps"); }
 }

@@ -1,21 +1,30 @@
 package io.systole.control.checkup;
 
+import io.systole.cib.xml.CibReader;
+import io.systole.control.SchedulerNotice;
+import io.systole.cib.document.Element;
 import io.systole.cib.Problem;
 import io.systole.cib.check.DocumentChecks;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/// Parts of the configuration that don't do what was intended.
+/// Parts of the configuration that don't do what was intended, and what the scheduler daemon says of the document.
 final class DocumentCheck {
     private DocumentCheck() {}
 
     static void examine(Examined cluster, Consumer<Finding> found) {
-        for (Problem problem : DocumentChecks.check(cluster.document(), "the configuration"))
+        for (SchedulerNotice notice : SchedulerNotice.in(cluster.document()))
+found.accept(new Finding(notice.kind() == SchedulerNotice.Kind.UNDECIDED ? Finding.Severity.DANGER : Finding.Severity.WARNING, notice.what(), notice.advice(), Optional.empty()));
+for (Problem problem : DocumentChecks.check(cluster.document(), "the configuration"))
             found.accept(
                     new Finding(
                             problem.isError() ? Finding.Severity.WARNING : Finding.Severity.ADVICE,
-                            "The configuration has a mistake: %s.".formatted(problem.what()),
+                            lead(problem, cluster.document()) + ": " + problem.what() + ".",
                             (problem.consequence() + " " + problem.advice()).strip(),
                             Optional.empty()));
     }
+
+private static String lead(Problem problem, Element document) {
+if (CibReader.refusals(document, problem.file()).contains(problem)) return "Systole's answers may be wrong";
+return CibReader.novelty(document, problem.file()).equals(Optional.of(problem)) ? "Pacemaker is newer than Systole" : "The configuration has a mistake"; }
 }

@@ -38,8 +38,7 @@ import java.util.function.Consumer;
 public final class LiveCluster implements Cluster, AutoCloseable {
     private static final Duration FIRST_DOCUMENT = Duration.ofSeconds(10);
 
-    /// How much longer a CIB manager is waited for that is there, but slow.
-    private static final int SLOW_HOST_SECONDS = 110;
+    private static final Duration SLOW_HOST = Duration.ofMinutes(2);
 
     /// How long a change may take to be seen here.
     private static final Duration ARRIVAL = Duration.ofSeconds(5);
@@ -76,30 +75,7 @@ public final class LiveCluster implements Cluster, AutoCloseable {
     /// @throws ToolException if no cluster answers on this host
     public static LiveCluster connect(Consumer<CibUpdate> recorder) throws ToolException {
         var cluster = new LiveCluster(recorder);
-        if (cluster.latest.await(_ -> true, FIRST_DOCUMENT).isPresent()) return cluster;
-        for (int i = 0;
-                i < SLOW_HOST_SECONDS && cluster.watch.manager() == CibWatch.Manager.PRESENT;
-                i++)
-            if (cluster.latest.await(_ -> true, Duration.ofSeconds(1)).isPresent()) return cluster;
-        var manager = cluster.watch.manager();
-        String trouble = cluster.trouble().orElse("it gives no document");
-        cluster.close();
-        throw switch (manager) {
-            case PRESENT ->
-                    new ToolException(
-                            Reason.TIMEOUT,
-                            "Pacemaker runs on this host, but has not answered for two minutes. Look at the host's load, or ask on another host.");
-            case UNREADABLE ->
-                    new ToolException(
-                            Reason.FAILED,
-                            "Pacemaker runs on this host, but Systole can't read its document (crm_mon shows the cluster): "
-                                    + trouble);
-            case ABSENT ->
-                    new ToolException(
-                            Reason.NO_CLUSTER,
-                            "No cluster answers on this host: %s. Is Pacemaker running (systemctl status pacemaker)? Only root and members of the group haclient may ask it."
-                                    .formatted(trouble));
-        };
+        try { cluster.latest.awaitFirst(cluster.watch, FIRST_DOCUMENT, SLOW_HOST); return cluster; } catch (ToolException none) { cluster.close(); throw none; }
     }
 
     /// @param check runs before each change, fencing and clean-up, and throws to prevent it
