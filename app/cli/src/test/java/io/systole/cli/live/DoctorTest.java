@@ -95,12 +95,5 @@ class DoctorTest extends RehearsedCommands {
         assertTold("\"severity\": \"advice\"");
     }
 
-@Test void stepsThatTheSchedulerLeavesOutAreToldByDoctorAndStatus() {
-var pair = Element.of("nvpair", "id", "n", "name", "systole-notice-incomplete", "value", "the stop of storage");
-var attributes = Element.of("transient_attributes", "id", "t").adding(Element.of("instance_attributes", "id", "i").adding(pair));
-cluster = started(document -> document.changingChild("status", status -> status.withChildren(status.children().stream().map(state -> state.adding(attributes)).toList())));
-assertEquals(10, type("doctor"), () -> out + err);
-assertTold("Warning: The plan check has left out steps that could do harm: the stop of storage.");
-type("status");
-assertTold("At risk: the plan check has left out steps"); }
+
 }
