@@ -27,7 +27,7 @@ final class ConfigurationProblems {
     /// Among which inputs the document is saved for its configuration's sake.
     Series check(Element document) {
         var now =
-                Stream.of("admin_epoch", "epoch", "crm_feature_set")
+                Stream.of("admin_epoch", "epoch", "crm_feature_set", "validate-with")
                         .map(name -> document.attribute(name, ""))
                         .toList();
         if (now.equals(version)) return series;

@@ -1,7 +1,5 @@
 package io.systole.schedulerd;
 
-import java.util.Comparator;
-import io.systole.scheduler.check.Breach;
 import io.systole.cib.Cib;
 import io.systole.cib.Problem;
 import io.systole.cib.document.Element;
@@ -20,12 +18,14 @@ import io.systole.pacemaker.tools.StockScheduler;
 import io.systole.pacemaker.wire.Question;
 import io.systole.scheduler.LiveScheduler;
 import io.systole.scheduler.Scheduler;
+import io.systole.scheduler.check.Breach;
 import io.systole.transition.Step;
 import io.systole.transition.TransitionGraph;
 import io.systole.transition.xml.GraphXml;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -66,7 +66,7 @@ final class Decider {
     private final StockScheduler stock;
     private final Optional<PacemakerVersion> installed;
     private final ConfigurationProblems problems;
-private Optional<String> accepted = Optional.empty();
+    private Optional<String> accepted = Optional.empty();
     private final ExecutorService worker =
             Executors.newSingleThreadExecutor(task ->
                     Thread.ofPlatform()
@@ -176,7 +176,7 @@ private Optional<String> accepted = Optional.empty();
         Policy policy = Scheduler.policyOf(cib, now).orElse(Policy.PACEMAKER);
         var decision = scheduling.decide(cib, now, policy, transition, question.version());
         logAccepted(words(decision.accepted()));
-Series series = seriesOf(decision.graph(), problems.check(document));
+        Series series = seriesOf(decision.graph(), problems.check(document));
         return new Decision(
                 transition,
                 GraphXml.write(decision.graph()),
@@ -186,7 +186,8 @@ Series series = seriesOf(decision.graph(), problems.check(document));
                 decision.schedule().explanation().summary().tell(),
                 decision.graph().hasWork()
                         ? Optional.empty()
-                        : Optional.of(decision.schedule().impact().stays()), words(decision.prevented()).map(it -> new SchedulerNotice(Kind.INCOMPLETE, it)),
+                        : Optional.of(decision.schedule().impact().stays()),
+                words(decision.prevented()).map(it -> new SchedulerNotice(Kind.INCOMPLETE, it)),
                 decision.graph()
                         .header("recheck-by")
                         .filter(_ -> policy == Policy.CONTINUITY)
@@ -194,13 +195,20 @@ Series series = seriesOf(decision.graph(), problems.check(document));
     }
 
     /// One stands for all, the same in each plan.
-private static Optional<String> words(List<Breach> breaches) { return breaches.stream().map(Breach::words).min(Comparator.naturalOrder()); }
+    private static Optional<String> words(List<Breach> breaches) {
+        return breaches.stream().map(Breach::words).min(Comparator.naturalOrder());
+    }
 
-private void logAccepted(Optional<String> breach) {
-if (breach.isPresent() && !breach.equals(accepted)) log.warning("The plan check lets a step pass because a recovery needs it: " + breach.get() + ".");
-accepted = breach; }
+    private void logAccepted(Optional<String> breach) {
+        if (breach.isPresent() && !breach.equals(accepted))
+            log.warning(
+                    "The plan check lets a step pass because a recovery needs it: "
+                            + breach.get()
+                            + ".");
+        accepted = breach;
+    }
 
-private static Series seriesOf(TransitionGraph graph, Series ofConfiguration) {
+    private static Series seriesOf(TransitionGraph graph, Series ofConfiguration) {
         boolean fences = graph.steps().stream().anyMatch(Step::isFencing);
         return fences && ofConfiguration == Series.INPUT ? Series.WARNING : ofConfiguration;
     }

@@ -17,6 +17,10 @@ import java.util.Optional;
 /// It changes a node attribute. That would abort a running transition, so it waits until the controller is idle.
 final class RecheckTimer {
     private static final String ATTRIBUTE = "systole-recheck";
+
+    /// Some controllers obey `recheck-by` all the same. They come first, or their transition would be aborted.
+    private static final Duration GRACE = Duration.ofSeconds(5);
+
     private static final Duration POLL = Duration.ofSeconds(2);
 
     private final PacemakerTools tools;
@@ -57,9 +61,10 @@ final class RecheckTimer {
         try {
             Thread.sleep(Duration.between(clock.instant(), when));
             for (String state = state(dc); !state.contains("S_NOT_DC"); state = state(dc)) {
-                if (state.contains("S_IDLE") && !Thread.currentThread().isInterrupted())
+                boolean isIdle = state.contains("S_IDLE");
+                Thread.sleep(isIdle ? GRACE : POLL);
+                if (isIdle)
                     attributes.set(dc, ATTRIBUTE, Long.toString(clock.instant().getEpochSecond()));
-                Thread.sleep(POLL);
             }
         } catch (InterruptedException asked) {
             Thread.currentThread().interrupt();

@@ -26,7 +26,8 @@ record Settings(
 
     /// The same beside a cluster, under another name and with another folder for inputs.
     Settings forPractice(String otherService, Path otherInputs) {
-        return new Settings(otherService, transport, otherInputs, simulator, calculation, standstill);
+        return new Settings(
+                otherService, transport, otherInputs, simulator, calculation, standstill);
     }
 
     /// As Pacemaker starts its scheduler.

@@ -1,19 +1,19 @@
 package io.systole.schedulerd;
 
-import io.systole.cib.xml.CibReader;
-import io.systole.model.NodeName;
-import io.systole.cib.Cib;
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.systole.scheduler.check.Breach;
+import io.systole.cib.Cib;
 import io.systole.cib.document.Element;
+import io.systole.cib.xml.CibReader;
 import io.systole.cib.xml.CibWriter;
+import io.systole.model.NodeName;
 import io.systole.pacemaker.wire.Layout;
 import io.systole.scheduler.LiveScheduler;
+import io.systole.scheduler.check.Breach;
 import java.io.BufferedInputStream;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -200,14 +200,35 @@ class SchedulerDaemonTest extends RunningDaemon {
                         .replaceAll("(?s)<lrm_resource id=\"fence-xen.\".*?</lrm_resource>", ""));
     }
 
-@Test void stepsThatThePlanCheckLeavesOutAreLoggedOnceAndToldToAllHosts() throws Exception {
-Cib atRest = CibReader.understand(founding("continuity"));
-Decider.Scheduling harmful = (cib, now, policy, transition, version) -> {
-var planned = LiveScheduler.decide(cib, now, policy, transition, version);
-var breaches = planned.graph().steps().stream().filter(step -> step.key().equals("domU1_stop_0")).<Breach>map(stop -> new Breach.TakenAway(stop, "domU2", new NodeName("xen2"), "order")).toList();
-return new LiveScheduler.Decision(planned.schedule(), LiveScheduler.decide(atRest, now, policy, transition, version).graph(), breaches, List.of()); };
-try (var controller = start(Layout.UNTIL_3_0_0, harmful, PATIENCE)) { for (int i = 0; i < 3; i++) controller.ask(drained("continuity")); }
-end();
-assertEquals(1, log().lines().filter(line -> line.contains("The plan check has left out")).count());
-assertTrue(attributes.element().contains("systole-notice-incomplete=the stop of domU1 on xen1")); }
+    @Test
+    void stepsThatThePlanCheckLeavesOutAreLoggedOnceAndToldToAllHosts() throws Exception {
+        Cib atRest = CibReader.understand(founding("continuity"));
+        Decider.Scheduling harmful =
+                (cib, now, policy, transition, version) -> {
+                    var planned = LiveScheduler.decide(cib, now, policy, transition, version);
+                    var breaches =
+                            planned.graph().steps().stream()
+                                    .filter(step -> step.key().equals("domU1_stop_0"))
+                                    .<Breach>map(stop ->
+                                            new Breach.TakenAway(
+                                                    stop, "domU2", new NodeName("xen2"), "order"))
+                                    .toList();
+                    return new LiveScheduler.Decision(
+                            planned.schedule(),
+                            LiveScheduler.decide(atRest, now, policy, transition, version).graph(),
+                            breaches,
+                            List.of());
+                };
+        try (var controller = start(Layout.UNTIL_3_0_0, harmful, PATIENCE)) {
+            for (int i = 0; i < 3; i++) controller.ask(drained("continuity"));
+        }
+        end();
+        assertEquals(
+                1,
+                log().lines().filter(line -> line.contains("The plan check has left out")).count());
+        assertTrue(
+                attributes
+                        .element()
+                        .contains("systole-notice-incomplete=the stop of domU1 on xen1"));
+    }
 }

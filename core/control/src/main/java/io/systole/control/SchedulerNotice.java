@@ -46,17 +46,27 @@ public record SchedulerNotice(Kind kind, String detail) {
     }
 
     /// Whether Pacemaker's own scheduler decides, whatever the policy.
-public boolean isStockDeciding() { return kind == Kind.UNREADABLE || kind == Kind.FAILING; }
+    public boolean isStockDeciding() {
+        return kind == Kind.UNREADABLE || kind == Kind.FAILING;
+    }
 
-/// As part of a sentence.
-public String reason() { String lead = switch (kind) {
-case UNREADABLE -> "Pacemaker's own scheduler decides, because Systole can't read the configuration";
-case FAILING -> "Pacemaker's own scheduler decides, because Systole's has failed";
-case UNDECIDED -> "nothing is decided";
-case INCOMPLETE -> "the plan check has left out steps that could do harm"; };
-return lead + ": " + detail; }
+    /// As part of a sentence.
+    public String reason() {
+        String lead =
+                switch (kind) {
+                    case UNREADABLE ->
+                            "Pacemaker's own scheduler decides, because Systole can't read the configuration";
+                    case FAILING ->
+                            "Pacemaker's own scheduler decides, because Systole's has failed";
+                    case UNDECIDED -> "nothing is decided";
+                    case INCOMPLETE -> "the plan check has left out steps that could do harm";
+                };
+        return lead + ": " + detail;
+    }
 
-public String what() { return Character.toUpperCase(reason().charAt(0)) + reason().substring(1) + "."; }
+    public String what() {
+        return Character.toUpperCase(reason().charAt(0)) + reason().substring(1) + ".";
+    }
 
     /// What follows from it, and what to do.
     public String advice() {

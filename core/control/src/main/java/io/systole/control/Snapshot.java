@@ -96,8 +96,9 @@ public record Snapshot(
     }
 
     private Policy policy(Cib cib) {
-        if (SchedulerNotice.in(document).stream().anyMatch(SchedulerNotice::isStockDeciding)) return Policy.PACEMAKER;
-return choice.apply(Scheduler.policyOf(cib, now));
+        if (SchedulerNotice.in(document).stream().anyMatch(SchedulerNotice::isStockDeciding))
+            return Policy.PACEMAKER;
+        return choice.apply(Scheduler.policyOf(cib, now));
     }
 
     public Schedule schedule() {

@@ -2,6 +2,7 @@ package io.systole.control;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import io.systole.cib.document.Element;
 import io.systole.control.checkup.Checkup;
 import io.systole.control.checkup.Examined;
@@ -16,20 +17,54 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class SchedulerNoticeTest {
-private static Element notedOnFirstHost(String kind, String dc) {
-var pair = Element.of("nvpair", "id", "n", "name", "systole-notice-" + kind, "value", "the cause");
-var attributes = Element.of("transient_attributes", "id", "1").adding(Element.of("instance_attributes", "id", "i").adding(pair));
-return Documents.settled().with("dc-uuid", dc).changingChild("status", status -> status.changingChild("node_state", state -> state.adding(attributes))); }
+    private static Element notedOnFirstHost(String kind, String dc) {
+        var pair =
+                Element.of(
+                        "nvpair",
+                        "id",
+                        "n",
+                        "name",
+                        "systole-notice-" + kind,
+                        "value",
+                        "the cause");
+        var attributes =
+                Element.of("transient_attributes", "id", "1")
+                        .adding(Element.of("instance_attributes", "id", "i").adding(pair));
+        return Documents.settled()
+                .with("dc-uuid", dc)
+                .changingChild(
+                        "status",
+                        status ->
+                                status.changingChild(
+                                        "node_state", state -> state.adding(attributes)));
+    }
 
-@ParameterizedTest
-@CsvSource({"incomplete, could do harm: the cause, CONTINUITY", "unreadable, read the configuration: the cause, PACEMAKER"})
-void statusAndDoctorTellIt(String kind, String words, Policy inForce) {
-var snapshot = new Snapshot(notedOnFirstHost(kind, "1"), Instant.EPOCH, _ -> Policy.CONTINUITY);
-var status = ClusterStatus.of(snapshot, ClusterView.of(snapshot), Map.of());
-assertTrue(status.protection().sentence().contains(words), status.protection().sentence());
-assertEquals(inForce, status.policy());
-var findings = Checkup.of(new Examined(snapshot, status, List.of(), Optional.empty(), List.of(), Optional.empty()));
-assertTrue(findings.stream().anyMatch(it -> it.what().contains(words)), findings.toString()); }
+    @ParameterizedTest
+    @CsvSource({
+        "incomplete, could do harm: the cause, CONTINUITY",
+        "unreadable, read the configuration: the cause, PACEMAKER"
+    })
+    void statusAndDoctorTellIt(String kind, String words, Policy inForce) {
+        var snapshot =
+                new Snapshot(notedOnFirstHost(kind, "1"), Instant.EPOCH, _ -> Policy.CONTINUITY);
+        var status = ClusterStatus.of(snapshot, ClusterView.of(snapshot), Map.of());
+        assertTrue(status.protection().sentence().contains(words), status.protection().sentence());
+        assertEquals(inForce, status.policy());
+        var findings =
+                Checkup.of(
+                        new Examined(
+                                snapshot,
+                                status,
+                                List.of(),
+                                Optional.empty(),
+                                List.of(),
+                                Optional.empty()));
+        assertTrue(
+                findings.stream().anyMatch(it -> it.what().contains(words)), findings.toString());
+    }
 
-@Test void whatAFormerDcHasLeftIsNotTold() { assertEquals(List.of(), SchedulerNotice.in(notedOnFirstHost("unreadable", "2"))); }
+    @Test
+    void whatAFormerDcHasLeftIsNotTold() {
+        assertEquals(List.of(), SchedulerNotice.in(notedOnFirstHost("unreadable", "2")));
+    }
 }

@@ -1,20 +1,20 @@
 package io.systole.hosts;
 
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 import static io.systole.hosts.cluster.Await.until;
 import static io.systole.hosts.cluster.ConfigurationPart.dummy;
 import static io.systole.hosts.cluster.ConfigurationPart.guest;
 import static io.systole.hosts.cluster.ConfigurationPart.order;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.systole.hosts.operator.CommandLine;
 import io.systole.hosts.cluster.Cluster;
 import io.systole.hosts.cluster.ClusterSetup;
 import io.systole.hosts.cluster.ConfigurationPart;
 import io.systole.hosts.cluster.RealHosts;
 import io.systole.hosts.cluster.ServiceWatch;
 import io.systole.hosts.machine.Host;
+import io.systole.hosts.operator.CommandLine;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
@@ -108,30 +108,52 @@ class SchedulerFailureTest {
         until("all run", () -> names.stream().noneMatch(name -> cluster.where(name).isEmpty()));
     }
 
-@Test void aFailedMigrationIsRetriedThoughTheControllerHasNoTimer() {
-var noTimer = ConfigurationPart.option("cluster-recheck-interval", "0");
-cluster.add(noTimer);
-Host source = cluster.host(cluster.where("vm1"));
-cluster.nextTime("migrate_to", "vm1", "exit 1");
-cluster.standby(source); cluster.untilEmpty(source); cluster.endStandby(source); cluster.remove(noTimer); cluster.untilIdle(); }
+    @Test
+    void aFailedMigrationIsRetriedThoughTheControllerHasNoTimer() {
+        String interval = "crm_attribute --type crm_config --name cluster-recheck-interval ";
+        cluster.coordinator().run(interval + "--update 0");
+        Host source = cluster.host(cluster.where("vm1"));
+        cluster.nextTime("migrate_to", "vm1", "exit 1");
+        cluster.standby(source);
+        cluster.untilEmpty(source);
+        cluster.endStandby(source);
+        source.run(interval + "--delete");
+        cluster.untilIdle();
+    }
 
-/// Pacemaker 3 no longer has this schema.
-@Test void pacemakerDecidesWhatSystoleCannotReadAndEachHostSaysSo() {
-Host dc = cluster.coordinator();
-assumeTrue(dc.attempt("test -e /usr/share/pacemaker/pacemaker-next.rng").succeeded(), "left out: Systole reads each schema of this Pacemaker");
-Host other = cluster.hosts().stream().filter(host -> !host.equals(dc)).findFirst().orElseThrow();
-String words = "Pacemaker's own scheduler decides";
-String schema = dc.run("cibadmin --query | grep -o 'validate-with=\"[^\"]*\"'").strip();
-String change = "cibadmin --modify --xml-text '<cib %s/>'";
+    /// Pacemaker 3 no longer has this schema.
+    @Test
+    void pacemakerDecidesWhatSystoleCannotReadAndEachHostSaysSo() {
+        Host dc = cluster.coordinator();
+        assumeTrue(
+                dc.attempt("test -e /usr/share/pacemaker/pacemaker-next.rng").succeeded(),
+                "left out: Systole reads each schema of this Pacemaker");
+        Host other =
+                cluster.hosts().stream().filter(host -> !host.equals(dc)).findFirst().orElseThrow();
+        String words = "Pacemaker's own scheduler decides";
+        String schema = dc.run("cibadmin --query | grep -o 'validate-with=\"[^\"]*\"'").strip();
+        String change = "cibadmin --modify --xml-text '<cib %s/>'";
 
-try {
+        try {
 
-dc.run(change.formatted("validate-with=\"pacemaker-next\""));
-cluster.add(dummy("meanwhile"));
-until("the new resource runs", () -> !cluster.where("meanwhile").isEmpty());
-until("it is noted", () -> other.run("cibadmin --query").contains("systole-notice"));
-var systole = CommandLine.on(other);
-for (String said : List.of(systole.type("status").output(), systole.type("doctor").output(), dc.run("grep systole /var/log/pacemaker/pacemaker.log"))) assertTrue(said.contains(words), said);
-} finally { dc.run(change.formatted(schema));  }
-until("the notice is gone", () -> !other.run("cibadmin --query").contains("systole-notice")); }
+            dc.run(change.formatted("validate-with=\"pacemaker-next\""));
+            cluster.add(dummy("meanwhile"));
+            until("the new resource runs", () -> !cluster.where("meanwhile").isEmpty());
+            until("it is noted", () -> other.run("cibadmin --query").contains("systole-notice"));
+            var systole = CommandLine.on(other);
+            for (String said :
+                    List.of(
+                            systole.type("status").output(),
+                            systole.type("doctor").output(),
+                            dc.run("grep systole /var/log/pacemaker/pacemaker.log")))
+                assertTrue(said.contains(words), said);
+        } finally {
+            dc.run(change.formatted(schema));
+        }
+        // A change of the schema alone causes no decision.
+        cluster.disable("meanwhile");
+        until(
+                "the notice is gone",
+                () -> !other.run("cibadmin --query").contains("systole-notice"));
+    }
 }

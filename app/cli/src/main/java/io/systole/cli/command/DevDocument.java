@@ -33,7 +33,10 @@ final class DevDocument {
         var cib =
                 options.file
                         .given()
-                        .map(name -> read(Documents.read(name, options.command().commandLine().getErr())))
+                        .map(name ->
+                                read(
+                                        Documents.read(
+                                                name, options.command().commandLine().getErr())))
                         .orElseGet(() -> read(example()));
         if (cib.configuration().nodes().isEmpty()) {
             throw new Failure(

@@ -2,13 +2,13 @@ package io.systole.cli.files;
 
 /// What a search comes across.
 public sealed interface Found {
-/// The path, which goes on inside archives: `report.tar.gz/n1/cib.xml`.
-String name();
+    /// The path, which goes on inside archives: `report.tar.gz/n1/cib.xml`.
+    String name();
 
-/// An unpacked file that should be a document.
-@SuppressWarnings("ArrayRecordComponent") // too large to be copied
-record Text(String name, byte[] bytes) implements Found {}
+    /// An unpacked file that should be a document.
+    @SuppressWarnings("ArrayRecordComponent") // too large to be copied
+    record Text(String name, byte[] bytes) implements Found {}
 
-/// A file, or the rest of an archive, that is damaged or beyond the limits.
-record Unreadable(String name, String why) implements Found {}
+    /// A file, or the rest of an archive, that is damaged or beyond the limits.
+    record Unreadable(String name, String why) implements Found {}
 }

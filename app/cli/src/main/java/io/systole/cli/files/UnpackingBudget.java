@@ -3,26 +3,48 @@ package io.systole.cli.files;
 import io.systole.model.Limits;
 import java.io.IOException;
 import java.io.InputStream;
+
 /// Counts all that comes out of one file, the archives in it included.
 final class UnpackingBudget {
-/// Ends the reading of the whole file.
-static final class Spent extends IOException { private static final long serialVersionUID = 1;
+    /// Ends the reading of the whole file.
+    static final class Spent extends IOException {
+        private static final long serialVersionUID = 1;
 
-Spent(String excess) { super("it holds more than " + excess + ". Take the document out of it first"); } }
+        Spent(String excess) {
+            super("it holds more than " + excess + ". Take the document out of it first");
+        }
+    }
 
-private long bytes; private int entries;
+    private long bytes;
+    private int entries;
 
-/// @param size as the archive declares it
-void admitEntry(long size) throws Spent {
-if (++entries > Limits.ARCHIVE_ENTRIES) throw new Spent(Limits.ARCHIVE_ENTRIES + " files");
-require(size); }
+    /// @param size as the archive declares it
+    void admitEntry(long size) throws Spent {
+        if (++entries > Limits.ARCHIVE_ENTRIES) throw new Spent(Limits.ARCHIVE_ENTRIES + " files");
+        require(size);
+    }
 
-private void require(long more) throws Spent { if (more > Limits.ARCHIVE_BYTES - bytes) throw new Spent(Limits.ARCHIVE_BYTES / 1_000_000_000 + " GB"); }
+    private void require(long more) throws Spent {
+        if (more > Limits.ARCHIVE_BYTES - bytes)
+            throw new Spent(Limits.ARCHIVE_BYTES / 1_000_000_000 + " GB");
+    }
 
-/// Closing it leaves the given stream open.
-InputStream counting(InputStream unpacked) { return new InputStream() {
-@Override public int read() throws IOException { byte[] one = readNBytes(1); return one.length == 0 ? -1 : Byte.toUnsignedInt(one[0]); }
+    /// Closing it leaves the given stream open.
+    InputStream counting(InputStream unpacked) {
+        return new InputStream() {
+            @Override
+            public int read() throws IOException {
+                byte[] one = readNBytes(1);
+                return one.length == 0 ? -1 : Byte.toUnsignedInt(one[0]);
+            }
 
-@Override public int read(byte[] into, int from, int most) throws IOException { int count = unpacked.read(into, from, most); require(count); bytes += Math.max(count, 0); return count; }
-}; }
+            @Override
+            public int read(byte[] into, int from, int most) throws IOException {
+                int count = unpacked.read(into, from, most);
+                require(count);
+                bytes += Math.max(count, 0);
+                return count;
+            }
+        };
+    }
 }

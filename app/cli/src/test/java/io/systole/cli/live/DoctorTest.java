@@ -1,6 +1,5 @@
 package io.systole.cli.live;
 
-import io.systole.cib.document.Element;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
@@ -94,6 +93,4 @@ class DoctorTest extends RehearsedCommands {
         assertEquals(0, type("doctor -o json"));
         assertTold("\"severity\": \"advice\"");
     }
-
-
 }

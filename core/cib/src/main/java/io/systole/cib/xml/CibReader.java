@@ -4,7 +4,6 @@ import io.systole.cib.Cib;
 import io.systole.cib.Problem;
 import io.systole.cib.document.Edit;
 import io.systole.cib.document.Element;
-import io.systole.model.Limits;
 import io.systole.model.PacemakerVersion;
 import java.io.InputStream;
 import java.io.Reader;
@@ -23,8 +22,6 @@ public final class CibReader {
     public static ReadResult read(InputStream in, String fileName) {
         return result(XmlTreeReader.parse(in, fileName), fileName);
     }
-
-    
 
     public static ReadResult read(Reader in, String fileName) {
         return result(XmlTreeReader.parse(in, fileName), fileName);

@@ -1,10 +1,10 @@
 package io.systole.control.checkup;
 
-import io.systole.cib.xml.CibReader;
-import io.systole.control.SchedulerNotice;
-import io.systole.cib.document.Element;
 import io.systole.cib.Problem;
 import io.systole.cib.check.DocumentChecks;
+import io.systole.cib.document.Element;
+import io.systole.cib.xml.CibReader;
+import io.systole.control.SchedulerNotice;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -14,8 +14,15 @@ final class DocumentCheck {
 
     static void examine(Examined cluster, Consumer<Finding> found) {
         for (SchedulerNotice notice : SchedulerNotice.in(cluster.document()))
-found.accept(new Finding(notice.kind() == SchedulerNotice.Kind.UNDECIDED ? Finding.Severity.DANGER : Finding.Severity.WARNING, notice.what(), notice.advice(), Optional.empty()));
-for (Problem problem : DocumentChecks.check(cluster.document(), "the configuration"))
+            found.accept(
+                    new Finding(
+                            notice.kind() == SchedulerNotice.Kind.UNDECIDED
+                                    ? Finding.Severity.DANGER
+                                    : Finding.Severity.WARNING,
+                            notice.what(),
+                            notice.advice(),
+                            Optional.empty()));
+        for (Problem problem : DocumentChecks.check(cluster.document(), "the configuration"))
             found.accept(
                     new Finding(
                             problem.isError() ? Finding.Severity.WARNING : Finding.Severity.ADVICE,
@@ -24,7 +31,11 @@ for (Problem problem : DocumentChecks.check(cluster.document(), "the configurati
                             Optional.empty()));
     }
 
-private static String lead(Problem problem, Element document) {
-if (CibReader.refusals(document, problem.file()).contains(problem)) return "Systole's answers may be wrong";
-return CibReader.novelty(document, problem.file()).equals(Optional.of(problem)) ? "Pacemaker is newer than Systole" : "The configuration has a mistake"; }
+    private static String lead(Problem problem, Element document) {
+        if (CibReader.refusals(document, problem.file()).contains(problem))
+            return "Systole's answers may be wrong";
+        return CibReader.novelty(document, problem.file()).equals(Optional.of(problem))
+                ? "Pacemaker is newer than Systole"
+                : "The configuration has a mistake";
+    }
 }

@@ -1,8 +1,8 @@
 package io.systole.control.status;
 
-import io.systole.control.SchedulerNotice;
 import io.systole.control.ClusterView;
 import io.systole.control.Drain;
+import io.systole.control.SchedulerNotice;
 import io.systole.control.Snapshot;
 import io.systole.control.quorum.QuorumLoss;
 import io.systole.control.status.PlacedResource.State;
@@ -48,7 +48,8 @@ final class ProtectionCheck {
 
     Protection verdict() {
         return noRecovery()
-                .or(this::lostHost).or(this::schedulerNotice)
+                .or(this::lostHost)
+                .or(this::schedulerNotice)
                 .or(this::notRunning)
                 .or(this::noFencing)
                 .orElseGet(this::afterLosses);
@@ -93,10 +94,19 @@ final class ProtectionCheck {
                                 "Repair it, and start Pacemaker there (systemctl start pacemaker)."));
     }
 
-    private Optional<Protection> schedulerNotice() { return SchedulerNotice.in(snapshot.document()).stream().findFirst()
-.map(it -> Protection.of(it.kind() == SchedulerNotice.Kind.UNDECIDED ? Level.UNPROTECTED : Level.AT_RISK, it.reason(), it.advice())); }
+    private Optional<Protection> schedulerNotice() {
+        return SchedulerNotice.in(snapshot.document()).stream()
+                .findFirst()
+                .map(it ->
+                        Protection.of(
+                                it.kind() == SchedulerNotice.Kind.UNDECIDED
+                                        ? Level.UNPROTECTED
+                                        : Level.AT_RISK,
+                                it.reason(),
+                                it.advice()));
+    }
 
-private Optional<Protection> notRunning() {
+    private Optional<Protection> notRunning() {
         List<String> failed = resources(it -> it.state() == State.FAILED);
         if (!failed.isEmpty())
             return Optional.of(atRisk(subject(failed, "has", "have") + " failed", why(failed)));

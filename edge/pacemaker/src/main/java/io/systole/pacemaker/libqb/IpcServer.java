@@ -23,11 +23,14 @@ import org.jspecify.annotations.Nullable;
 public final class IpcServer {
     /// How messages travel, with libqb's own numbers.
     public enum Transport {
-        SOCKET(0), SHARED_MEMORY(1);
+        SOCKET(0),
+        SHARED_MEMORY(1);
 
-private final int number;
+        private final int number;
 
-Transport(int number) { this.number = number; }
+        Transport(int number) {
+            this.number = number;
+        }
     }
 
     /// What is called for each message. An exception ends the server: [#run] throws it.

@@ -1,8 +1,8 @@
 package io.systole.pacemaker.live;
 
-import io.systole.pacemaker.watch.CibWatch;
-import io.systole.pacemaker.tools.ToolException;
 import io.systole.cib.document.Element;
+import io.systole.pacemaker.tools.ToolException;
+import io.systole.pacemaker.watch.CibWatch;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -38,14 +38,15 @@ final class LatestDocument {
         }
     }
 
-/// @param usual   how long a CIB manager that is not there is waited for
-/// @param longest the same for one that is there, but slow
-void awaitFirst(CibWatch watch, Duration usual, Duration longest) throws ToolException {
-for (long round = 0; round < longest.dividedBy(usual); round++) {
-if (await(_ -> true, usual).isPresent()) return;
-if (watch.manager() != CibWatch.Manager.PRESENT) break; }
-String trouble = watch.trouble().orElse("it gives no document");
-throw switch (watch.manager()) {
+    /// @param usual   how long a CIB manager that is not there is waited for
+    /// @param longest the same for one that is there, but slow
+    void awaitFirst(CibWatch watch, Duration usual, Duration longest) throws ToolException {
+        for (long round = 0; round < longest.dividedBy(usual); round++) {
+            if (await(_ -> true, usual).isPresent()) return;
+            if (watch.manager() != CibWatch.Manager.PRESENT) break;
+        }
+        String trouble = watch.trouble().orElse("it gives no document");
+        throw switch (watch.manager()) {
             case PRESENT ->
                     new ToolException(
                             ToolException.Reason.TIMEOUT,
@@ -60,5 +61,6 @@ throw switch (watch.manager()) {
                             ToolException.Reason.NO_CLUSTER,
                             "No cluster answers on this host: %s. Is Pacemaker running (systemctl status pacemaker)? Only root and members of the group haclient may ask it."
                                     .formatted(trouble));
-        };}
+        };
+    }
 }

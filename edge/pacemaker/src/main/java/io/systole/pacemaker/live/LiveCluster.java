@@ -75,7 +75,13 @@ public final class LiveCluster implements Cluster, AutoCloseable {
     /// @throws ToolException if no cluster answers on this host
     public static LiveCluster connect(Consumer<CibUpdate> recorder) throws ToolException {
         var cluster = new LiveCluster(recorder);
-        try { cluster.latest.awaitFirst(cluster.watch, FIRST_DOCUMENT, SLOW_HOST); return cluster; } catch (ToolException none) { cluster.close(); throw none; }
+        try {
+            cluster.latest.awaitFirst(cluster.watch, FIRST_DOCUMENT, SLOW_HOST);
+            return cluster;
+        } catch (ToolException none) {
+            cluster.close();
+            throw none;
+        }
     }
 
     /// @param check runs before each change, fencing and clean-up, and throws to prevent it
