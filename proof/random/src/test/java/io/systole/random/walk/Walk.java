@@ -96,7 +96,8 @@ final class Walk {
     private final Random random;
     private final MigratableCluster configuration;
     private final RehearsedCluster cluster;
-    private final EventLog log = new EventLog();
+    private final StatementJudge statements;
+private final EventLog log = new EventLog();
 
     /// Resources that have crashed or failed since their last start.
     private final Set<String> faulty = new HashSet<>();
@@ -120,7 +121,7 @@ final class Walk {
         this.cluster =
                 new RehearsedCluster(
                         configuration.document(),
-                        RehearsedCluster.Setup.usual(seed).with(this::fault).with(this::decide));
+                        RehearsedCluster.Setup.usual(seed).with(this::fault).with(this::decide)); this.statements = new StatementJudge(cluster, seed, line -> record(() -> line), this::broken);
     }
 
     /// Runs until so many transitions have been carried out.
@@ -137,7 +138,7 @@ final class Walk {
                 broken("the cluster does not settle");
             else if (cluster.transitions() > 3 && random.nextInt(400) == 0) event();
         }
-        return cluster.transitions();
+        statements.tryPromises(); return cluster.transitions();
     }
 
     private boolean isSettled() {
@@ -155,7 +156,7 @@ final class Walk {
     private void settled() {
         if (shutdownSince.filter(cluster.now().minus(LONGEST_SHUTDOWN)::isAfter).isPresent())
             broken("a host can't shut down");
-        int before = cluster.transitions();
+        statements.atRest(faulty); int before = cluster.transitions();
         event();
         transitionsAtEvent = before;
     }
@@ -189,7 +190,7 @@ final class Walk {
     private Optional<Fault> fault(AgentCall call, NodeName host) {
         if (call.is(Task.STOP)) checkStop(call.resource(), host);
         checkDisks(call, host);
-        boolean mayFail =
+        statements.called(call, host); boolean mayFail = !statements.isTrying() &&
                 cluster.transitions() > 3
                         && cluster.transitions() - transitionsAtEvent < FAULTY_TRANSITIONS;
         boolean fails =
