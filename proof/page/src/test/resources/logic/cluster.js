@@ -1,4 +1,4 @@
-import {fromState, machinesOn, migrating, withEvent, withProgress} from '/model/cluster.js';
+import {fromState, machinesOn, migrating, permission, withEvent, withProgress} from '/model/cluster.js';
 import {host, state, vm} from './examples.js';
 import {promise, same} from './promise.js';
 
@@ -31,6 +31,11 @@ promise('a VM that migrates is on both hosts, and its progress is laid over it',
     const after = withProgress(moving, [{resource: 'db', share: 0.5, left: 20}]);
     same([['db'], ['db']], ['xen1', 'xen2'].map((name) => machinesOn(after, name).map((it) => it.id)));
     same([0.5], migrating(after).map((it) => it.migration.share));
+});
+
+promise('an empty host may be shut down only if the server says so', () => {
+    same('May be shut down', permission(host('xen2', {state: 'empty', mayShutDown: true})));
+    same('Keep it on for the quorum', permission(host('xen2', {state: 'empty', mayShutDown: false, quorumNote: 'Without xen2 …'})));
 });
 
 promise('removed hosts and resources are gone', () => {

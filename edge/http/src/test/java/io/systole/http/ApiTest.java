@@ -9,6 +9,7 @@ import io.systole.cib.document.Element;
 import io.systole.cib.xml.CibWriter;
 import io.systole.control.CibDocument;
 import io.systole.control.Drain;
+import io.systole.control.ResourceSettings;
 import io.systole.model.NodeName;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
@@ -39,7 +40,11 @@ class ApiTest {
     void theStateTellsWhetherTheClusterIsProtected() throws Exception {
         var state = TestServer.json(server.get("/v1/state"));
         assertEquals("office", state.get("cluster"));
-        assertEquals("protected", Parts.of(state, "protection", "level"));
+        assertEquals("at-risk", Parts.of(state, "protection", "level"));
+        assertEquals(
+                "kvm2 can't be fenced: the last attempt with fence-kvm2 has failed",
+                Parts.of(state, "protection", "reason"));
+        assertEquals(List.of("kvm1", "kvm3"), Parts.of(state, "protection", "mayLose"));
         assertEquals(3, ((List<?>) Parts.of(state, "hosts")).size());
     }
 
@@ -60,6 +65,18 @@ class ApiTest {
         assertEquals("/v1/drains/kvm1", accepted.headers().firstValue("Location").get());
         assertTrue(Drain.isOn(server.cluster.document(), KVM1));
         assertEquals("new kernel", Drain.reason(server.cluster.document(), KVM1).get());
+    }
+
+    @Test
+    void aDrainOrARunThatCannotEmptyItsHostChangesNothing() throws Exception {
+        server.cluster.update(document -> ResourceSettings.managed(document, "ldap", false));
+        Element before = server.cluster.document();
+        String drain = "{\"hosts\":[\"kvm1\"],\"acceptOutages\":true,\"partly\":%s}";
+        assertEquals(409, server.send("POST", "/v1/drains", drain.formatted(false)).statusCode());
+        assertEquals(
+                409, server.send("POST", "/v1/maintenance", "{\"hosts\":[\"kvm1\"]}").statusCode());
+        assertEquals(before, server.cluster.document());
+        assertEquals(202, server.send("POST", "/v1/drains", drain.formatted(true)).statusCode());
     }
 
     @Test

@@ -35,6 +35,7 @@ class RemoteClusterTest {
                 var remote = RemoteCluster.connect(server(server, "anna", _ -> false))) {
             assertTrue(CibDocument.isSame(server.cluster.document(), remote.document()));
             assertEquals(Policy.CONTINUITY, remote.policy());
+            assertEquals(server.cluster.votes().orElseThrow(), remote.votes().orElseThrow());
             var heard = new LinkedBlockingQueue<Element>();
             remote.watch(heard::add);
 

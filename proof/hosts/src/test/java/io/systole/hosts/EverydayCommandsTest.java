@@ -25,7 +25,7 @@ class EverydayCommandsTest {
 
     @BeforeAll
     static void start() {
-        cluster = ClusterSetup.of("xen1", "xen2").withFencing().start();
+        cluster = ClusterSetup.textbook("xen1", "xen2").start();
         cluster.add(guest("vm1"), guest("vm2"), order("vm1", "vm2"));
         systole = CommandLine.on(cluster.host("xen1"));
     }
@@ -49,10 +49,10 @@ class EverydayCommandsTest {
         type("drain xen2", 0, "xen2 is empty.");
         cluster.untilEmpty(cluster.host("xen2"));
         type("status", 0, "In maintenance: xen2 is drained");
-        type("undrain xen2", 0, "xen2 is ready, and runs vm");
+        type("undrain xen2", 0, "xen2 is ready, and runs ");
         type("drain xen1", 0, "xen1 is empty.");
         cluster.untilEmpty(cluster.host("xen1"));
-        type("undrain xen1", 0, "xen1 is ready, and runs vm");
+        type("undrain xen1", 0, "xen1 is ready, and runs ");
         type("status", 0, "Protected: ");
         assertEquals(List.of(home1, home2), List.of(cluster.where("vm1"), cluster.where("vm2")));
         assertEquals(List.of(), watch.interruptions());
@@ -63,13 +63,13 @@ class EverydayCommandsTest {
     void aHostIsSafeToPowerOffWhenPacemakerHasEndedAndGetsItsGuestBackWhenItIsOn() {
         Host xen2 = cluster.host("xen2");
         var watch = cluster.watch();
-        type("drain xen2 --reason maintenance", 0, "xen2 is empty.");
+        type("drain xen2 --reason maintenance", 0, "While xen2 is off, restart no other host");
         xen2.run("pkill -TERM -x pacemakerd; while pidof pacemakerd; do sleep 0.2; done");
         type("drain xen2", 0, "xen2 is safe to power off.");
         xen2.cutPower();
         type("undrain xen2 --no-wait", 12, "Switch it on");
         xen2.boot();
-        type("undrain xen2", 0, "xen2 is ready, and runs vm");
+        type("undrain xen2", 0, "xen2 is ready, and runs ");
         assertEquals(List.of(), watch.interruptions());
         nothingIsLeftBehind();
     }
@@ -113,11 +113,11 @@ class EverydayCommandsTest {
 
     @Test
     void anEmptyHostIsFencedToProveThatItWorks() {
-        type("fence status", 0, "power-switch");
+        type("fence status", 0, "fence-xen1");
         type("drain xen2", 0, "xen2 is empty.");
         type("fence test xen2", 0, "xen2 can be fenced: it took ");
         type("fence status", 0, " by xen1");
-        type("undrain xen2", 0, "xen2 is ready, and runs vm");
+        type("undrain xen2", 0, "xen2 is ready, and runs ");
         nothingIsLeftBehind();
     }
 

@@ -76,7 +76,7 @@ class MaintenanceTest extends PageTest {
             text(page, "domU1 and domU2 can’t leave yet").waitFor();
             text(page, "No other host is in service").waitFor();
             assertThat(page.locator(".blocker .button.main")).hasText("Undrain xen2 first");
-            click(page.locator(".panel"), BUTTON, "Drain xen1");
+            click(page.locator(".panel"), BUTTON, "Drain xen1 partly");
 
             press(page, "Escape");
             click(page.locator("body"), LINK, "Undrain xen2");

@@ -92,7 +92,7 @@ class InteractiveSessionTest {
     void aHostThatCannotBeEmptiedIsToldFirstAndByTheExitCode() throws InterruptedException {
         var result = type("fail-migration domU2 xen1 1000", "drain xen2");
         assertTrue(
-                result.table().getFirst().startsWith("xen2 can NOT be emptied: domU2 stays"),
+                result.table().getFirst().startsWith("xen2 is not empty yet: domU2 stays"),
                 result.table().getFirst());
         assertEquals(12, result.exitCode());
     }

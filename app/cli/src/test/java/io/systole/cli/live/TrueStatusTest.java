@@ -260,4 +260,14 @@ class TrueStatusTest extends TextbookCommands {
         pass(3);
         expect("status", 0, "At risk: kvm1 is lost.");
     }
+
+    @Test
+    void aHealthyMigrationIsNoRiskAtAnyMoment() {
+        expect("migrate db kvm1 --no-wait", 0);
+        do {
+            cluster.step();
+            expect("status", 0, "Protected: ");
+        } while (!cluster.isIdle());
+        assertEquals(Optional.of(KVM1), host("db"));
+    }
 }

@@ -131,6 +131,12 @@ final class LossTrials {
                     doubtful.add(state.id());
                 else doubtful.remove(state.id());
         List<String> down = among(doubtful);
+        // After a migration that is cut short the hosts are asked first, and no plan tells what
+        // follows.
+        if (!down.isEmpty()
+                && !isSettled
+                && running.stream().anyMatch(it -> it.state() == PlacedResource.State.MIGRATING))
+            return new HostLoss.Untried(host);
         return down.isEmpty() ? new HostLoss.Survived(host) : new HostLoss.StayDown(host, down);
     }
 

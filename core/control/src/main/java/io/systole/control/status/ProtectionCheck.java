@@ -178,8 +178,11 @@ final class ProtectionCheck {
         var unknown = new ArrayList<>(trials.unknown());
         if (!untried.isEmpty())
             unknown.add(
-                    "whether all would fit without %s, for only the fullest hosts were tried (`systole audit` tries all)"
-                            .formatted(list(untried)));
+                    "whether all would fit without "
+                            + list(untried)
+                            + (view.isSettled()
+                                    ? ", for only the fullest hosts were tried (`systole audit` tries all)"
+                                    : " meanwhile"));
         List<String> unseen = resources(it -> it.state() == State.UNKNOWN);
         if (!unseen.isEmpty()) unknown.add("whether " + subject(unseen, "runs", "run"));
         String reason =

@@ -4,9 +4,11 @@ import io.systole.control.CibDocument;
 import io.systole.control.Cluster;
 import io.systole.control.Snapshot;
 import io.systole.control.request.ChangePlan;
+import io.systole.control.request.MaintenanceRequests;
 import io.systole.control.request.Progress;
 import io.systole.control.request.Request;
 import io.systole.http.feed.ClusterFeed;
+import io.systole.model.NodeName;
 import io.systole.scheduler.outage.ResourceImpact.Outage;
 import java.lang.System.Logger.Level;
 import java.util.List;
@@ -89,6 +91,20 @@ final class Changes {
         }
         throw Refusal.of(
                 503, "Busy", "The configuration changes all the time.", "Try again later.");
+    }
+
+    /// Refuses a maintenance run that would get stuck at one of its hosts.
+    void checkRun(List<NodeName> hosts) throws InterruptedException {
+        Snapshot now = feed.present();
+        for (NodeName host : hosts)
+            check(
+                    questions.work(() ->
+                            MaintenanceRequests.obstacle(
+                                    ChangePlan.of(
+                                            now,
+                                            new Request.DrainHosts(
+                                                    List.of(host), Optional.empty())),
+                                    host)));
     }
 
     /// Whether nothing is left to change.

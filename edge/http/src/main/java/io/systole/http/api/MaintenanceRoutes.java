@@ -91,10 +91,11 @@ final class MaintenanceRoutes {
                         routes::worked));
     }
 
-    private Answer begin(Call call, NewRun wanted) {
+    private Answer begin(Call call, NewRun wanted) throws InterruptedException {
         List<NodeName> hosts = Known.hosts(feed.latest().document(), wanted.hosts());
         if (hosts.isEmpty())
             throw Refusal.of(422, "No host", "'hosts' is empty.", "Name at least one host.");
+        changes.checkRun(hosts);
         request(call, "run " + String.join(" ", wanted.hosts()), requests -> requests.run(hosts));
         return new Accepted(PATH);
     }

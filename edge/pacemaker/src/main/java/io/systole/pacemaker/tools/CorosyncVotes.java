@@ -30,7 +30,11 @@ public final class CorosyncVotes {
                 .or(() ->
                         ask(
                                 programs,
-                                List.of("sg", "haclient", "-c", "PATH=$PATH:/usr/sbin " + String.join(" ", COMMAND)),
+                                List.of(
+                                        "sg",
+                                        "haclient",
+                                        "-c",
+                                        "PATH=$PATH:/usr/sbin " + String.join(" ", COMMAND)),
                                 ids));
     }
 

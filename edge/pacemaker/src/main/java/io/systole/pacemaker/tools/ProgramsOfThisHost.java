@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -38,7 +39,7 @@ final class ProgramsOfThisHost implements Programs {
 
     private static Process start(List<String> command) throws ToolException {
         try {
-            return new ProcessBuilder(command).start();
+            return started(command);
         } catch (IOException missing) {
             throw new ToolException(
                     Reason.NOT_INSTALLED,
@@ -58,5 +59,16 @@ final class ProgramsOfThisHost implements Programs {
                     }
                 },
                 task -> Thread.ofVirtual().start(task));
+    }
+
+    /// Pacemaker's tools lie where only root's PATH leads.
+    private static Process started(List<String> command) throws IOException {
+        try {
+            return new ProcessBuilder(command).start();
+        } catch (IOException missing) {
+            var line = new ArrayList<>(command);
+            line.set(0, "/usr/sbin/" + command.getFirst());
+            return new ProcessBuilder(line).start();
+        }
     }
 }

@@ -97,7 +97,7 @@ final class Walk {
     private final MigratableCluster configuration;
     private final RehearsedCluster cluster;
     private final StatementJudge statements;
-private final EventLog log = new EventLog();
+    private final EventLog log = new EventLog();
 
     /// Resources that have crashed or failed since their last start.
     private final Set<String> faulty = new HashSet<>();
@@ -121,7 +121,9 @@ private final EventLog log = new EventLog();
         this.cluster =
                 new RehearsedCluster(
                         configuration.document(),
-                        RehearsedCluster.Setup.usual(seed).with(this::fault).with(this::decide)); this.statements = new StatementJudge(cluster, seed, line -> record(() -> line), this::broken);
+                        RehearsedCluster.Setup.usual(seed).with(this::fault).with(this::decide));
+        this.statements =
+                new StatementJudge(cluster, seed, line -> record(() -> line), this::broken);
     }
 
     /// Runs until so many transitions have been carried out.
@@ -138,7 +140,8 @@ private final EventLog log = new EventLog();
                 broken("the cluster does not settle");
             else if (cluster.transitions() > 3 && random.nextInt(400) == 0) event();
         }
-        statements.tryPromises(); return cluster.transitions();
+        statements.tryPromises();
+        return cluster.transitions();
     }
 
     private boolean isSettled() {
@@ -156,7 +159,8 @@ private final EventLog log = new EventLog();
     private void settled() {
         if (shutdownSince.filter(cluster.now().minus(LONGEST_SHUTDOWN)::isAfter).isPresent())
             broken("a host can't shut down");
-        statements.atRest(faulty); int before = cluster.transitions();
+        statements.atRest(faulty);
+        int before = cluster.transitions();
         event();
         transitionsAtEvent = before;
     }
@@ -190,8 +194,10 @@ private final EventLog log = new EventLog();
     private Optional<Fault> fault(AgentCall call, NodeName host) {
         if (call.is(Task.STOP)) checkStop(call.resource(), host);
         checkDisks(call, host);
-        statements.called(call, host); boolean mayFail = !statements.isTrying() &&
-                cluster.transitions() > 3
+        statements.called(call, host);
+        boolean mayFail =
+                !statements.isTrying()
+                        && cluster.transitions() > 3
                         && cluster.transitions() - transitionsAtEvent < FAULTY_TRANSITIONS;
         boolean fails =
                 agentFaults.failures > 0 && mayFail && random.nextInt(agentFaults.failures) == 0;
