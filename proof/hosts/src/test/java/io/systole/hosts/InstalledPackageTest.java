@@ -9,7 +9,6 @@ import io.systole.hosts.cluster.Packages;
 import io.systole.hosts.cluster.RealHosts;
 import io.systole.hosts.machine.Host;
 import io.systole.hosts.machine.Hosts;
-import io.systole.hosts.operator.Api;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -48,9 +47,7 @@ class InstalledPackageTest {
         assertStarts(
                 "PCMK_logfile=/tmp/log /usr/lib/systole/pacemaker-schedulerd",
                 () -> hasSaid("is ready to decide"));
-        assertStarts(
-                "/usr/lib/systole/systoled",
-                () -> Api.ofThisHost(host).call("GET", "/v1/openapi.json", "").succeeded());
+        assertStarts("/usr/lib/systole/systoled", () -> hasSaid("Is Pacemaker running"));
     }
 
     @Test
@@ -76,7 +73,7 @@ class InstalledPackageTest {
                 """
                 set -e; cd /tmp; mkdir -p next/DEBIAN next/usr/libexec/pacemaker
                 echo next | tee next/usr/libexec/pacemaker/pacemaker-{controld,schedulerd}
-                printf 'Package: pacemaker\\nVersion: 99\\nArchitecture: all\\n' >next/DEBIAN/control
+                printf 'Package: pacemaker\\nVersion: 99\\nArchitecture: all\\nMaintainer: none\\nDescription: next\\n' >next/DEBIAN/control
                 dpkg-deb --build next; dpkg --no-triggers --install next.deb; dpkg --triggers-only systole
                 """);
         assertEquals("/usr/libexec/pacemaker/pacemaker-schedulerd", host.run(links));

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.operator.settings.SettingsFile.Result;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -50,7 +51,8 @@ class SettingsFileTest {
         String edited =
                 shipped.replaceAll("(?m)^#(?=\\w)", "").replace("7410", "443").replace("90", "7");
         var settings = ((Result.Understood) read(edited)).settings();
-        assertEquals(new InetSocketAddress("127.0.0.1", 443), settings.listen());
+        assertEquals(
+                new InetSocketAddress(InetAddress.getLoopbackAddress(), 443), settings.listen());
         assertEquals(Period.ofDays(7), settings.keptHistory());
         assertEquals(
                 Optional.of(
