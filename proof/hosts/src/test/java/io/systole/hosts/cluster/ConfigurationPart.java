@@ -80,7 +80,7 @@ public record ConfigurationPart(String section, String xml, List<String> guests)
                     <nvpair id="%1$s-allow-migrate" name="allow-migrate" value="true"/>
                   </meta_attributes>
                   <operations>
-                    <op id="%1$s-monitor" name="monitor" interval="%4$s" timeout="30s"/>
+                    <op id="%1$s-monitor" name="monitor" interval="%4$s" timeout="30s"/>%5$s
                   </operations>
                 </primitive>
                 """
@@ -88,8 +88,18 @@ public record ConfigurationPart(String section, String xml, List<String> guests)
                                 name,
                                 agent,
                                 pairs(name, parameters),
-                                guests.isEmpty() ? "120s" : "10s"),
+                                guests.isEmpty() ? "120s" : "10s",
+                                agent.equals("VirtualDomain") ? libvirtTimeouts(name) : ""),
                 guests);
+    }
+
+    /// On a busy machine libvirt needs more than the usual 20 s to start a QEMU.
+    private static String libvirtTimeouts(String name) {
+        return Stream.of("start", "migrate_to")
+                .map(action ->
+                        "<op id=\"%1$s-%2$s\" name=\"%2$s\" interval=\"0\" timeout=\"120s\"/>"
+                                .formatted(name, action))
+                .collect(joining());
     }
 
     /// The members run on one host and start in this order.
