@@ -175,7 +175,9 @@ final class Interpreter {
         if (objection.isPresent()) return said(objection.get());
         ChangePlan plan = ChangePlan.of(dev.operated().snapshot(), request);
         Optional<String> refusal = dev.operated().change(plan.before().document(), plan.changed());
-        return refusal.isPresent() ? said(refusal) : new Reply.Said(plan.text(request).lines().toList());
+        return refusal.isPresent()
+                ? said(refusal)
+                : new Reply.Said(plan.text(request).lines().toList());
     }
 
     // ---- Hosts.
