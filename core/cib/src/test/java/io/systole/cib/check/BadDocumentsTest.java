@@ -1,5 +1,7 @@
 package io.systole.cib.check;
 
+import io.systole.model.Limits;
+import io.systole.cib.Problem;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -97,4 +99,8 @@ class BadDocumentsTest {
             assertEquals(List.of(), DocumentChecks.check(text, "sound.xml"));
         }
     }
+
+@Test void countlessMistakesDoNotFillTheMemory() {
+String text = "<cib validate-with='none'><configuration><resources>%s</resources></configuration></cib>".formatted("<primitive/>".repeat(2 * Limits.PROBLEMS));
+assertEquals(Limits.PROBLEMS, DocumentChecks.check(text, "cib.xml").stream().filter(Problem::isError).count()); }
 }
