@@ -18,7 +18,7 @@ import java.util.Optional;
 final class RecheckTimer {
     private static final String ATTRIBUTE = "systole-recheck";
 
-    /// Some controllers obey `recheck-by` all the same. They come first, or their transition would be aborted.
+    /// The controller may not have seen the option, as in a second property set. Its own timer comes first then.
     private static final Duration GRACE = Duration.ofSeconds(5);
 
     private static final Duration POLL = Duration.ofSeconds(2);

@@ -151,7 +151,7 @@ class SchedulerFailureTest {
             dc.run(change.formatted(schema));
         }
         // A change of the schema alone causes no decision.
-        cluster.disable("meanwhile");
+        cluster.add(dummy("afterwards"));
         until(
                 "the notice is gone",
                 () -> !other.run("cibadmin --query").contains("systole-notice"));

@@ -1,10 +1,10 @@
 package io.systole.cib.check;
 
-import io.systole.model.Limits;
 import io.systole.cib.Problem;
 import io.systole.cib.Problem.Severity;
 import io.systole.cib.document.Element;
 import io.systole.model.LenientParser;
+import io.systole.model.Limits;
 import io.systole.model.Score;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,7 +18,9 @@ final class ProblemCollector {
     private static final Pattern WHOLE_NUMBER = Pattern.compile("\\s*[+-]?\\d+\\s*");
 
     private final String file;
-    private final List<Problem> problems = new ArrayList<>(); private int errors; private int warnings;
+    private final List<Problem> problems = new ArrayList<>();
+    private int errors;
+    private int warnings;
 
     ProblemCollector(String file) {
         this.file = file;
@@ -48,8 +50,8 @@ final class ProblemCollector {
     private void add(
             Severity severity, Element at, String what, String consequence, String advice) {
         int count = severity == Severity.ERROR ? ++errors : ++warnings;
-if (count > Limits.PROBLEMS) return;
-problems.add(new Problem(file, at.line(), severity, what, consequence, advice));
+        if (count > Limits.PROBLEMS) return;
+        problems.add(new Problem(file, at.line(), severity, what, consequence, advice));
     }
 
     /// Checks that an attribute, if present, has one of the allowed values.

@@ -1,11 +1,11 @@
 package io.systole.cib.check;
 
-import io.systole.model.Limits;
-import io.systole.cib.Problem;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.systole.cib.Problem;
+import io.systole.model.Limits;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -100,7 +100,13 @@ class BadDocumentsTest {
         }
     }
 
-@Test void countlessMistakesDoNotFillTheMemory() {
-String text = "<cib validate-with='none'><configuration><resources>%s</resources></configuration></cib>".formatted("<primitive/>".repeat(2 * Limits.PROBLEMS));
-assertEquals(Limits.PROBLEMS, DocumentChecks.check(text, "cib.xml").stream().filter(Problem::isError).count()); }
+    @Test
+    void countlessMistakesDoNotFillTheMemory() {
+        String text =
+                "<cib validate-with='none'><configuration><resources>%s</resources></configuration></cib>"
+                        .formatted("<primitive/>".repeat(2 * Limits.PROBLEMS));
+        assertEquals(
+                Limits.PROBLEMS,
+                DocumentChecks.check(text, "cib.xml").stream().filter(Problem::isError).count());
+    }
 }
