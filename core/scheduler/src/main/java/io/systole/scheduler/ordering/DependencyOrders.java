@@ -169,6 +169,16 @@ final class DependencyOrders {
                             new Event(server, supplier.task()),
                             dependant,
                             dispensable ? OrderFlags.of(OrderFlag.PLAIN, OrderFlag.YIELDS) : flags);
+                    // It may go on without, but not start without, should something else restart
+                    // it.
+                    if (dispensable
+                            && flags.has(OrderFlag.GATE)
+                            && !(supplier.resource() instanceof Clone)
+                            && situation.of(runs).active().equals(List.of(to)))
+                        order(
+                                new Event(server, supplier.task()),
+                                dependant,
+                                OrderFlags.of(OrderFlag.ONE_WAY));
                     if (arrivesFromElsewhere(supplier, server, runs))
                         order(
                                 new Event(server, Task.MIGRATE_FROM),
@@ -183,13 +193,21 @@ final class DependencyOrders {
     /// up. Nor is a resource restarted because an instance starts on its node while the instances it has used so far
     /// stay up.
     private boolean isDispensable(Event supplier, Primitive server, Primitive runs, Node to) {
-        if (situation.of(runs).failed()) return false;
+        if (!canGoOn(runs)) return false;
         boolean ofClone = supplier.resource() instanceof Clone;
         if (ofClone && !isOn(runs, to)) return false;
         if (runs.isMigratable() && !serving.isUp(server, supplier.task())) return true;
         return ofClone
                 && !situation.of(server).active().contains(to)
                 && serving.staysUp(supplier.resource(), supplier.task());
+    }
+
+    private boolean canGoOn(Primitive runs) {
+        var activity = situation.of(runs);
+        return !activity.failed()
+                && activity.active().stream()
+                        .map(assignment::of)
+                        .anyMatch(it -> it.isClean() || it.isBeingEvacuated());
     }
 
     /// An instance that moves to the dependant's target from a node other than the dependant's.

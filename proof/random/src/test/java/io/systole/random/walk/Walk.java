@@ -150,6 +150,7 @@ final class Walk {
     }
 
     private boolean followUp() {
+        if (!FollowUp.isAwaited(cluster.document())) return false;
         var view = ClusterView.of(cluster.document(), cluster.now(), Policy.CONTINUITY);
         Optional<Element> due = FollowUp.due(view);
         due.ifPresent(changed -> cluster.change(cluster.document(), changed));

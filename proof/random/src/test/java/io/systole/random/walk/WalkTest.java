@@ -8,8 +8,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
-import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.Set;
+import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.Executors;
 import org.junit.jupiter.api.Test;
 
@@ -26,7 +26,7 @@ class WalkTest {
     void noPlanMakesAResourceWorseOffWhateverFails() throws IOException {
         int most = Integer.getInteger("systole.walk.transitions", 4000);
         long first = Long.getLong("systole.walk.seed", 1);
-        var broken = new ConcurrentSkipListMap<String, String>();
+        var broken = new ConcurrentSkipListSet<String>();
         var progress = new Progress(most);
         try (var executor =
                 Executors.newFixedThreadPool(Integer.getInteger("systole.walk.threads", 1))) {
@@ -39,20 +39,24 @@ class WalkTest {
         }
         int done = progress.done();
         System.out.println(done + " transitions carried out");
-        broken.values().forEach(System.out::println);
+
         var open = KnownBreaches.of(HOME, "walks");
-        assertEquals(List.of(), open.unlisted(broken.keySet()), "promises broken");
+        assertEquals(List.of(), open.unlisted(broken), "promises broken");
     }
 
-    private static int run(long seed, Map<String, String> broken) {
+    private static int run(long seed, Set<String> broken) {
         try {
             return new Walk(seed, seed % 2 == 0 ? AgentFaults.FREQUENT : AgentFaults.NONE)
                     .run(TRANSITIONS_PER_WALK);
         } catch (Walk.Broken wrong) {
-            if (broken.putIfAbsent(wrong.kind(), wrong.getMessage()) == null) save(seed, wrong);
+            if (broken.add(wrong.kind())) {
+                System.out.println(wrong.getMessage());
+                save(seed, wrong);
+            }
             return wrong.transition();
         } catch (RuntimeException unexpected) {
-            broken.putIfAbsent(unexpected.toString(), "seed " + seed + ": " + unexpected);
+            if (broken.add(unexpected.toString()))
+                System.out.println("seed " + seed + ": " + unexpected);
             return 0;
         }
     }
