@@ -1,6 +1,7 @@
 package io.systole.operator;
 
 import io.systole.control.history.CibUpdate;
+import io.systole.control.history.LossDelay;
 import io.systole.http.ServedCluster;
 import io.systole.model.NodeName;
 import io.systole.model.Policy;
@@ -11,6 +12,7 @@ import io.systole.pacemaker.journal.Journal;
 import io.systole.pacemaker.journal.JournalReader;
 import io.systole.pacemaker.live.LiveCluster;
 import io.systole.pacemaker.progress.DepartureReport;
+import io.systole.pacemaker.tools.CorosyncTimeouts;
 import io.systole.pacemaker.tools.PacemakerTools;
 import io.systole.pacemaker.tools.Programs;
 import io.systole.pacemaker.tools.ToolException;
@@ -42,6 +44,7 @@ final class Daemon {
     private final Trouble connection;
     private final HistoryWriter history;
     private final MissedHistory missed;
+    private volatile Optional<Duration> lossDelay = Optional.empty();
     private volatile Optional<Peer> self = Optional.empty();
 
     Daemon(Settings settings, Consumer<String> log) {
@@ -104,8 +107,15 @@ final class Daemon {
     }
 
     private void write(CibUpdate update) {
-        history.write(update);
         boolean hasJustBegunToListen = update.patch().isEmpty();
+        if (hasJustBegunToListen) lossDelay = CorosyncTimeouts.untilLoss(Programs.ofThisHost());
+        history.write(
+                lossDelay
+                        .map(delay ->
+                                new CibUpdate(
+                                        LossDelay.notedIn(update.document(), delay),
+                                        update.patch()))
+                        .orElse(update));
         if (hasJustBegunToListen) missed.look();
     }
 

@@ -90,7 +90,7 @@ public final class CibDocument {
                 .findFirst();
     }
 
-    static Optional<Element> nodeState(Element document, NodeName host) {
+    public static Optional<Element> nodeState(Element document, NodeName host) {
         return document.child("status").stream()
                 .flatMap(status -> status.children("node_state"))
                 .filter(state -> host.isSame(state.attribute("uname", "")))
@@ -106,14 +106,14 @@ public final class CibDocument {
     }
 
     /// Corosync runs there, with or without Pacemaker.
-    static boolean isMember(Element document, NodeName host) {
+    public static boolean isMember(Element document, NodeName host) {
         return nodeState(document, host)
                 .filter(state -> isSet(state.attribute("in_ccm", "")))
                 .isPresent();
     }
 
     /// Pacemaker has been told to end there.
-    static boolean isShuttingDown(Element document, NodeName host) {
+    public static boolean isShuttingDown(Element document, NodeName host) {
         return nodeState(document, host).stream()
                 .flatMap(state -> state.children("transient_attributes"))
                 .flatMap(Element::everything)
@@ -142,7 +142,7 @@ public final class CibDocument {
     }
 
     /// Whether the node has left the cluster in an orderly way.
-    static boolean hasLeft(Element document, NodeName host) {
+    public static boolean hasLeft(Element document, NodeName host) {
         return !isOnline(document, host)
                 && nodeState(document, host)
                         .filter(state -> state.attribute("expected", "").equals("down"))

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.cib.document.Element;
+import io.systole.control.history.EventMessages;
 import io.systole.model.NodeName;
 import io.systole.model.Policy;
 import java.time.Instant;
@@ -30,7 +31,8 @@ class OperatorRequestsTest {
         assertEquals(List.of("shop"), Drain.ran(drained, XEN2), "the group, not its member");
         assertEquals(
                 List.of("xen2 is being drained."),
-                EventMessages.between(Documents.settled(), drained));
+                new EventMessages(Documents.settled(), Instant.EPOCH)
+                        .after(drained, Instant.EPOCH));
     }
 
     @Test
@@ -146,6 +148,7 @@ class OperatorRequestsTest {
     void theBeginningOfAMigrationIsReported() {
         assertEquals(
                 List.of("web migrates from xen1 to xen2."),
-                EventMessages.between(Documents.settled(), Documents.migrating()));
+                new EventMessages(Documents.settled(), Instant.EPOCH)
+                        .after(Documents.migrating(), Instant.EPOCH));
     }
 }

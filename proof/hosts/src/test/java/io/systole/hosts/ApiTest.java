@@ -47,7 +47,7 @@ class ApiTest {
 
     @BeforeAll
     static void start() {
-        cluster = ClusterSetup.textbook("xen1", "xen2", "xen3").start();
+        cluster = ClusterSetup.of("xen1", "xen2", "xen3").start();
         cluster.add(guest("vm1"), guest("vm2"), order("vm1", "vm2"));
         Host any = cluster.host("xen1");
         any.run("cibadmin --modify --allow-create --scope acls --xml-text '%s'".formatted(ACLS));

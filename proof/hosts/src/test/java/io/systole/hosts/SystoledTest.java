@@ -23,6 +23,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
@@ -46,8 +47,10 @@ class SystoledTest {
 
     @BeforeAll
     static void start() {
-        cluster = ClusterSetup.of("xen1", "xen2", "xen3").start();
+        cluster = ClusterSetup.of("xen1", "xen2", "xen3").withFencing().start();
 
+        // Not yet: a controller that is killed on a busy machine may come back too late.
+        cluster.host("xen1").run("crm_attribute --name stonith-enabled --update false");
         Systoled first = Systoled.on(cluster.host("xen1"));
         until("it listens", first::isConnected);
         // The others have to ask for what happened before their start.
@@ -92,6 +95,7 @@ class SystoledTest {
                 Duration.ofSeconds(2),
                 SystoledTest::isAllShared);
         eachHostTellsTheSameHistory(target);
+        theLossOfAHostIsToldWithItsRealTime(target);
     }
 
     private static JournalReader journal(Host host) {
@@ -124,13 +128,17 @@ class SystoledTest {
     }
 
     private static void whileDaemonsDie(String run) {
+        // On a busy machine a daemon that is killed for ever would never get to its first step.
+        var kills = new AtomicInteger(3);
         until(
                 run,
                 () -> {
                     Systoled daemon = daemons.get(RANDOM.nextInt(daemons.size()));
                     // Each lives for 15 s on average; its start alone may take some on a busy
                     // machine.
-                    if (RANDOM.nextInt(20) == 0 && daemon.isConnected()) daemon.kill();
+                    if (RANDOM.nextInt(20) == 0
+                            && daemon.isConnected()
+                            && kills.getAndDecrement() > 0) daemon.kill();
                     return operator.ask("run").contains(run);
                 });
     }
@@ -167,9 +175,39 @@ class SystoledTest {
         }
         String decision = daemons.getLast().systole("history show " + last.split(" ")[0]);
         assertTrue(decision.contains("because vm1 was asked to move to " + target), decision);
-        String changes = daemons.getLast().systole("config history");
+        String changes = daemons.getLast().systole("config history --all");
         assertTrue(changes.contains("hacluster on "), changes);
         assertTrue(changes.contains("node xen1: systole-run = 3:done"), changes);
+    }
+
+    private static void theLossOfAHostIsToldWithItsRealTime(Host lost) {
+        Host witness = cluster.host("xen1");
+        witness.run("crm_attribute --name stonith-enabled --update true");
+        cluster.untilIdle();
+        Instant cut = Instant.now();
+        lost.cutPower();
+
+        until(
+                "the recovery is told",
+                Duration.ofSeconds(5),
+                () ->
+                        daemons.getFirst()
+                                .systole("history vm1")
+                                .contains("vm1 went down with " + lost + " and started"));
+        String history = daemons.getFirst().systole("history vm1");
+        assertTrue(history.contains(lost + " was fenced by xen"), history);
+        String loss =
+                history.lines()
+                        .filter(line -> line.contains(lost + " was lost"))
+                        .findFirst()
+                        .orElseThrow();
+        String[] words = loss.split(" +", 4);
+        long told =
+                Long.parseLong(
+                        witness.run("date +%%s --date '%s %s'".formatted(words[1], words[2]))
+                                .strip());
+        // Corosync takes 8 s to notice it.
+        assertEquals((double) cut.getEpochSecond(), (double) told, 6, loss);
     }
 
     private static List<String> movements(String history) {

@@ -108,7 +108,7 @@ final class Tables {
                             xen     | .
                             history | . secret
                             status  | . quorum text
-                            request | . quorum text status
+                            request | . history quorum text status
                             comparison |
                             checkup | . text status
                             """),

@@ -1,6 +1,7 @@
 package io.systole.cli.live;
 
 import io.systole.cib.document.Element;
+import io.systole.control.PastFencing;
 import io.systole.control.checkup.HostScheduler;
 import io.systole.control.request.OperatedCluster;
 import java.util.List;
@@ -25,5 +26,10 @@ interface ClusterAccess {
     /// Whether `systoled` starts with this host, if that is known.
     default Optional<Boolean> isRecorded() {
         return Optional.empty();
+    }
+
+    /// What the fencer of this host remembers; nothing if it does not run.
+    default List<PastFencing> fencings() {
+        return List.of();
     }
 }

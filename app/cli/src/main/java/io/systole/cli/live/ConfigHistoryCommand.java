@@ -21,6 +21,7 @@ final class ConfigHistoryCommand extends ClusterCommand {
     private static final String USUAL_TIME = "30d";
 
     private final Value<String> since;
+    private final Options.Flag all;
     private final HistoryOptions source;
 
     ConfigHistoryCommand(ClusterAccess access) {
@@ -31,6 +32,9 @@ final class ConfigHistoryCommand extends ClusterCommand {
                         .text(
                                 "TIME",
                                 "90m, 12h, 30d (the default) or a date, with or without a time.");
+        all =
+                options.named("--all")
+                        .flag("Also what Systole notes for itself during drains and moves.");
         source = new HistoryOptions(options);
         describe(
                 options,
@@ -50,7 +54,8 @@ final class ConfigHistoryCommand extends ClusterCommand {
                         PastConfigurations.cluster(this));
         out().print(
                         source.layout.tell(
-                                history::changes, () -> ConfigurationTable.of(history, zone)));
+                                history::changes,
+                                () -> ConfigurationTable.of(history, zone, all.isGiven())));
         out().flush();
         return CommandLine.ExitCode.OK;
     }

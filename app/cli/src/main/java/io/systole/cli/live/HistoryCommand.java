@@ -7,15 +7,14 @@ import io.systole.cli.render.HistoryText;
 import io.systole.control.CibDocument;
 import io.systole.control.ResourceSettings;
 import io.systole.control.history.ExplainedHistory;
-import io.systole.control.history.Movement;
 import io.systole.control.history.PastDecisions;
 import io.systole.model.NodeName;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.Predicate;
 import picocli.CommandLine;
 
 /// `systole history`: what was moved, when and why. Changes nothing.
@@ -67,31 +66,31 @@ final class HistoryCommand extends ClusterCommand {
         PastDecisions past = source.decisions(this);
         Instant from = Moment.past(since.given().orElse(USUAL_TIME), past.now(), zone);
         ExplainedHistory history =
-                past.since(
-                        from,
-                        name.given().map(it -> concerning(it, past.document())).orElse(_ -> true));
-        if (history.decisions().isEmpty())
-            name.given().ifPresent(it -> requireKnown(it, past.document()));
+                past.about(
+                        name.given().map(it -> concerning(it, past.document())).orElse(Set.of()),
+                        from);
+        boolean isEmpty = history.decisions().isEmpty() && history.hosts().isEmpty();
+        if (isEmpty) name.given().ifPresent(it -> requireKnown(it, past.document()));
         var text = new HistoryText(zone);
         out().print(
                         source.layout.tell(
                                 () -> HistoryText.data(history),
                                 () ->
-                                        history.decisions().isEmpty()
+                                        isEmpty
                                                 ? "Nothing was moved since "
                                                         + text.time(from)
                                                         + ".\n"
-                                                : text.table(history.decisions())));
+                                                : text.table(history)));
         if (!source.layout.isData()) text.tellGaps(history.gaps()).ifPresent(err()::println);
         out().flush();
         return CommandLine.ExitCode.OK;
     }
 
     /// Also what concerns a member of a group or clone.
-    private static Predicate<Movement> concerning(String name, Element document) {
+    private static Set<String> concerning(String name, Element document) {
         var meant = new TreeSet<>(ResourceSettings.primitives(document, name));
         meant.add(name);
-        return movement -> meant.stream().anyMatch(movement::concerns);
+        return meant;
     }
 
     private static void requireKnown(String name, Element document) {

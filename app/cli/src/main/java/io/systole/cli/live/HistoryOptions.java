@@ -4,6 +4,7 @@ import io.systole.cli.command.Failure;
 import io.systole.cli.command.Layout;
 import io.systole.cli.command.Options;
 import io.systole.cli.command.Options.Value;
+import io.systole.control.PastFencing;
 import io.systole.control.access.AccessRights;
 import io.systole.control.history.PastDecisions;
 import io.systole.control.secret.Disclosure;
@@ -15,6 +16,8 @@ import io.systole.pacemaker.journal.JournalReader;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.List;
+import java.util.function.Supplier;
 
 /// What all commands need to know that tell the past: how to tell it, and who knows it.
 final class HistoryOptions {
@@ -49,15 +52,20 @@ final class HistoryOptions {
         return Disclosure.shownIf(secrets.isGiven());
     }
 
-    /// Only root and hacluster can read this host's files. Others ask its daemon, which knows their rights.
     JournalHistory journal() {
+        return journal(List::of);
+    }
+
+    /// Only root and hacluster can read this host's files. Others ask its daemon, which knows their rights.
+    private JournalHistory journal(Supplier<List<PastFencing>> fencer) {
         Path folder = journal.given().orElse(Journal.USUAL_FOLDER).toAbsolutePath();
         boolean isRead =
                 isJournalNamed() || AccessRights.isAlmighty(System.getProperty("user.name"));
         return new JournalHistory(
                 folder,
                 isRead ? new JournalReader(folder) : new JournalCopy(HistoryOptions::fromDaemon),
-                disclosure());
+                disclosure(),
+                fencer);
     }
 
     private static byte[] fromDaemon(Instant from, Instant until) {
@@ -75,6 +83,6 @@ final class HistoryOptions {
         boolean isServed = !isJournalNamed() && command.access() instanceof RemoteAccess;
         return isServed && command.connect().cluster() instanceof RemoteCluster remote
                 ? remote.past(disclosure())
-                : journal();
+                : journal(isJournalNamed() ? List::of : command.access()::fencings);
     }
 }

@@ -6,6 +6,8 @@ import io.systole.cli.command.Options.Value;
 import io.systole.cli.render.HistoryText;
 import io.systole.control.history.ExplainedDecision;
 import io.systole.control.history.ExplainedHistory;
+import io.systole.control.history.HostEvent;
+import io.systole.control.history.PastDecisions;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -34,8 +36,10 @@ final class HistoryShowCommand extends ClusterCommand {
     @Override
     public Integer call() {
         String wanted = number.given().orElseThrow();
-        List<ExplainedDecision> decisions = source.decisions(this).find(wanted);
-        if (decisions.isEmpty())
+        PastDecisions past = source.decisions(this);
+        List<ExplainedDecision> decisions = past.find(wanted);
+        List<HostEvent> hosts = past.hostEvents(wanted, decisions);
+        if (decisions.isEmpty() && hosts.isEmpty())
             throw new Failure(
                     Failure.NO_INPUT,
                     "There is no decision '%s' in the history. `systole history` tells them all."
@@ -43,11 +47,14 @@ final class HistoryShowCommand extends ClusterCommand {
         var text = new HistoryText(ZoneId.systemDefault());
         out().print(
                         source.layout.tell(
-                                () -> HistoryText.data(new ExplainedHistory(decisions, List.of())),
                                 () ->
-                                        decisions.stream()
-                                                .map(text::tell)
-                                                .collect(Collectors.joining("\n"))));
+                                        HistoryText.data(
+                                                new ExplainedHistory(decisions, hosts, List.of())),
+                                () ->
+                                        text.tellHosts(hosts)
+                                                + decisions.stream()
+                                                        .map(text::tell)
+                                                        .collect(Collectors.joining("\n"))));
         out().flush();
         return CommandLine.ExitCode.OK;
     }

@@ -2,6 +2,7 @@ package io.systole.cli.live;
 
 import io.systole.cib.document.Element;
 import io.systole.cli.command.Failure;
+import io.systole.control.PastFencing;
 import io.systole.control.history.ClusterHistory;
 import io.systole.control.history.ConfigurationHistory;
 import io.systole.control.history.ExplainedDecision;
@@ -23,6 +24,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /// The past out of a host's journal.
 final class JournalHistory implements PastDecisions {
@@ -33,8 +35,14 @@ final class JournalHistory implements PastDecisions {
     private final Path folder;
     private final PastDocuments journal;
     private final Disclosure disclosure;
+    private final Supplier<List<PastFencing>> fencer;
 
-    JournalHistory(Path folder, PastDocuments journal, Disclosure disclosure) {
+    JournalHistory(
+            Path folder,
+            PastDocuments journal,
+            Disclosure disclosure,
+            Supplier<List<PastFencing>> fencer) {
+        this.fencer = fencer;
         this.folder = folder;
         this.journal = journal;
         this.disclosure = disclosure;
@@ -43,6 +51,11 @@ final class JournalHistory implements PastDecisions {
     @FunctionalInterface
     private interface Reader<T> {
         T read(PastDocuments journal) throws IOException;
+    }
+
+    @Override
+    public List<PastFencing> fencings() {
+        return fencer.get();
     }
 
     @Override
@@ -58,7 +71,7 @@ final class JournalHistory implements PastDecisions {
             var movements = decision.movements().stream().filter(isMeant).toList();
             if (!movements.isEmpty()) explained.add(explain(decision.with(movements)));
         }
-        return new ExplainedHistory(explained, history.gaps());
+        return new ExplainedHistory(explained, history.hosts(), history.gaps());
     }
 
     @Override

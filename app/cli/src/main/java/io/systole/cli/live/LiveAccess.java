@@ -3,6 +3,7 @@ package io.systole.cli.live;
 import io.systole.cib.document.Element;
 import io.systole.cli.command.Failure;
 import io.systole.cli.command.SchedulerCommand;
+import io.systole.control.PastFencing;
 import io.systole.control.checkup.HostScheduler;
 import io.systole.control.request.ClusterTime;
 import io.systole.control.request.OperatedCluster;
@@ -59,6 +60,15 @@ final class LiveAccess implements ClusterAccess {
     private boolean isStockDeciding() throws ToolException {
         var dc = tools.nodes().stream().filter(ClusterNode::isDc).findFirst();
         return dc.isPresent() && !tools.attribute(Handover.ATTRIBUTE).containsKey(dc.get().name());
+    }
+
+    @Override
+    public List<PastFencing> fencings() {
+        try {
+            return tools.fencings();
+        } catch (ToolException unknown) {
+            return List.of();
+        }
     }
 
     @Override

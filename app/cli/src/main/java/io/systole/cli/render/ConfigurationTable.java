@@ -11,15 +11,21 @@ public final class ConfigurationTable {
     private ConfigurationTable() {}
 
     /// @param zone in which times are told
-    public static String of(ConfigurationHistory history, ZoneId zone) {
+    /// @param isWhole with Systole's own bookkeeping
+    public static String of(ConfigurationHistory history, ZoneId zone, boolean isWhole) {
         var time = new HistoryText(zone);
         var rows = new ArrayList<List<String>>();
         rows.add(List.of("N", "WHEN", "WHO", "WHAT"));
+        int folded = 0;
         for (Change change : history.changes()) {
-            List<String> lines =
-                    change.changes().isEmpty()
-                            ? List.of("the oldest configuration of this time")
-                            : change.changes();
+            List<String> lines = isWhole ? change.changes() : change.edits();
+            if (rows.size() == 1) lines = List.of("the oldest configuration of this time");
+            else if (change.changes().isEmpty())
+                lines = List.of("no setting, only order, ids or comments");
+            if (lines.isEmpty()) {
+                folded++;
+                continue;
+            }
             rows.add(
                     List.of(
                             change.number(),
@@ -28,6 +34,10 @@ public final class ConfigurationTable {
                             lines.getFirst()));
             for (String line : lines.subList(1, lines.size())) rows.add(List.of("", "", "", line));
         }
-        return Columns.of(rows);
+        return Columns.of(rows)
+                + (folded == 0
+                        ? ""
+                        : "Left out: %d with nothing but Systole's own bookkeeping. --all shows it.\n"
+                                .formatted(folded));
     }
 }

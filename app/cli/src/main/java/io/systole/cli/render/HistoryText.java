@@ -4,6 +4,7 @@ import io.systole.control.history.ClusterHistory.Gap;
 import io.systole.control.history.ExplainedDecision;
 import io.systole.control.history.ExplainedDecision.ExplainedMovement;
 import io.systole.control.history.ExplainedHistory;
+import io.systole.control.history.HostEvent;
 import io.systole.control.history.Movement;
 import io.systole.control.history.Movement.Result;
 import io.systole.model.NodeName;
@@ -12,6 +13,7 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -36,18 +38,59 @@ public final class HistoryText {
 
     // ---- For people.
 
-    public String table(List<ExplainedDecision> decisions) {
-        var rows = new ArrayList<List<String>>();
-        rows.add(List.of("N", "WHEN", "WHAT", "WHY"));
-        for (ExplainedDecision decision : decisions)
-            for (ExplainedMovement movement : decision.movements())
+    private record Row(String number, Instant at, String what, String why) {}
+
+    public String table(ExplainedHistory history) {
+        var rows = new ArrayList<Row>();
+        for (HostEvent event : history.hosts())
+            rows.add(new Row(event.number().orElse("-"), event.at(), sentence(event), ""));
+        for (ExplainedDecision decision : history.decisions())
+            for (ExplainedMovement explained : decision.movements()) {
+                Movement movement = explained.movement();
+                // A recovery is told by its end, and so after the fencing that it has waited for.
+                Instant at =
+                        movement.isAfterLoss()
+                                ? movement.began().plus(movement.down().orElse(Duration.ZERO))
+                                : movement.began();
                 rows.add(
-                        List.of(
+                        new Row(
                                 decision.number(),
-                                time(movement.movement().began()),
-                                sentence(movement.movement()),
-                                movement.because().stream().findFirst().orElse("")));
-        return Columns.of(rows);
+                                at,
+                                sentence(movement),
+                                explained.because().stream().findFirst().orElse("")));
+            }
+        rows.sort(Comparator.comparingLong(row -> row.at().getEpochSecond()));
+        var cells = new ArrayList<List<String>>();
+        cells.add(List.of("N", "WHEN", "WHAT", "WHY"));
+        for (Row row : rows)
+            cells.add(List.of(row.number(), time(row.at()), row.what(), row.why()));
+        return Columns.of(cells);
+    }
+
+    /// A paragraph, unless there are none.
+    public String tellHosts(List<HostEvent> events) {
+        var text = new StringBuilder();
+        for (HostEvent event : events)
+            text.append(time(event.at())).append("  ").append(sentence(event)).append('\n');
+        return events.isEmpty() ? "" : text + "\n";
+    }
+
+    private static String sentence(HostEvent event) {
+        String by = event.by().map(host -> " by " + host).orElse("");
+        String what =
+                switch (event.what()) {
+                    case LOST -> " was lost";
+                    case FENCED -> " was fenced" + by;
+                    case FENCING_FAILED -> " could not be fenced" + by;
+                    case CONFIRMED_OFF -> " was confirmed to be off";
+                    case LEFT -> " left the cluster";
+                    case JOINED -> " joined the cluster";
+                };
+        return event.host()
+                + what
+                + (event.resources().isEmpty()
+                        ? ""
+                        : "; %s went down with it".formatted(String.join(", ", event.resources())));
     }
 
     public String tell(ExplainedDecision decision) {
@@ -87,19 +130,37 @@ public final class HistoryText {
                 switch (movement.manner()) {
                     case MIGRATED -> "%s migrated live from %s to %s".formatted(resource, from, to);
                     case RESTARTED ->
-                            from.equals(to)
-                                    ? "%s restarted on %s".formatted(resource, to)
-                                    : "%s stopped on %s and started on %s"
-                                            .formatted(resource, from, to);
+                            movement.isAfterLoss()
+                                    ? "%s went down with %s and started on %s"
+                                            .formatted(resource, from, to)
+                                    : from.equals(to)
+                                            ? "%s restarted on %s".formatted(resource, to)
+                                            : "%s stopped on %s and started on %s"
+                                                    .formatted(resource, from, to);
                     case STARTED -> "%s started on %s".formatted(resource, to);
                     case STOPPED -> "%s stopped on %s".formatted(resource, from);
                     case PROMOTED -> "%s promoted on %s".formatted(resource, to);
                     case DEMOTED -> "%s demoted on %s".formatted(resource, to);
                 };
+        String attempt =
+                movement.manner() == Movement.Manner.MIGRATED
+                        ? "migrate from %s to %s".formatted(from, to)
+                        : movement.manner().attempt() + " " + (to.isEmpty() ? from : to);
+        String stop =
+                movement.manner() == Movement.Manner.RESTARTED && !movement.isAfterLoss()
+                        ? " stopped on %s and".formatted(from)
+                        : "";
         return switch (movement.result()) {
-            case Result.Done(var took) -> what + " (" + seconds(took) + " s)";
-            case Result.Failed(var reason, _) -> what + ": failed, " + reason;
-            case Result.Unfinished _ -> what + ": not finished";
+            case Result.Done(var took) ->
+                    "%s (%s%d s)"
+                            .formatted(
+                                    what,
+                                    movement.down().isPresent() ? "down for " : "",
+                                    seconds(movement.down().orElse(took)));
+            case Result.Failed(var reason, _) ->
+                    "%s%s could not %s: %s".formatted(resource, stop, attempt, reason);
+            case Result.Unfinished _ ->
+                    "%s%s began to %s: not finished".formatted(resource, stop, attempt);
         };
     }
 
@@ -112,6 +173,7 @@ public final class HistoryText {
     public static Map<String, Object> data(ExplainedHistory history) {
         var json = new LinkedHashMap<String, Object>();
         json.put("decisions", history.decisions().stream().map(HistoryText::json).toList());
+        json.put("hosts", history.hosts());
         json.put("gaps", history.gaps().stream().map(HistoryText::json).toList());
         return json;
     }
@@ -153,6 +215,8 @@ public final class HistoryText {
             }
             case Result.Unfinished _ -> json.put("result", "unfinished");
         }
+        json.put("down", movement.down().map(HistoryText::seconds));
+        json.put("afterLoss", movement.isAfterLoss());
         json.put("because", explained.because());
         return json;
     }

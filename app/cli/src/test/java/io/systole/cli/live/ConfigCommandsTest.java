@@ -57,7 +57,7 @@ class ConfigCommandsTest extends RehearsedCommands {
 
     @Test
     void aRollbackIsShownFirstAndBringsBackOnlyTheConfiguration() {
-        type("drain xen2");
+        assertEquals(0, type("drain xen2 --yes"), out + err);
         assertEquals(11, typeWithJournal("config rollback " + before));
         assertTold("rsc_location cli-prefer-domU2 removed");
         assertTrue(err.contains("add --yes"), err);

@@ -2,6 +2,7 @@ package io.systole.control.history;
 
 import io.systole.cib.document.Element;
 import io.systole.cib.patch.Version;
+import io.systole.control.Bookkeeping;
 import io.systole.control.CibDocument;
 import io.systole.control.ConfigurationDifference;
 import io.systole.control.secret.Disclosure;
@@ -23,9 +24,15 @@ public record ConfigurationHistory(List<Change> changes, Function<Change, Elemen
     /// @param at      when this host was told of it
     /// @param by      who changed it, if that is known: `root on xen1 (cibadmin)`
     /// @param changes what changed, a line for each setting; none for the oldest
-    public record Change(String number, Instant at, Optional<String> by, List<String> changes) {
+    /// @param edits   the same without Systole's own bookkeeping
+    public record Change(
+            String number,
+            Instant at,
+            Optional<String> by,
+            List<String> changes,
+            List<String> edits) {
         private Change by(Optional<String> author) {
-            return new Change(number, at, author, changes);
+            return new Change(number, at, author, changes, edits);
         }
     }
 
@@ -100,6 +107,10 @@ public record ConfigurationHistory(List<Change> changes, Function<Change, Elemen
                             changes.isEmpty()
                                     ? List.of()
                                     : ConfigurationDifference.between(
+                                            documents.getLast(), document, disclosure),
+                            changes.isEmpty()
+                                    ? List.of()
+                                    : Bookkeeping.otherChanges(
                                             documents.getLast(), document, disclosure)));
             documents.add(document);
         }

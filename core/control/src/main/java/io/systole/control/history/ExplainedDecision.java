@@ -1,7 +1,7 @@
 package io.systole.control.history;
 
 import io.systole.cib.xml.CibReader;
-import io.systole.control.ConfigurationDifference;
+import io.systole.control.Bookkeeping;
 import io.systole.control.RequestedConstraints;
 import io.systole.control.secret.Disclosure;
 import io.systole.model.Policy;
@@ -60,8 +60,7 @@ public record ExplainedDecision(
                 decision.at(),
                 policy,
                 movements,
-                ConfigurationDifference.between(
-                        decision.previous(), decision.before(), disclosure));
+                Bookkeeping.otherChanges(decision.previous(), decision.before(), disclosure));
     }
 
     private static List<String> because(
@@ -74,7 +73,9 @@ public record ExplainedDecision(
                         .flatMap(why ->
                                 RequestedConstraints.inPlainWords(decision.before(), why.because())
                                         .stream());
-        return Stream.concat(ofRequest, ofScheduler).toList();
+        Stream<String> occasion = decision.occasion(movement).stream();
+        if (movement.isAfterLoss()) return occasion.toList();
+        return Stream.of(ofRequest, occasion, ofScheduler).flatMap(it -> it).distinct().toList();
     }
 
     /// @param because sentences, each the reason of the one before

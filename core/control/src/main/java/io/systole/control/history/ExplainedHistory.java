@@ -6,10 +6,13 @@ import java.util.List;
 /// The decisions of a time with their reasons.
 ///
 /// @param decisions the oldest first
+/// @param hosts     how hosts went and came, the oldest first
 /// @param gaps      when systoled did not listen, though something happened
-public record ExplainedHistory(List<ExplainedDecision> decisions, List<Gap> gaps) {
+public record ExplainedHistory(
+        List<ExplainedDecision> decisions, List<HostEvent> hosts, List<Gap> gaps) {
     public ExplainedHistory {
         decisions = List.copyOf(decisions);
+        hosts = List.copyOf(hosts);
         gaps = List.copyOf(gaps);
     }
 }

@@ -13,13 +13,26 @@ import java.util.Optional;
 /// @param from     where it ran, if it did
 /// @param to       where it was to run, if it was
 /// @param began    by the clock of the host that did it
+/// @param down     for a start: how long the resource did not run before its end, if that is known
+/// @param isAfterLoss whether it had gone down with the host `from`
 public record Movement(
         String resource,
         Manner manner,
         Optional<NodeName> from,
         Optional<NodeName> to,
         Instant began,
-        Result result) {
+        Result result,
+        Optional<Duration> down,
+        boolean isAfterLoss) {
+    public Movement(
+            String resource,
+            Manner manner,
+            Optional<NodeName> from,
+            Optional<NodeName> to,
+            Instant began,
+            Result result) {
+        this(resource, manner, from, to, began, result, Optional.empty(), false);
+    }
 
     public enum Manner {
         MIGRATED,
@@ -27,7 +40,18 @@ public record Movement(
         STARTED,
         STOPPED,
         PROMOTED,
-        DEMOTED
+        DEMOTED;
+
+        /// Between "could not" and the host.
+        public String attempt() {
+            return switch (this) {
+                case MIGRATED -> "migrate to";
+                case RESTARTED, STARTED -> "start on";
+                case STOPPED -> "stop on";
+                case PROMOTED -> "be promoted on";
+                case DEMOTED -> "be demoted on";
+            };
+        }
     }
 
     public sealed interface Result {
@@ -42,13 +66,25 @@ public record Movement(
     }
 
     /// A start is a restart if the resource was lost with its host.
-    Movement after(NodeName lostHost, Instant lostAt) {
-        if (manner != Manner.STARTED) return this;
-        Result since =
+    Movement after(Downtimes.Down end) {
+        if (manner != Manner.STARTED && manner != Manner.RESTARTED) return this;
+        // After a gap a loss may be known only later than the start.
+        Instant since = end.since().isBefore(began) ? end.since() : began;
+        Optional<Duration> time =
                 result instanceof Result.Done(var took)
-                        ? new Result.Done(Duration.between(lostAt, began).plus(took))
-                        : result;
-        return new Movement(resource, Manner.RESTARTED, Optional.of(lostHost), to, lostAt, since);
+                        ? Optional.of(Duration.between(since, began).plus(took))
+                        : Optional.empty();
+        if (end.lostHost().isEmpty())
+            return new Movement(resource, manner, from, to, began, result, time, false);
+        return new Movement(
+                resource,
+                Manner.RESTARTED,
+                end.lostHost(),
+                to,
+                time.isPresent() ? since : began,
+                time.<Result>map(Result.Done::new).orElse(result),
+                time,
+                true);
     }
 
     /// An agent may quote its parameters when it fails.
@@ -60,7 +96,9 @@ public record Movement(
                 from,
                 to,
                 began,
-                new Result.Failed(Secrets.of(document).maskedIn(reason), took));
+                new Result.Failed(Secrets.of(document).maskedIn(reason), took),
+                down,
+                isAfterLoss);
     }
 
     public boolean concerns(String resourceOrHost) {

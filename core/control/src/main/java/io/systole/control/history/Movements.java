@@ -26,6 +26,7 @@ final class Movements {
         movements.findMigrations();
         // What is stopped after a migration is what was left of the resource where it came from.
         if (movements.found.isEmpty()) movements.findStartsAndStops();
+        else movements.findFailedStops();
         movements.findRoles();
         return movements.found;
     }
@@ -47,6 +48,9 @@ final class Movements {
                             ? arrival.map(it -> result(departure, it))
                                     .orElseGet(Result.Unfinished::new)
                             : result(departure, departure);
+            // Whatever the source has reported.
+            if (arrival.filter(PastOperation::hasWorked).isPresent())
+                result = new Result.Done(took(departure, arrival.get()));
             add(
                     Manner.MIGRATED,
                     Optional.of(departure.host()),
@@ -73,6 +77,8 @@ final class Movements {
             boolean isOnlyOne = starts.size() == 1 && stops.size() == 1;
             Optional<PastOperation> stop =
                     isOnlyOne ? Optional.of(stops.getFirst()) : on(start.host(), stops);
+            // A stop that has failed is told by itself.
+            stop = stop.filter(it -> it.failure().isEmpty());
             stop.ifPresent(stops::remove);
             PastOperation first = stop.orElse(start);
             add(
@@ -89,6 +95,17 @@ final class Movements {
                     Optional.empty(),
                     stop,
                     result(stop, stop));
+    }
+
+    private void findFailedStops() {
+        for (PastOperation stop : all(Task.STOP))
+            if (stop.failure().isPresent())
+                add(
+                        Manner.STOPPED,
+                        Optional.of(stop.host()),
+                        Optional.empty(),
+                        stop,
+                        result(stop, stop));
     }
 
     private void findRoles() {

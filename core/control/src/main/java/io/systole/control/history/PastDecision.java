@@ -1,8 +1,13 @@
 package io.systole.control.history;
 
 import io.systole.cib.document.Element;
+import io.systole.control.ActiveOnHost;
+import io.systole.control.CibDocument;
+import io.systole.control.ConfiguredResources;
 import io.systole.control.Drain;
 import io.systole.control.ResourceSettings;
+import io.systole.control.TargetRole;
+import io.systole.model.NodeName;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -27,6 +32,27 @@ public record PastDecision(
                 .filter(host -> Drain.isOn(before, host))
                 .flatMap(host -> Drain.reason(before, host))
                 .or(() -> isNew ? ofRequest : Optional.empty());
+    }
+
+    /// What the documents themselves tell of the cause of a movement. The scheduler can't, as it knows no past.
+    Optional<String> occasion(Movement movement) {
+        if (movement.isAfterLoss()) return movement.from().map(host -> host + " went down");
+        if (TargetRole.isStopped(before, movement.resource())) return Optional.empty();
+        if (movement.manner() != Movement.Manner.STARTED)
+            return movement.from()
+                    .filter(host -> Drain.isOn(before, host))
+                    .map(host -> host + " is drained");
+        NodeName host = movement.to().orElseThrow();
+        if (!ResourceSettings.ids(previous)
+                .contains(ActiveOnHost.withoutNumber(movement.resource())))
+            return Optional.of("it was added to the configuration");
+        if (!ConfiguredResources.of(before)
+                .cloned()
+                .contains(ActiveOnHost.withoutNumber(movement.resource()))) return Optional.empty();
+        if (Drain.isOn(previous, host)) return Optional.of(host + " is back in service");
+        if (!CibDocument.isOnline(previous, host))
+            return Optional.of(host + " has joined the cluster");
+        return Optional.empty();
     }
 
     public PastDecision with(List<Movement> otherMovements) {

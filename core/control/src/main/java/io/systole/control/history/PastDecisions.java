@@ -1,8 +1,15 @@
 package io.systole.control.history;
 
 import io.systole.cib.document.Element;
+import io.systole.control.PastFencing;
+import io.systole.model.NodeName;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 
 /// The recorded decisions of a cluster, out of the journal of a host or from a server.
@@ -13,9 +20,64 @@ public interface PastDecisions {
     /// The newest document that is known.
     Element document();
 
+    /// What the fencer remembers, if it can be asked.
+    List<PastFencing> fencings();
+
     /// The decisions since a moment, with the movements that are meant.
     ExplainedHistory since(Instant from, Predicate<Movement> isMeant);
 
     /// Several that a host was told of at once have the same number.
     List<ExplainedDecision> find(String number);
+
+    /// With what the fencer knows, and only about the resources and hosts that are meant.
+    ///
+    /// @param names none for all
+    default ExplainedHistory about(Set<String> names, Instant from) {
+        ExplainedHistory history =
+                since(from, it -> names.isEmpty() || names.stream().anyMatch(it::concerns));
+        var fencings = fencings().stream().filter(it -> !it.at().isBefore(from)).toList();
+        var hosts = new ArrayList<HostEvent>();
+        // The fencing of a host concerns what was lost with it.
+        var lost = new HashSet<NodeName>();
+        for (HostEvent event : HostEvent.withFencings(history.hosts(), fencings)) {
+            if (event.what() == HostEvent.Kind.JOINED) lost.remove(event.host());
+            if (!names.isEmpty()
+                    && names.stream().noneMatch(event::concerns)
+                    && !lost.contains(event.host())) continue;
+            hosts.add(event);
+            if (event.what() == HostEvent.Kind.LOST) lost.add(event.host());
+        }
+        return new ExplainedHistory(history.decisions(), hosts, history.gaps());
+    }
+
+    /// The events of hosts that have this number, or that have led to these decisions: each from the loss of a host to its return.
+    default List<HostEvent> hostEvents(String number, List<ExplainedDecision> decisions) {
+        var recoveries =
+                decisions.stream()
+                        .flatMap(it -> it.movements().stream())
+                        .map(ExplainedDecision.ExplainedMovement::movement)
+                        .filter(Movement::isAfterLoss)
+                        .toList();
+        if (!decisions.isEmpty() && recoveries.isEmpty()) return List.of();
+        var absences = new ArrayList<List<HostEvent>>();
+        var open = new HashMap<NodeName, List<HostEvent>>();
+        for (HostEvent event :
+                HostEvent.withFencings(since(Instant.EPOCH, _ -> false).hosts(), fencings())) {
+            List<HostEvent> absence = open.computeIfAbsent(event.host(), _ -> new ArrayList<>());
+            if (absence.isEmpty()) absences.add(absence);
+            absence.add(event);
+            if (event.what() == HostEvent.Kind.JOINED) open.remove(event.host());
+        }
+        Predicate<HostEvent> isMeant =
+                event ->
+                        event.number().equals(Optional.of(number))
+                                || recoveries.stream()
+                                        .anyMatch(it ->
+                                                event.concerns(it.resource())
+                                                        && event.at().equals(it.began()));
+        return absences.stream()
+                .filter(absence -> absence.stream().anyMatch(isMeant))
+                .flatMap(List::stream)
+                .toList();
+    }
 }

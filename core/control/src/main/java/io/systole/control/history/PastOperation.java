@@ -13,21 +13,20 @@ import java.util.Optional;
 
 /// An operation of a resource, as its host has recorded it.
 record PastOperation(String resource, NodeName host, Element entry) {
-    private static final String FAILURE_COPY = "_last_failure_0";
+    private static final String PROBED = "#probed";
 
-    /// Whether it moves the resource: no monitor, and no copy that is kept of a failure.
+    /// Whether it moves the resource, as a monitor does not.
     boolean isMovement() {
-        return !entry.id().endsWith(FAILURE_COPY)
-                && switch (task()) {
-                    case Task.START,
-                            Task.STOP,
-                            Task.PROMOTE,
-                            Task.DEMOTE,
-                            Task.MIGRATE_TO,
-                            Task.MIGRATE_FROM ->
-                            true;
-                    default -> false;
-                };
+        return switch (task()) {
+            case Task.START,
+                    Task.STOP,
+                    Task.PROMOTE,
+                    Task.DEMOTE,
+                    Task.MIGRATE_TO,
+                    Task.MIGRATE_FROM ->
+                    true;
+            default -> false;
+        };
     }
 
     TaskName task() {
@@ -45,8 +44,45 @@ record PastOperation(String resource, NodeName host, Element entry) {
         return key.length < 4 ? "" : key[1] + ":" + key[3];
     }
 
-    boolean isSameTransition(PastOperation other) {
-        return transition().equals(other.transition());
+    boolean is(Task other) {
+        return task().equals(other);
+    }
+
+    boolean isRecurring() {
+        return number("interval") > 0;
+    }
+
+    boolean saysStopped() {
+        return !isPending() && number("rc-code") == ExitCode.NOT_RUNNING;
+    }
+
+    boolean isProbedArrival() {
+        return entry.id().equals(PROBED);
+    }
+
+    /// This probe as the end of a migration, in the transition of its beginning.
+    PastOperation asArrivalOf(PastOperation departure) {
+        return new PastOperation(
+                resource,
+                departure.target(),
+                entry.with("operation", "migrate_from")
+                        .with("interval", "0")
+                        .with("id", PROBED)
+                        .with("rc-code", "0")
+                        .with("op-status", "0")
+                        .with("migrate_source", departure.host().value())
+                        .with("transition-key", departure.entry().attribute("transition-key", "")));
+    }
+
+    /// As it has ended if its host went away meanwhile.
+    PastOperation cutOff(String reason, Instant at) {
+        long millis = Math.max(0, Duration.between(began(), at).toMillis());
+        return new PastOperation(
+                resource,
+                host,
+                entry.with("op-status", "4")
+                        .with("exit-reason", reason)
+                        .with("exec-time", Long.toString(millis)));
     }
 
     boolean isPending() {
@@ -54,7 +90,9 @@ record PastOperation(String resource, NodeName host, Element entry) {
     }
 
     boolean hasWorked() {
-        return !isPending() && number("op-status") == 0 && number("rc-code") == ExitCode.OK;
+        long code = number("rc-code");
+        return number("op-status") == 0
+                && (code == ExitCode.OK || (is(Task.MONITOR) && code == ExitCode.PROMOTED));
     }
 
     /// Why it has failed, if it has.

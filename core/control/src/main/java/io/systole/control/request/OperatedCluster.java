@@ -3,9 +3,9 @@ package io.systole.control.request;
 import io.systole.cib.document.Element;
 import io.systole.control.Cluster;
 import io.systole.control.ClusterView;
-import io.systole.control.EventMessages;
 import io.systole.control.FollowUp;
 import io.systole.control.Snapshot;
+import io.systole.control.history.EventMessages;
 import io.systole.control.status.ClusterStatus;
 import io.systole.model.Policy;
 import java.time.Duration;
@@ -31,14 +31,15 @@ public final class OperatedCluster {
     private final Function<Optional<Policy>, Policy> policy;
     private final Optional<String> user;
     private final List<Event> events = new ArrayList<>();
-    private Element told;
+
     private Optional<ClusterView> view = Optional.empty();
 
     /// @param policy takes the policy that the document names, and returns the one to use
     public OperatedCluster(
             Cluster cluster, ClusterTime time, Function<Optional<Policy>, Policy> policy) {
         this(cluster, time, policy, Optional.empty());
-        cluster.watch(this::changed);
+        var messages = new EventMessages(cluster.document(), time.instant());
+        cluster.watch(document -> changed(messages, document));
     }
 
     private OperatedCluster(
@@ -50,7 +51,6 @@ public final class OperatedCluster {
         this.time = time;
         this.policy = policy;
         this.user = user;
-        this.told = cluster.document();
     }
 
     /// For a single request of a user: without events.
@@ -64,9 +64,8 @@ public final class OperatedCluster {
 
     // ---- Events.
 
-    private synchronized void changed(Element document) {
-        for (String sentence : EventMessages.between(told, document)) tell(sentence);
-        told = document;
+    private synchronized void changed(EventMessages messages, Element document) {
+        messages.after(document, time.instant()).forEach(this::tell);
     }
 
     public synchronized void tell(String sentence) {

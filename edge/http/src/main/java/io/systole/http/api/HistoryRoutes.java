@@ -7,6 +7,7 @@ import io.systole.control.ConfiguredResources;
 import io.systole.control.history.ClusterHistory;
 import io.systole.control.history.ClusterHistory.Gap;
 import io.systole.control.history.ExplainedDecision;
+import io.systole.control.history.HostEvent;
 import io.systole.control.history.PastDecision;
 import io.systole.control.history.PastDocuments;
 import io.systole.control.secret.Disclosure;
@@ -46,7 +47,8 @@ final class HistoryRoutes {
             List<Gap> gaps) {}
 
     /// @param decisions the newest first
-    public record Decisions(List<Decision> decisions, List<Gap> gaps) {}
+    /// @param hosts     how hosts went and came in the time that was searched, the oldest first
+    public record Decisions(List<Decision> decisions, List<HostEvent> hosts, List<Gap> gaps) {}
 
     /// @param configuration what had changed since the decision before, line by line
     public record Explained(
@@ -153,6 +155,7 @@ final class HistoryRoutes {
                         .limit(limit)
                         .map(Decision::of)
                         .toList(),
+                history.hosts(),
                 history.gaps());
     }
 
@@ -188,7 +191,7 @@ final class HistoryRoutes {
 
     /// Looks back further and further, until enough is found.
     private ClusterHistory search(Instant until, Predicate<ClusterHistory> isEnough) {
-        var history = new ClusterHistory(List.of(), List.of());
+        var history = new ClusterHistory(List.of(), List.of(), List.of());
         for (Duration reach : REACHES) {
             history = read(until.minus(reach), until);
             if (isEnough.test(history) || at(until.minus(reach)).isEmpty()) break;

@@ -170,11 +170,13 @@ public final class RemoteCluster implements Cluster, ClusterTime, AutoCloseable 
 
     private static Change change(Map<?, ?> json) {
         List<?> lines = json.get("changes") instanceof List<?> it ? it : List.of();
+        List<?> edits = json.get("edits") instanceof List<?> it ? it : lines;
         return new Change(
                 String.valueOf(json.get("number")),
                 Instant.parse(String.valueOf(json.get("at"))),
                 Optional.ofNullable(json.get("by")).map(Object::toString),
-                lines.stream().map(Object::toString).toList());
+                lines.stream().map(Object::toString).toList(),
+                edits.stream().map(Object::toString).toList());
     }
 
     private Element configuration(Change after) {

@@ -1,10 +1,12 @@
 package io.systole.http.client;
 
 import io.systole.cib.document.Element;
+import io.systole.control.PastFencing;
 import io.systole.control.history.ClusterHistory.Gap;
 import io.systole.control.history.ExplainedDecision;
 import io.systole.control.history.ExplainedDecision.ExplainedMovement;
 import io.systole.control.history.ExplainedHistory;
+import io.systole.control.history.HostEvent;
 import io.systole.control.history.Movement;
 import io.systole.control.history.Movement.Manner;
 import io.systole.control.history.Movement.Result;
@@ -18,6 +20,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
@@ -38,6 +41,11 @@ record RemoteHistory(RemoteCluster cluster, RemoteServer server, Disclosure disc
     }
 
     @Override
+    public List<PastFencing> fencings() {
+        return cluster.fencings();
+    }
+
+    @Override
     public Element document() {
         return cluster.document();
     }
@@ -45,6 +53,7 @@ record RemoteHistory(RemoteCluster cluster, RemoteServer server, Disclosure disc
     @Override
     public ExplainedHistory since(Instant from, Predicate<Movement> isMeant) {
         var numbers = new ArrayList<String>();
+        Set<HostEvent> hosts = new LinkedHashSet<>();
         Set<Gap> gaps = new LinkedHashSet<>();
         Instant before = now().plusSeconds(1);
         while (true) {
@@ -52,6 +61,7 @@ record RemoteHistory(RemoteCluster cluster, RemoteServer server, Disclosure disc
                     server.json("/v1/decisions?limit=%d&before=%s".formatted(PAGE, before));
             for (Map<?, ?> gap : maps(page, "gaps"))
                 gaps.add(new Gap(time(gap, "from"), time(gap, "until")));
+            for (Map<?, ?> event : maps(page, "hosts")) hosts.add(hostEvent(event));
             List<Map<?, ?>> decisions = maps(page, "decisions");
             for (Map<?, ?> decision : decisions) {
                 before = time(decision, "at");
@@ -68,7 +78,12 @@ record RemoteHistory(RemoteCluster cluster, RemoteServer server, Disclosure disc
                         .map(decision -> only(isMeant, decision))
                         .toList();
         return new ExplainedHistory(
-                explained, gaps.stream().filter(gap -> gap.until().isAfter(from)).toList());
+                explained,
+                hosts.stream()
+                        .filter(event -> !event.at().isBefore(from))
+                        .sorted(Comparator.comparing(HostEvent::at))
+                        .toList(),
+                gaps.stream().filter(gap -> gap.until().isAfter(from)).toList());
     }
 
     private static ExplainedDecision only(Predicate<Movement> isMeant, ExplainedDecision decision) {
@@ -111,7 +126,22 @@ record RemoteHistory(RemoteCluster cluster, RemoteServer server, Disclosure disc
                 host(json, "from"),
                 host(json, "to"),
                 time(json, "began"),
-                result(json));
+                result(json),
+                json.get("down") instanceof Number seconds
+                        ? Optional.of(Duration.ofSeconds(seconds.longValue()))
+                        : Optional.empty(),
+                Boolean.TRUE.equals(json.get("afterLoss")));
+    }
+
+    private static HostEvent hostEvent(Map<?, ?> json) {
+        return new HostEvent(
+                Optional.ofNullable(json.get("number")).map(Object::toString),
+                time(json, "at"),
+                new NodeName(text(json, "host")),
+                HostEvent.Kind.valueOf(
+                        text(json, "what").toUpperCase(Locale.ROOT).replace('-', '_')),
+                texts(json, "resources"),
+                host(json, "by"));
     }
 
     private static Result result(Map<?, ?> json) {

@@ -4,9 +4,9 @@ import io.systole.cib.document.Element;
 import io.systole.control.Cluster;
 import io.systole.control.ClusterView;
 import io.systole.control.ConfigurationDifference;
-import io.systole.control.EventMessages;
 import io.systole.control.PastFencing;
 import io.systole.control.Snapshot;
+import io.systole.control.history.EventMessages;
 import io.systole.control.status.ClusterStatus;
 import io.systole.control.status.HostStatus;
 import io.systole.control.status.PlacedResource;
@@ -39,6 +39,7 @@ public final class ClusterFeed implements AutoCloseable {
     private final Inbox inbox = new Inbox();
     private final EventLog events;
     private final DecisionWatch decisions;
+    private final EventMessages messages;
     private List<PastFencing> fencings;
     private final Thread thread;
     private volatile Picture latest;
@@ -56,6 +57,7 @@ public final class ClusterFeed implements AutoCloseable {
         cluster.watch(document -> inbox.add(document, time.instant()));
         latest = DeepThread.call(() -> picture(cluster.document()));
         events = new EventLog(latest.index());
+        messages = new EventMessages(latest.document(), time.instant());
         decisions = new DecisionWatch(new Arrival(latest.document(), latest.status().at()));
         fencings = cluster.fencings();
         thread = DeepThread.of("feed", this::run);
@@ -169,7 +171,7 @@ public final class ClusterFeed implements AutoCloseable {
         var changes = StatusChanges.between(before.status(), now.status());
         changes.addAll(decisions.after(arrivals, now.view().isSettled()));
         if (isAnyLost(before) || isAnyLost(now)) changes.addAll(newFencings());
-        changes.addAll(news(before.document(), arrivals));
+        changes.addAll(news(arrivals));
         List<String> configuration = ConfigurationDifference.between(before.document(), document);
         if (!configuration.isEmpty())
             changes.add(new Event.Configuration(now.index(), configuration));
@@ -205,13 +207,12 @@ public final class ClusterFeed implements AutoCloseable {
                 name);
     }
 
-    private static List<Event> news(Element before, List<Arrival> arrivals) {
+    private List<Event> news(List<Arrival> arrivals) {
         var news = new ArrayList<Event>();
-        Element last = before;
+
         for (Arrival arrival : arrivals) {
-            for (String sentence : EventMessages.between(last, arrival.document()))
+            for (String sentence : messages.after(arrival.document(), arrival.at()))
                 news.add(new Event.News(arrival.at(), sentence));
-            last = arrival.document();
         }
         return news;
     }

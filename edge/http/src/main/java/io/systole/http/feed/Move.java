@@ -14,6 +14,8 @@ import java.util.Optional;
 /// @param took     in seconds, also if it failed; none if nothing was heard of its end
 /// @param decision its number
 /// @param because  sentences, each the reason of the one before, where they were asked for
+/// @param down     for a start: the seconds in which the resource did not run, if they are known
+/// @param afterLoss whether it had gone down with the host `from`
 public record Move(
         String resource,
         Manner how,
@@ -23,7 +25,9 @@ public record Move(
         Optional<Long> took,
         Optional<String> failure,
         String decision,
-        Optional<List<String>> because) {
+        Optional<List<String>> because,
+        Optional<Long> down,
+        boolean afterLoss) {
 
     static Move of(Movement movement, String decision) {
         return new Move(
@@ -37,7 +41,9 @@ public record Move(
                         ? Optional.of(reason)
                         : Optional.empty(),
                 decision,
-                Optional.empty());
+                Optional.empty(),
+                movement.down().map(time -> time.plusMillis(500).toSeconds()),
+                movement.isAfterLoss());
     }
 
     private static Optional<Duration> took(Result result) {
@@ -59,12 +65,19 @@ public record Move(
                 move.took,
                 move.failure,
                 decision,
-                Optional.of(because));
+                Optional.of(because),
+                move.down,
+                move.afterLoss);
     }
 
     /// `db moves live to xen2`
     String summary() {
         String host = to.or(() -> from).map(NodeName::value).orElse("");
+        if (failure.isPresent())
+            return "%s could not %s %s".formatted(resource, how.attempt(), host);
+        if (afterLoss)
+            return "%s went down with %s, and starts on %s"
+                    .formatted(resource, from.orElseThrow(), host);
         String what =
                 switch (how) {
                     case MIGRATED -> "moves live to";

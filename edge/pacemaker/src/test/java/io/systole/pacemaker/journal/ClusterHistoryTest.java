@@ -105,6 +105,19 @@ class ClusterHistoryTest {
         return new Movement("vm", manner, host(from), host(to), NOON.plusSeconds(second), result);
     }
 
+    private static Movement restart(
+            String from, String to, int second, int down, boolean isAfterLoss) {
+        return new Movement(
+                "vm",
+                Manner.RESTARTED,
+                host(from),
+                host(to),
+                NOON.plusSeconds(second),
+                done(down),
+                Optional.of(Duration.ofSeconds(down)),
+                isAfterLoss);
+    }
+
     private static Optional<NodeName> host(String name) {
         return Optional.of(name).filter(it -> !it.isEmpty()).map(NodeName::new);
     }
@@ -130,7 +143,7 @@ class ClusterHistoryTest {
                 List.of(
                         movement(Manner.STARTED, "", "xen1", 1, done(1)),
                         movement(Manner.MIGRATED, "xen1", "xen2", 3, done(2)),
-                        movement(Manner.RESTARTED, "xen2", "xen1", 7, done(2))),
+                        restart("xen2", "xen1", 7, 2, false)),
                 movements());
         PastDecision migration = history().decisions().get(1);
         assertEquals("0.7.2", migration.number());
@@ -155,7 +168,7 @@ class ClusterHistoryTest {
                                 "xen2",
                                 1,
                                 new Result.Failed("error occurred", Duration.ofSeconds(1))),
-                        movement(Manner.RESTARTED, "xen1", "xen2", 2, done(2)),
+                        restart("xen1", "xen2", 2, 2, false),
                         movement(Manner.MIGRATED, "xen1", "xen2", 4, new Result.Unfinished())),
                 movements());
     }
@@ -178,7 +191,7 @@ class ClusterHistoryTest {
         assertEquals(
                 List.of(
                         movement(Manner.STARTED, "", "xen1", 1, done(1)),
-                        movement(Manner.RESTARTED, "xen1", "xen2", 20, done(12))),
+                        restart("xen1", "xen2", 20, 12, true)),
                 movements());
     }
 

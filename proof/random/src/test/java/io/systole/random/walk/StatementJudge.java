@@ -3,8 +3,8 @@ package io.systole.random.walk;
 import io.systole.cib.document.Element;
 import io.systole.control.ClusterView;
 import io.systole.control.Drain;
-import io.systole.control.EventMessages;
 import io.systole.control.Snapshot;
+import io.systole.control.history.EventMessages;
 import io.systole.control.status.ClusterStatus;
 import io.systole.control.status.HostStatus;
 import io.systole.control.status.PlacedResource;
@@ -38,7 +38,7 @@ final class StatementJudge {
     /// The calls of agents of which nothing has been told yet, as `start web n1`.
     private final Set<String> untold = new HashSet<>();
 
-    private Element told;
+    private final EventMessages messages;
     private boolean isTrying;
 
     StatementJudge(
@@ -47,7 +47,7 @@ final class StatementJudge {
         this.random = new Random(seed);
         this.log = log;
         this.broken = broken;
-        told = cluster.document();
+        messages = new EventMessages(cluster.document(), cluster.now());
         cluster.watch(this::changed);
     }
 
@@ -63,9 +63,8 @@ final class StatementJudge {
     }
 
     private void changed(Element document) {
-        for (String sentence : EventMessages.between(told, document))
+        for (String sentence : messages.after(document, cluster.now()))
             if (!hasHappened(sentence)) broken.accept("told, but not so: " + sentence);
-        told = document;
     }
 
     /// The operator has only the words, so the judge goes by them too.

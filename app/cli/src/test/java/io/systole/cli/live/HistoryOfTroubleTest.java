@@ -1,0 +1,136 @@
+package io.systole.cli.live;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.systole.cib.document.Element;
+import io.systole.cli.dev.Documents;
+import io.systole.cli.dev.Example;
+import io.systole.control.history.CibUpdate;
+import io.systole.control.history.Entry;
+import io.systole.http.ApiServer;
+import io.systole.http.Listener;
+import io.systole.http.ServedCluster;
+import io.systole.http.SignIn;
+import io.systole.model.NodeName;
+import io.systole.model.Policy;
+import io.systole.model.Task;
+import io.systole.pacemaker.journal.Journal;
+import io.systole.pacemaker.journal.JournalReader;
+import io.systole.rehearsal.Fault;
+import io.systole.rehearsal.Faults;
+import io.systole.rehearsal.RehearsedCluster;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// What the history says of a bad night in the office, from the journal and from a server alike.
+class HistoryOfTroubleTest extends RehearsedCommands {
+    @TempDir private Path folder;
+    private final List<Entry> entries = new ArrayList<>();
+    private int failingMigrations;
+
+    @BeforeEach
+    void startTheOffice() {
+        var usual = RehearsedCluster.Setup.usual(1);
+        Instant start = Instant.now().minus(Duration.ofHours(5)).truncatedTo(ChronoUnit.SECONDS);
+        Faults faults =
+                (call, _) ->
+                        call.is(Task.MIGRATE_TO) && failingMigrations-- > 0
+                                ? Optional.of(new Fault.Fails(Fault.Done.NOTHING))
+                                : Optional.empty();
+        cluster =
+                new RehearsedCluster(
+                        Documents.read(Example.OFFICE).root(),
+                        new RehearsedCluster.Setup(start, 1, faults, usual.scheduling()));
+        cluster.powerOn();
+        cluster.runTo(start.plusSeconds(900));
+        note(cluster.document());
+        cluster.watch(this::note);
+    }
+
+    private void note(Element document) {
+        entries.add(
+                new Entry(
+                        cluster.now().plusMillis(entries.size()),
+                        new CibUpdate(document, Optional.empty())));
+    }
+
+    private String journal() throws IOException {
+        try (var journal = new Journal(folder, Journal.USUALLY_KEPT)) {
+            for (Entry entry : entries) journal.write(entry.at(), entry.update());
+        }
+        return " --journal " + folder;
+    }
+
+    private String line(String part) {
+        assertTold(part);
+        return out.lines().filter(it -> it.contains(part)).findFirst().orElseThrow();
+    }
+
+    @Test
+    void aDrainTellsItsFailedAttemptsAndItsCauseButNotItsBookkeeping() throws IOException {
+        failingMigrations = 1;
+        assertEquals(0, type("drain kvm3 --yes"), out + err);
+        assertEquals(0, type("undrain kvm3 --yes"), out + err);
+        String source = journal();
+
+        type("history" + source);
+        assertTrue(line("could not migrate from kvm3").endsWith("kvm3 is drained"), out);
+        assertTrue(line("images stopped on kvm3").endsWith("kvm3 is drained"), out);
+        assertTrue(line("images started on kvm3").endsWith("kvm3 is back in service"), out);
+        assertTrue(
+                out.lines().noneMatch(it -> it.endsWith(" s)")),
+                () -> "each has a reason:\n" + out);
+
+        type("config history" + source);
+        assertTold("standby = on");
+        assertTold("--all shows it");
+        assertFalse(out.contains("systole-drain") || out.contains("cli-prefer"), out);
+        type("config history --all" + source);
+        assertTold("systole-drain");
+        assertTold("cli-prefer");
+    }
+
+    @Test
+    void aLostHostIsToldWithItsFencingAndWhatWentDown() throws IOException {
+        NodeName host = host("db").orElseThrow();
+        cluster.losePower(host);
+        cluster.runTo(cluster.now().plusSeconds(900));
+        String journal = journal();
+        try (var server =
+                ApiServer.start(
+                        new ServedCluster(
+                                cluster,
+                                cluster::now,
+                                _ -> Policy.CONTINUITY,
+                                new JournalReader(folder),
+                                "test",
+                                Optional::empty),
+                        List.of(new Listener.Loopback(0)),
+                        SignIn.NOBODY)) {
+            for (String source : List.of(journal, " --server http://127.0.0.1:" + server.port())) {
+                type("history db" + source);
+                assertTrue(line(host + " was lost;").contains("db"), out);
+                assertTold(host + " was fenced");
+                String recovery = line("db went down with " + host + " and started on");
+                assertTrue(recovery.contains("(down for "), recovery);
+                assertTrue(out.indexOf(" was fenced") < out.indexOf(recovery), out);
+
+                type("history show " + recovery.split(" ", 2)[0] + source);
+                assertTold(host + " was lost");
+                assertTold("because " + host + " went down");
+            }
+            assertTold(host + " was fenced by ");
+        }
+    }
+}

@@ -1,0 +1,36 @@
+package io.systole.control.history;
+
+import io.systole.cib.document.Element;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+
+/// Tells from each document of a series what has happened since the one before. Events and histories are both made of it.
+final class ClusterChanges {
+    /// @param operations begun or ended, the oldest first. Not the stops that only clear up after a migration
+    record News(List<HostEvent> hosts, List<PastOperation> operations) {}
+
+    private final NewOperations operations = new NewOperations();
+    private final Leftovers leftovers = new Leftovers();
+    private final ProbedArrivals arrivals = new ProbedArrivals();
+    private final Membership membership = new Membership(leftovers);
+
+    ClusterChanges(Element first, Instant at) {
+        operations.inFirst(first, at).forEach(leftovers::follow);
+        membership.in(first, at);
+    }
+
+    News in(Element document, Instant at) {
+        List<HostEvent> hosts = membership.in(document, at);
+        var found = new ArrayList<PastOperation>();
+        for (PastOperation operation : operations.in(document)) {
+            if (!leftovers.follow(operation)) found.add(operation);
+            arrivals.follow(operation)
+                    .ifPresent(arrival -> {
+                        leftovers.follow(arrival);
+                        found.add(arrival);
+                    });
+        }
+        return new News(hosts, found);
+    }
+}

@@ -1,0 +1,65 @@
+package io.systole.control.history;
+
+import io.systole.control.ConfiguredResources;
+import io.systole.model.NodeName;
+import io.systole.model.Task;
+import io.systole.model.TaskName;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+
+/// The operations of a transition so far.
+final class DecisionDraft {
+    private record Slot(NodeName host, TaskName task) {}
+
+    private final PastDecision decision;
+    private final Map<String, Map<Slot, PastOperation>> operations = new LinkedHashMap<>();
+    private final Map<String, Downtimes.Down> downs = new HashMap<>();
+
+    /// @param decision still without its movements
+    DecisionDraft(PastDecision decision) {
+        this.decision = decision;
+    }
+
+    void add(PastOperation operation, Optional<Downtimes.Down> down) {
+        operations
+                .computeIfAbsent(operation.resource(), _ -> new LinkedHashMap<>())
+                .put(new Slot(operation.host(), operation.task()), operation);
+        down.ifPresent(it -> downs.put(operation.resource(), it));
+    }
+
+    /// Whether an operation, even of a later transition, is the arrival of a live migration of this one.
+    boolean isEndedBy(PastOperation operation) {
+        var ofIt = operations.getOrDefault(operation.resource(), Map.of());
+        PastOperation departure = ofIt.get(new Slot(operation.source(), Task.MIGRATE_TO));
+
+        return operation.is(Task.MIGRATE_FROM)
+                && departure != null
+                && departure.target().equals(operation.host())
+                && departure.failure().isEmpty();
+    }
+
+    /// Ends an operation whose result will never be told.
+    void cutOff(PastOperation pending, HostEvent loss) {
+        add(pending.cutOff(loss.host() + " went down", loss.at()), Optional.empty());
+    }
+
+    PastDecision decision() {
+        var movements = new ArrayList<Movement>();
+        operations.forEach(
+                (resource, ofIt) -> movements.addAll(Movements.of(resource, ofIt.values())));
+        // Of a clone, other instances go on.
+        if (!downs.isEmpty())
+            downs.keySet().retainAll(ConfiguredResources.of(decision.before()).single());
+        movements.replaceAll(movement ->
+                Optional.ofNullable(downs.get(movement.resource()))
+                        .map(movement::after)
+                        .orElse(movement)
+                        .withoutSecrets(decision.before()));
+        movements.sort(Comparator.comparing(Movement::began).thenComparing(Movement::resource));
+        return decision.with(movements);
+    }
+}

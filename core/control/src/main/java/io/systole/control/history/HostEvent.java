@@ -1,0 +1,87 @@
+package io.systole.control.history;
+
+import io.systole.control.FenceAction;
+import io.systole.control.PastFencing;
+import io.systole.model.NodeName;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/// A host has gone, or has come.
+///
+/// @param number the version of the document in which it shows first; none if only the fencer tells of it
+/// @param resources what went down with the host, without clones
+/// @param by the host that did the fencing, if that is known
+public record HostEvent(
+        Optional<String> number,
+        Instant at,
+        NodeName host,
+        Kind what,
+        List<String> resources,
+        Optional<NodeName> by) {
+    public enum Kind {
+        LOST,
+        FENCED,
+        FENCING_FAILED,
+        /// An operator has told the cluster that the host is off.
+        CONFIRMED_OFF,
+        /// It is off, and no loss or fencing is known.
+        LEFT,
+        JOINED
+    }
+
+    /// How far apart the fencer and the document may tell of the same fencing.
+    private static final Duration SAME_FENCING = Duration.ofSeconds(30);
+
+    public HostEvent {
+        resources = List.copyOf(resources);
+    }
+
+    public boolean concerns(String resourceOrHost) {
+        return host.isSame(resourceOrHost) || resources.contains(resourceOrHost);
+    }
+
+    /// Adds what only the fencer knows: who has fenced, and the attempts that failed.
+    ///
+    /// @param fencings of the same time as the events
+    public static List<HostEvent> withFencings(List<HostEvent> events, List<PastFencing> fencings) {
+        var all = new ArrayList<>(events);
+        for (PastFencing fencing : fencings) {
+            if (fencing.action() == FenceAction.ON) continue;
+            Kind kind =
+                    !fencing.worked()
+                            ? Kind.FENCING_FAILED
+                            : fencing.by().isPresent() ? Kind.FENCED : Kind.CONFIRMED_OFF;
+            Optional<HostEvent> same =
+                    events.stream()
+                            .filter(event -> event.mayBe(fencing))
+                            .min(Comparator.comparing(event -> event.distance(fencing)));
+            var told =
+                    new HostEvent(
+                            same.flatMap(HostEvent::number),
+                            same.map(HostEvent::at).orElse(fencing.at()),
+                            fencing.host(),
+                            kind,
+                            same.map(HostEvent::resources).orElse(List.of()),
+                            fencing.by());
+            if (same.isPresent()) all.replaceAll(event -> event.equals(same.get()) ? told : event);
+            else all.add(told);
+        }
+        all.sort(Comparator.comparing(HostEvent::at));
+        return List.copyOf(all);
+    }
+
+    private boolean mayBe(PastFencing fencing) {
+        return fencing.worked()
+                && host.isSame(fencing.host().value())
+                && distance(fencing).compareTo(SAME_FENCING) < 0
+                && (what == Kind.FENCED || (what == Kind.LEFT && !at.isBefore(fencing.at())));
+    }
+
+    private Duration distance(PastFencing fencing) {
+        return Duration.between(at, fencing.at()).abs();
+    }
+}

@@ -1,0 +1,28 @@
+package io.systole.control.history;
+
+import io.systole.cib.document.Edit;
+import io.systole.cib.document.Element;
+import io.systole.model.LenientParser;
+import java.time.Duration;
+import java.util.Optional;
+
+/// How long Corosync takes to give up a silent host. A host was lost that much earlier than the document tells. The journal notes it in
+/// its copies of the document, as Pacemaker does not.
+public final class LossDelay {
+    private static final String ATTRIBUTE = "systole-loss-delay-ms";
+
+    private LossDelay() {}
+
+    public static Element notedIn(Element document, Duration delay) {
+        return Edit.existingChild(
+                document,
+                child -> child.is("status"),
+                status -> status.with(ATTRIBUTE, Long.toString(delay.toMillis())));
+    }
+
+    static Optional<Duration> of(Element document) {
+        return document.child("status")
+                .flatMap(status -> status.attribute(ATTRIBUTE))
+                .map(text -> Duration.ofMillis(LenientParser.integer(text).orElse(0)));
+    }
+}

@@ -1,0 +1,98 @@
+package io.systole.control.history;
+
+import io.systole.cib.document.Element;
+import io.systole.model.NodeName;
+import io.systole.model.Task;
+import io.systole.model.TaskName;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+
+/// Finds the operations that no document before has shown. After each election of a coordinator the hosts erase their histories and
+/// write them again, partly under other ids, so comparing two documents would tell old operations as new.
+final class NewOperations {
+    /// Of each kind. A history has only a few entries for the same task.
+    private static final int REMEMBERED = 6;
+
+    /// Times are recorded in whole seconds.
+    private static final Duration ROUNDING = Duration.ofSeconds(2);
+
+    /// After a gap several come at once, and a departure has to be known before its arrival.
+    private static final Comparator<PastOperation> ORDER =
+            Comparator.comparing(PastOperation::began)
+                    .thenComparing(it -> !it.is(Task.MIGRATE_TO))
+                    .thenComparing(it -> !it.is(Task.MIGRATE_FROM))
+                    .thenComparing(it -> !it.is(Task.STOP));
+
+    private record Kind(
+            NodeName host, String resource, TaskName task, String interval, boolean hasFailed) {}
+
+    private final Map<Kind, LinkedHashSet<String>> known = new HashMap<>();
+
+    /// Most of a document stays the same from one change to the next.
+    private final Map<String, Element> unchanged = new HashMap<>();
+
+    /// By each host's own clock: what ended before is older than the first document, though that may not show it.
+    private final Map<NodeName, Instant> beginnings = new HashMap<>();
+
+    /// All operations of the first document.
+    List<PastOperation> inFirst(Element document, Instant at) {
+        List<PastOperation> all = in(document);
+        for (PastOperation operation : all)
+            if (!operation.began().isAfter(at))
+                beginnings.put(operation.host(), operation.began().minus(ROUNDING));
+        return all;
+    }
+
+    /// The oldest first.
+    List<PastOperation> in(Element document) {
+        var found = new ArrayList<PastOperation>();
+        document.children("status")
+                .flatMap(status -> status.children("node_state"))
+                .filter(host -> host != unchanged.put(host.id(), host))
+                .forEach(host ->
+                        host.children("lrm")
+                                .flatMap(lrm -> lrm.children("lrm_resources"))
+                                .flatMap(list -> list.children("lrm_resource"))
+                                .filter(history ->
+                                        !history.attribute("class", "").equals("stonith"))
+                                .forEach(history -> addNew(host, history, found)));
+        found.sort(ORDER);
+        return found;
+    }
+
+    private void addNew(Element host, Element history, List<PastOperation> found) {
+        if (history == unchanged.put(host.id() + " " + history.id(), history)) return;
+        var name = new NodeName(host.attribute("uname", host.id()));
+        for (Element entry : history.children()) {
+            var operation = new PastOperation(history.id(), name, entry);
+            boolean isOld =
+                    !operation.isPending()
+                            && operation
+                                    .ended()
+                                    .isBefore(beginnings.getOrDefault(name, Instant.MIN));
+            if (remember(operation) && !isOld) found.add(operation);
+        }
+    }
+
+    /// @return whether it was unknown
+    private boolean remember(PastOperation operation) {
+        var kind =
+                new Kind(
+                        operation.host(),
+                        operation.resource(),
+                        operation.task(),
+                        operation.entry().attribute("interval", "0"),
+                        operation.failure().isPresent());
+        var signatures = known.computeIfAbsent(kind, _ -> new LinkedHashSet<>());
+        boolean isNew = !signatures.contains(operation.signature());
+        signatures.addLast(operation.signature());
+        if (signatures.size() > REMEMBERED) signatures.removeFirst();
+        return isNew;
+    }
+}

@@ -1,0 +1,257 @@
+package io.systole.control.history;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.systole.cib.document.Element;
+import io.systole.cib.xml.XmlTreeReader;
+import io.systole.control.FenceAction;
+import io.systole.control.PastFencing;
+import io.systole.control.history.HostEvent.Kind;
+import io.systole.model.NodeName;
+import java.io.StringReader;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/// Series of documents as Pacemaker 2.1 writes them, each a second after the one before. At first `vm` runs on xen1.
+class WhatHappenedTest {
+    private static final Instant NOON = Instant.parse("2026-01-05T12:00:00Z");
+    private static final String ONLINE =
+            "in_ccm='true' crmd='online' join='member' expected='member'";
+    private static final String LOST =
+            "in_ccm='false' crmd='offline' join='down' expected='member'";
+    private static final String OFF = "in_ccm='false' crmd='offline' join='down' expected='down'";
+    private static final NodeName XEN1 = new NodeName("xen1");
+    private static final NodeName XEN2 = new NodeName("xen2");
+
+    private final Map<String, String> operations = new TreeMap<>();
+    private final List<Entry> entries = new ArrayList<>();
+    private String xen1 = ONLINE;
+    private int second;
+
+    @BeforeEach
+    void start() {
+        result(1, "start", 0);
+        second = 100;
+    }
+
+    /// Each in a transition of its own.
+    ///
+    /// @param code -1 while it is under way
+    private void result(int host, String task, int code) {
+        result(host, task, code, second);
+    }
+
+    private void result(int host, String task, int code, int transition) {
+        String id = task.startsWith("migrate") ? task : "last";
+        operations.put(
+                host + id,
+                "<lrm_rsc_op id='vm_%s_0' operation='%s' transition-key='1:%d:0:dc' transition-magic='%d' op-status='%d' rc-code='%d' last-rc-change='%d' exec-time='1000' migrate_source='xen1' migrate_target='xen2'/>"
+                        .formatted(
+                                id,
+                                task,
+                                transition,
+                                code,
+                                Math.min(code, 0),
+                                Math.abs(code),
+                                NOON.getEpochSecond() + second));
+        tell();
+    }
+
+    private void becomes(String state) {
+        xen1 = state;
+        tell();
+    }
+
+    private String host(int id, String state) {
+        String own =
+                operations.entrySet().stream()
+                        .filter(it -> it.getKey().startsWith("" + id))
+                        .map(Map.Entry::getValue)
+                        .collect(Collectors.joining());
+        return "<node_state id='%1$d' uname='xen%1$d' %2$s><lrm><lrm_resources><lrm_resource id='vm'>%3$s</lrm_resource></lrm_resources></lrm></node_state>"
+                .formatted(id, state, own);
+    }
+
+    private void tell() {
+        String text =
+                "<cib num_updates='%d'><configuration><resources><primitive id='vm'/></resources></configuration><status>%s%s</status></cib>"
+                        .formatted(entries.size(), host(1, xen1), host(2, ONLINE));
+        Element document =
+                ((XmlTreeReader.Parsed.Tree) XmlTreeReader.parse(new StringReader(text), "a test"))
+                        .root();
+        entries.add(
+                new Entry(
+                        NOON.plusSeconds(second++),
+                        new CibUpdate(
+                                LossDelay.notedIn(document, Duration.ofSeconds(8)),
+                                Optional.empty())));
+    }
+
+    private List<String> events() {
+        var messages =
+                new EventMessages(entries.getFirst().update().document(), entries.getFirst().at());
+        return entries.stream()
+                .skip(1)
+                .flatMap(it -> messages.after(it.update().document(), it.at()).stream())
+                .toList();
+    }
+
+    private List<Movement> movements() {
+        return ClusterHistory.of(entries).decisions().stream()
+                .flatMap(it -> it.movements().stream())
+                .toList();
+    }
+
+    private List<HostEvent> hosts() {
+        return ClusterHistory.of(entries).hosts();
+    }
+
+    private void loseXen1DuringAMigration() {
+        result(1, "migrate_to", -1);
+        second = 120;
+        becomes(LOST);
+        operations.clear();
+        becomes(OFF);
+        second = 133;
+        result(2, "start", 0);
+    }
+
+    @Test
+    void aVmIsDownFromTheMomentItsHostFellSilent() {
+        loseXen1DuringAMigration();
+        assertEquals(
+                List.of(Kind.LOST, Kind.FENCED), hosts().stream().map(HostEvent::what).toList());
+        assertEquals(NOON.plusSeconds(112), hosts().getFirst().at());
+        assertEquals(
+                new Movement.Result.Failed("xen1 went down", Duration.ofSeconds(12)),
+                movements().getFirst().result());
+        assertEquals(Optional.of(Duration.ofSeconds(22)), movements().getLast().down());
+        assertEquals(
+                List.of(
+                        "vm migrates from xen1 to xen2.",
+                        "xen1 is lost.",
+                        "vm went down with xen1. The recovery waits until it is fenced: `systole fence status`.",
+                        "xen1 has been fenced.",
+                        "vm is started on xen2."),
+                events());
+    }
+
+    @Test
+    void theFencerTellsWhoHasFencedAndWhatFailed() {
+        loseXen1DuringAMigration();
+        var told =
+                HostEvent.withFencings(
+                        hosts(),
+                        List.of(
+                                new PastFencing(
+                                        XEN1,
+                                        FenceAction.REBOOT,
+                                        Optional.of(XEN2),
+                                        NOON.plusSeconds(121),
+                                        true),
+                                new PastFencing(
+                                        XEN1,
+                                        FenceAction.REBOOT,
+                                        Optional.of(XEN2),
+                                        NOON.plusSeconds(120),
+                                        false)));
+        assertEquals(
+                List.of(Kind.LOST, Kind.FENCING_FAILED, Kind.FENCED),
+                told.stream().map(HostEvent::what).toList());
+        assertEquals(Optional.of(XEN2), told.getLast().by());
+    }
+
+    @Test
+    void aHostThatIsFencedWhileItIsOnlineHasNotLeft() {
+        operations.clear();
+        becomes(
+                "in_ccm='true' crmd='online' join='down' expected='down' crm-debug-origin='send_stonith_update'");
+        becomes(OFF);
+        assertEquals(List.of("xen1 has been fenced.", "vm went down with xen1."), events());
+    }
+
+    @Test
+    void nothingGoesDownWithAControllerOrWithAHostThatLeaves() {
+        becomes("in_ccm='true' crmd='offline' join='down' expected='member'");
+        becomes(ONLINE);
+        result(1, "stop", 0);
+        becomes(OFF);
+        assertEquals(List.of("vm is stopped on xen1.", "xen1 has left the cluster."), events());
+    }
+
+    @Test
+    void historiesThatAreWrittenAgainAfterAnElectionAreNoNews() {
+        result(1, "migrate_to", 0);
+        result(2, "migrate_from", 0);
+        result(1, "stop", 0);
+        var known = new TreeMap<>(operations);
+        operations.clear();
+        tell();
+        known.forEach((place, entry) ->
+                operations.put(place, entry.replace("vm_migrate_from_0", "vm_last_0")));
+        tell();
+        assertEquals(List.of("vm has arrived on xen2."), events());
+        assertEquals(1, movements().size());
+    }
+
+    @Test
+    void anOldFailureThatComesUpAgainIsNoNews() {
+        result(1, "migrate_to", 1);
+        String failure = operations.remove("1migrate_to");
+        entries.clear();
+        second = 500;
+        tell();
+        operations.put("1migrate_to", Objects.requireNonNull(failure));
+        tell();
+        assertEquals(List.of(), events());
+    }
+
+    @Test
+    void clearingTheTargetOfAFailedMigrationStopsNothing() {
+        result(1, "migrate_to", 1);
+        result(2, "stop", 0);
+        assertEquals(List.of("vm could not migrate from xen1 to xen2: error occurred."), events());
+        assertEquals(1, movements().size());
+    }
+
+    @Test
+    void aMigrationWhoseResultWasLostEndsWithTheProbes() {
+        result(1, "migrate_to", -1);
+        result(2, "monitor", 0);
+        result(1, "monitor", 7);
+        result(1, "stop", 0);
+        assertEquals(
+                List.of(new Movement.Result.Done(Duration.ofSeconds(3))),
+                movements().stream().map(Movement::result).toList());
+    }
+
+    @Test
+    void theTimeDownSpansDecisionsAndFailedStarts() {
+        result(1, "stop", 0);
+        result(2, "start", 1);
+        result(2, "stop", 0);
+        second = 140;
+        result(1, "start", 0);
+        assertEquals(Optional.of(Duration.ofSeconds(41)), movements().getLast().down());
+    }
+
+    @Test
+    void theSchedulersInputsAreEnoughToTellARestart() {
+        result(1, "stop", 0, 7);
+        result(2, "start", 0, 7);
+        entries.remove(1);
+        assertEquals(
+                List.of(Movement.Manner.RESTARTED),
+                movements().stream().map(Movement::manner).toList());
+        assertEquals(Optional.of(Duration.ofSeconds(2)), movements().getFirst().down());
+    }
+}
