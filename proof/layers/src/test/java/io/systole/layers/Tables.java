@@ -190,7 +190,7 @@ final class Tables {
                     """);
 
     /// The only packages of the scheduler that use the transition graph.
-    static final List<String> PACKAGES_THAT_USE_TRANSITIONS = List.of("graph", ".");
+    static final List<String> PACKAGES_THAT_USE_TRANSITIONS = List.of("graph", "check", ".");
 
     /// Packages of the scheduler that use the finished plan, and must not use its draft.
     static final List<String> PACKAGES_THAT_USE_THE_FINISHED_PLAN =

@@ -5,7 +5,6 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -15,7 +14,7 @@ record Guest(int boots, int lostTicks) {
     /// All guests that have ever written, by name.
     static Map<String, Guest> readAll(Path shared) {
         var ticks = new ArrayList<Tick>();
-        for (Path port : Tick.ports(shared)) ticks.addAll(Tick.parse(port, wholeLines(port)));
+        for (Path port : Tick.ports(shared)) ticks.addAll(Tick.parse(port, read(port)));
         ticks.sort(Tick.ORDER);
 
         var guests = new TreeMap<String, Guest>();
@@ -31,12 +30,9 @@ record Guest(int boots, int lostTicks) {
         return guests;
     }
 
-    private static byte[] wholeLines(Path port) {
+    private static byte[] read(Path port) {
         try {
-            byte[] text = Files.readAllBytes(port);
-            int end = text.length;
-            while (end > 0 && text[end - 1] != '\n') end--;
-            return Arrays.copyOf(text, end);
+            return Files.readAllBytes(port);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -9,7 +9,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -97,13 +96,9 @@ public final class Recorder implements AutoCloseable {
             var text = new byte[(int) (file.length() - from)];
             file.seek(from);
             file.readFully(text);
-            int end = text.length;
-            while (end > 0 && text[end - 1] != '\n') end--;
-            read.put(port, from + end);
+            read.put(port, from + Tick.parsedLength(text));
             Instant now = Instant.now();
-            return Tick.parse(port, Arrays.copyOf(text, end)).stream()
-                    .map(tick -> new Reading(now, tick))
-                    .toList();
+            return Tick.parse(port, text).stream().map(tick -> new Reading(now, tick)).toList();
         }
     }
 

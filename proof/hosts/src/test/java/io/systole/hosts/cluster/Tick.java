@@ -8,7 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -25,7 +25,9 @@ record Tick(String guest, String host, int boot, int number) {
                     .thenComparing(Tick::number)
                     .thenComparing(Tick::host);
 
-    private static final Pattern LINE = Pattern.compile("boot (\\d+) tick (\\d+)");
+    /// The bar in the middle of a line, with the half before it or else the one after it.
+    private static final Pattern LINE =
+            Pattern.compile("boot (\\d+) tick (\\d+)\\||\\|boot (\\d+) tick (\\d+)\n");
 
     /// The files with the output of all guests, on all hosts.
     static List<Path> ports(Path shared) {
@@ -36,22 +38,26 @@ record Tick(String guest, String host, int boot, int number) {
         }
     }
 
-    /// The complete lines in a piece of such a file. A line may be cut off where a host lost its power.
+    /// The ticks in a piece of such a file. A migration, or a loss of power, may have cut a line anywhere.
     static List<Tick> parse(Path port, byte[] text) {
-        return new String(text, ISO_8859_1)
-                .lines()
-                .flatMap(line -> parse(port, line).stream())
-                .toList();
+        return lines(text).map(line -> of(port, line)).toList();
     }
 
-    private static Optional<Tick> parse(Path port, String line) {
-        var words = LINE.matcher(line);
-        if (!words.matches()) return Optional.empty();
-        return Optional.of(
-                new Tick(
-                        port.getFileName().toString(),
-                        port.getName(port.getNameCount() - 2).toString(),
-                        Integer.parseInt(words.group(1)),
-                        Integer.parseInt(words.group(2))));
+    /// How much of the piece these ticks take; the rest may be the beginning of another.
+    static int parsedLength(byte[] text) {
+        return lines(text).mapToInt(MatchResult::end).max().orElse(0);
+    }
+
+    private static Stream<MatchResult> lines(byte[] text) {
+        return LINE.matcher(new String(text, ISO_8859_1)).results();
+    }
+
+    private static Tick of(Path port, MatchResult line) {
+        int half = line.group(1) == null ? 3 : 1;
+        return new Tick(
+                port.getFileName().toString(),
+                port.getName(port.getNameCount() - 2).toString(),
+                Integer.parseInt(line.group(half)),
+                Integer.parseInt(line.group(half + 1)));
     }
 }

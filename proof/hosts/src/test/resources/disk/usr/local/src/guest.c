@@ -3,7 +3,9 @@
  *
  * It is the boot sector of its own disk and writes a line to its serial port some nine times a second:
  *
- *     boot 1 tick 42
+ *     boot 1 tick 42|boot 1 tick 42
+ *
+ * It says it twice, because a migration can come in the middle of a line: the host that gets the bar gets one whole half.
  *
  * Boots are counted on the disk, ticks in memory. So as long as a guest runs, even while it migrates to another host,
  * the first number stays and the second grows by one. The BIOS does the rest: its clock wakes the guest, its disk
@@ -40,12 +42,16 @@ static void number(unsigned n) {
     send('0' + n % 10);
 }
 
+static void tell(unsigned tick, char end) {
+    text("boot "), number(*boots), text(" tick "), number(tick), send(end);
+}
+
 void live(void) {
     disk(READ);
     ++*boots;
     disk(WRITE);
     for (unsigned tick = 1;; tick++) {
-        text("boot "), number(*boots), text(" tick "), number(tick), send('\n');
+        tell(tick, '|'), tell(tick, '\n');
         __asm__ volatile("sti; hlt; hlt"); /* the clock of the BIOS ticks 18 times a second */
     }
 }
