@@ -23,7 +23,7 @@ final class HostJava {
             Path path = Path.of(entry);
             if (!Files.exists(path)) continue;
             String place = "/opt/operator/%d-%s".formatted(entries.size(), path.getFileName());
-            host.receive(path, place);
+            if (!Files.exists(Path.of(host.disk() + place))) host.receive(path, place);
             entries.add(place);
         }
         return new HostJava(String.join(File.pathSeparator, entries));
