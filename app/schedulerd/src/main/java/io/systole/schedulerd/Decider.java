@@ -186,7 +186,7 @@ final class Decider {
                 decision.schedule().explanation().summary().tell(),
                 decision.graph().hasWork()
                         ? Optional.empty()
-                        : Optional.of(decision.schedule().impact().stays()),
+                        : Optional.of(decision.schedule().stays()),
                 words(decision.prevented()).map(it -> new SchedulerNotice(Kind.INCOMPLETE, it)),
                 decision.graph()
                         .header("recheck-by")

@@ -11,6 +11,7 @@ import io.systole.scheduler.Schedule;
 import io.systole.scheduler.Scheduler;
 import io.systole.scheduler.observe.PrimitiveState;
 import io.systole.scheduler.outage.HeldResource;
+import io.systole.simulator.remedy.Advisor;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -54,7 +55,9 @@ public record ClusterView(
                 !decision.graph().hasWork(),
                 decision.schedule().nextRetry(),
                 recheck,
-                decision.schedule().impact().stays());
+                decision.graph().hasWork()
+                        ? decision.schedule().stays()
+                        : Advisor.stays(decision.schedule()));
     }
 
     /// Without asking the scheduler.
@@ -70,7 +73,7 @@ public record ClusterView(
                 !schedule.graph().hasWork(),
                 schedule.nextRetry(),
                 Optional.empty(),
-                schedule.impact().stays());
+                Advisor.stays(schedule));
     }
 
     public Element document() {

@@ -2,8 +2,8 @@ package io.systole.control;
 
 import io.systole.cib.document.Edit;
 import io.systole.cib.document.Element;
+import io.systole.cib.secret.Secrets;
 import io.systole.control.secret.Disclosure;
-import io.systole.control.secret.Secrets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

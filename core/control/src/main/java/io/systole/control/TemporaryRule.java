@@ -1,5 +1,6 @@
 package io.systole.control;
 
+import io.systole.cib.config.RequestedLocation;
 import io.systole.cib.document.Edit;
 import io.systole.cib.document.Element;
 import io.systole.model.NodeName;
@@ -13,10 +14,9 @@ import java.util.Optional;
 /// Its score tells it from a rule that an administrator made with that tool: that is a [Wish], and stays.
 final class TemporaryRule {
     private static final Duration LIFETIME = Duration.ofMinutes(30);
-    private static final String PREFIX = "cli-prefer-";
+    private static final String PREFIX = RequestedLocation.PREFER;
 
-    /// Above the usual stickiness, but below INFINITY.
-    private static final String SCORE = "100000";
+    private static final String SCORE = RequestedLocation.MOVE_SCORE;
 
     private TemporaryRule() {}
 

@@ -1,5 +1,6 @@
 package io.systole.control;
 
+import io.systole.cib.config.RequestedLocation;
 import io.systole.cib.document.Edit;
 import io.systole.cib.document.Element;
 import io.systole.control.LocationRule.Ids;
@@ -24,8 +25,8 @@ public record Wish(Kind kind, NodeName host, Optional<Instant> until) {
         AVOID
     }
 
-    private static final String PIN = "cli-prefer-";
-    private static final String BAN = "cli-ban-";
+    private static final String PIN = RequestedLocation.PREFER;
+    private static final String BAN = RequestedLocation.BAN;
 
     /// `web is pinned to xen2 until 2026-01-05T09:00:00Z`
     public String tell(String resource) {

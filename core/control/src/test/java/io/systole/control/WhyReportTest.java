@@ -1,10 +1,15 @@
 package io.systole.control;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.cib.document.Element;
+import io.systole.control.request.ChangePlan;
+import io.systole.control.request.Reasons;
+import io.systole.control.request.Request;
 import io.systole.control.request.WhyReport;
 import io.systole.control.request.WhyReport.ComparedHost;
+import io.systole.control.text.WhyText;
 import io.systole.model.NodeName;
 import io.systole.model.Policy;
 import java.time.Instant;
@@ -75,11 +80,69 @@ class WhyReportTest {
 
     @Test
     void aWishIsNamedWithTheWayToEndIt() {
+        var pin = new Wish(Wish.Kind.PIN, XEN1, Optional.of(NOW.plusSeconds(3600)));
         Element pinned =
-                new Wish(Wish.Kind.PIN, XEN1, Optional.empty()).in(Documents.settled(), "web");
-        assertEquals(List.of("web is pinned to xen1"), why(pinned).because());
+                ResourceSettings.because(pin.in(Documents.settled(), "web"), "web", "usb dongle");
+        String told = "web is pinned to xen1 until 2026-01-05T10:00:00Z (usb dongle)";
+        assertEquals(List.of(told), why(pinned).because());
         var whyNot = WhyReport.whyNot(cluster(pinned), "web", XEN2).getFirst();
-        assertEquals(List.of("web is pinned to xen1"), whyNot.because());
-        assertEquals(List.of("End the wish: systole unpin web"), whyNot.advice());
+        assertEquals(List.of(told), whyNot.because());
+        assertHas("`systole unpin web", whyNot.advice().getFirst());
+        var migration = new Request.MigrateResource("web", XEN2);
+        String refusal = migration.refusal(ChangePlan.of(cluster(pinned), migration)).orElseThrow();
+        assertHas(told, refusal);
+        assertHas("systole unpin web", refusal);
+    }
+
+    private static void assertHas(String part, String text) {
+        assertTrue(text.contains(part), text);
+    }
+
+    @Test
+    void aMigrationIsAdvisedRatherThanALastingConstraint() {
+        String text = WhyText.tell(Reasons.why(cluster(Documents.settled()), "web"));
+        assertHas("To have it on xen2: migrate web to xen2", text);
+        assertHas("systole migrate web xen2", text);
+    }
+
+    @Test
+    void aFailedFencingIsToldFirst() {
+        Element fenced =
+                CibDocument.changingSection(
+                        CibDocument.withOption(Documents.settled(), "stonith-enabled", "true"),
+                        "resources",
+                        it ->
+                                it.adding(
+                                        Element.of(
+                                                "primitive",
+                                                "id",
+                                                "ipmi",
+                                                "class",
+                                                "stonith",
+                                                "type",
+                                                "fence_ipmilan")));
+        var failed = new PastFencing(XEN1, FenceAction.REBOOT, Optional.of(XEN2), NOW, false);
+        var lost =
+                new Snapshot(
+                                fenced,
+                                NOW,
+                                _ -> Policy.CONTINUITY,
+                                new DaemonReports(Optional.empty(), List.of(failed)))
+                        .withLost(List.of(XEN1));
+        var why = WhyReport.of(lost, "web").getFirst();
+        assertTrue(
+                why.answer().startsWith("The fencing of xen1 has failed, and web waits for it."),
+                why.answer());
+        assertHas("`systole fence confirm xen1`", why.advice().getFirst());
+    }
+
+    @Test
+    void theDrainOfItsOwnHostIsTheFirstCauseOfAStop() {
+        Element drained = Drain.begin(Drain.begin(Documents.settled(), XEN2, NOW), XEN1, NOW);
+        assertEquals(
+                List.of("xen1 is drained", "xen2 is drained"),
+                WhyReport.of(new Snapshot(drained, NOW, _ -> Policy.PACEMAKER), "web")
+                        .getFirst()
+                        .because());
     }
 }

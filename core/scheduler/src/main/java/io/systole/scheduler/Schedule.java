@@ -1,13 +1,17 @@
 package io.systole.scheduler;
 
+import io.systole.cib.Cib;
+import io.systole.model.Policy;
 import io.systole.scheduler.check.Breach;
 import io.systole.scheduler.check.CheckedGraph;
 import io.systole.scheduler.check.PlanCheck;
 import io.systole.scheduler.constraint.Constraints;
 import io.systole.scheduler.explain.Explanation;
 import io.systole.scheduler.graph.GraphPictureWriter;
+import io.systole.scheduler.outage.HeldResource;
 import io.systole.scheduler.outage.ImpactReport;
 import io.systole.scheduler.placement.Assignment;
+import io.systole.scheduler.placement.Hold;
 import io.systole.scheduler.situation.Situation;
 import io.systole.transition.GraphPicture;
 import io.systole.transition.TransitionGraph;
@@ -19,6 +23,22 @@ import org.jspecify.annotations.Nullable;
 
 /// A plan as a transition graph, with its reasons and its impact.
 public final class Schedule {
+    /// What a plan is made from.
+    ///
+    /// @param isLive whether secrets are known to be unmasked
+    public record Input(Cib cib, Instant now, Policy policy, boolean isLive) {
+        public Input with(Cib other) {
+            return new Input(other, now, policy, isLive);
+        }
+
+        public Schedule schedule() {
+            return isLive
+                    ? Scheduler.scheduleLive(cib, now, policy)
+                    : Scheduler.schedule(cib, now, policy);
+        }
+    }
+
+    private final Input input;
     private final Situation situation;
     private final Constraints constraints;
     private final CandidatePlan candidate;
@@ -27,11 +47,13 @@ public final class Schedule {
     private @Nullable TransitionGraph graph;
 
     Schedule(
+            Input input,
             Situation situation,
             Constraints constraints,
             CandidatePlan candidate,
             Supplier<TransitionGraph> graphSupplier,
             Explanation explanation) {
+        this.input = input;
         this.situation = situation;
         this.constraints = constraints;
         this.candidate = candidate;
@@ -79,7 +101,17 @@ public final class Schedule {
         return candidate.assignment();
     }
 
+    public Input input() {
+        return input;
+    }
+
+    /// With causes, and without advice.
     public ImpactReport impact() {
-        return candidate.analysis().impact();
+        return explanation.impact();
+    }
+
+    /// What is held where it runs, with only the first reason: no causes are searched for.
+    public List<HeldResource> stays() {
+        return candidate.analysis().stays(Hold::because);
     }
 }

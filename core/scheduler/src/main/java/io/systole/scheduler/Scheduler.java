@@ -43,6 +43,7 @@ import io.systole.scheduler.situation.RecoveryNeed;
 import io.systole.scheduler.situation.Situation;
 import io.systole.transition.TransitionGraph;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -83,11 +84,16 @@ public final class Scheduler {
         var situation = Situation.interpret(Inventory.expand(cib, now, policy));
         var constraints = Constraints.resolve(situation.inventory(), situation);
         var drift = Drift.detect(situation, secrets);
+        var made = new ArrayList<ImpactAnalysis>();
         var rounds =
                 new ReplanningLoop(
                         situation,
                         constraints,
-                        holds -> plan(situation, constraints, drift, holds));
+                        holds -> {
+                            var round = plan(situation, constraints, drift, holds);
+                            made.add(round.analysis());
+                            return round;
+                        });
         var settled =
                 switch (policy) {
                     case PACEMAKER -> plan(situation, constraints, drift, Holds.NONE);
@@ -99,16 +105,13 @@ public final class Scheduler {
                     case CONTINUITY -> withoutStuckActions(settled, situation, constraints, drift);
                 };
         return new Schedule(
+                new Schedule.Input(cib, now, policy, secrets == Secrets.KNOWN),
                 situation,
                 constraints,
                 candidate,
                 () -> GraphWriter.write(candidate.plan(), situation, candidate.assignment()),
-                Explanation.of(
-                        situation,
-                        drift,
-                        candidate.assignment(),
-                        candidate.plan(),
-                        settled.analysis()::stuckActions));
+                new Explanation(
+                        drift, candidate.analysis(), made, settled.analysis()::stuckActions));
     }
 
     /// Leaves out the actions that could never begin, or must not yet: even with holds, some may remain.
@@ -121,7 +124,7 @@ public final class Scheduler {
         return new CandidatePlan(
                 candidate.assignment(),
                 plan,
-                ImpactAnalysis.of(situation, constraints, drift, candidate.assignment(), plan));
+                new ImpactAnalysis(situation, constraints, drift, candidate.assignment(), plan));
     }
 
     /// Deletes the histories of migrations that are over. Only for a cluster in which nothing else is to be done.
@@ -189,7 +192,7 @@ public final class Scheduler {
         return new CandidatePlan(
                 assignment,
                 plan,
-                ImpactAnalysis.of(situation, constraints, drift, assignment, plan));
+                new ImpactAnalysis(situation, constraints, drift, assignment, plan));
     }
 
     /// Adds what follows from the status, the constraints and changes of the configuration, in the sequence of

@@ -32,7 +32,27 @@ public final class Simulation {
     public static Schedule schedule(
             Cib cib, List<Modification> modifications, Policy policy, Instant present) {
         Instant instant = cib.executionDate().orElse(present);
-        if (modifications.isEmpty()) return Scheduler.schedule(cib, instant, policy);
+        return Scheduler.schedule(modified(cib, modifications, present), instant, policy);
+    }
+
+    /// The document when the plan has been carried out without a failure.
+    public static Cib after(Schedule schedule) {
+        var input = schedule.input();
+        var document = new SimulatedDocument(input.cib().root());
+        new SimulatedRun(
+                        schedule.graph(),
+                        document,
+                        schedule.explanation().observation(),
+                        new HistoryWriter(input.now()),
+                        List.of(),
+                        input.policy())
+                .run();
+        return document.read(input.cib().pacemaker());
+    }
+
+    public static Cib modified(Cib cib, List<Modification> modifications, Instant present) {
+        if (modifications.isEmpty()) return cib;
+        Instant instant = cib.executionDate().orElse(present);
         var document = new SimulatedDocument(cib.root());
         var injection =
                 new Injection(
@@ -40,7 +60,7 @@ public final class Simulation {
                         () -> Scheduler.observe(cib, instant),
                         new HistoryWriter(present));
         modifications.forEach(injection::apply);
-        return Scheduler.schedule(document.read(cib.pacemaker()), instant, policy);
+        return document.read(cib.pacemaker());
     }
 
     private SimulationReport play() {

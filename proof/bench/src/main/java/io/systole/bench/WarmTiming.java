@@ -1,16 +1,19 @@
 package io.systole.bench;
 
+import io.systole.scheduler.explain.Outcome;
 import io.systole.simulator.SimulationRequest.Depth;
+import io.systole.simulator.remedy.Advisor;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.function.IntSupplier;
 
-/// Times a complete run on a warm JVM: `WarmTiming FILE SECONDS plan|decide|simulate`. Prints the median in milliseconds.
+/// Times a complete run on a warm JVM: `WarmTiming FILE SECONDS plan|decide|simulate|why`. Prints the median in milliseconds.
 ///
 /// - `plan` is what the command line does after its start: read the document, schedule, and print the report;
 /// - `decide` schedules a document that has been read already, as a daemon or a what-if does;
+/// - `why` decides, and explains the last VM, with the trials of its remedies;
 /// - `simulate` is `plan` with the plan carried out in a simulation.
 ///
 /// Half of the time is for warming up.
@@ -21,7 +24,7 @@ public final class WarmTiming {
 
     public static void main(String[] arguments) throws IOException {
         if (arguments.length != 3) {
-            System.err.println("usage: WarmTiming FILE SECONDS plan|decide|simulate");
+            System.err.println("usage: WarmTiming FILE SECONDS plan|decide|simulate|why");
             System.exit(64);
         }
         var work = work(new BenchmarkRun(Files.readAllBytes(Path.of(arguments[0]))), arguments[2]);
@@ -40,9 +43,23 @@ public final class WarmTiming {
                 var cib = run.read();
                 yield () -> run.schedule(cib).graph().hashCode();
             }
+            case "why" -> {
+                var cib = run.read();
+                String vm =
+                        run.schedule(cib).explanation().outcomes().stream()
+                                .filter(Outcome::canMigrate)
+                                .toList()
+                                .getLast()
+                                .name();
+                yield () -> {
+                    var advisor = Advisor.of(run.schedule(cib));
+                    return advisor.why(vm).size()
+                            + advisor.choices(vm).getFirst().advice().ways().size();
+                };
+            }
             default ->
                     throw new IllegalArgumentException(
-                            "neither plan, decide nor simulate: " + what);
+                            "neither plan, decide, simulate nor why: " + what);
         };
     }
 

@@ -45,7 +45,7 @@ final class Tables {
                     constraint   | inventory situation
                     check        | inventory migrationhistory situation constraint
                     need         | inventory situation constraint
-                    placement    | inventory situation
+                    placement    | inventory migrationhistory situation
                     preference   | inventory migrationhistory situation constraint placement
                     capacity     | inventory situation placement
                     colocation   | inventory constraint placement
@@ -63,8 +63,7 @@ final class Tables {
                     graph        | inventory situation placement plan
                     outage       | inventory migrationhistory situation constraint drift placement plan
                     hold         | inventory migrationhistory situation constraint need drift placement plan outage
-                    obstacle     | inventory situation placement plan
-                    explain      | inventory situation drift observe placement plan obstacle
+                    explain      | inventory migrationhistory situation drift observe constraint placement plan outage
                     .            | *
                     """);
 
@@ -78,6 +77,7 @@ final class Tables {
                             """
                             document |
                             patch    | document
+                            secret   | document
                             rule     | document
                             config   | document rule
                             status   | document rule config
@@ -95,7 +95,8 @@ final class Tables {
                             "simulator",
                             """
                             .     |
-                            audit | .
+                            remedy | .
+                            audit | . remedy
                             """),
                     Table.of(
                             "control",
@@ -161,10 +162,10 @@ final class Tables {
             Table.of(
                     "exported packages",
                     """
-                    cib        | . document config status rule xml check patch
+                    cib        | . document config status rule xml check patch secret
                     transition | . xml
-                    scheduler  | . observe check obstacle explain outage
-                    simulator  | . audit
+                    scheduler  | . observe check explain outage
+                    simulator  | . remedy audit
                     control    | . secret access quorum text xen history status request comparison checkup
                     http       | . client
                     pacemaker  | libqb wire archive tools handover watch progress xen live journal
@@ -194,7 +195,7 @@ final class Tables {
 
     /// Packages of the scheduler that use the finished plan, and must not use its draft.
     static final List<String> PACKAGES_THAT_USE_THE_FINISHED_PLAN =
-            List.of("graph", "outage", "hold", "obstacle", "explain");
+            List.of("graph", "outage", "hold", "explain");
 
     /// All tables in which a row uses only rows above it.
     static List<Table> ordered() {

@@ -10,6 +10,7 @@ import io.systole.model.Policy;
 import io.systole.simulator.Simulation;
 import io.systole.simulator.SimulationReport;
 import io.systole.simulator.SimulationRequest;
+import io.systole.simulator.remedy.Advisor;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -95,7 +96,7 @@ class ContinuityPageTest {
         var report = simulate(folder().resolve(found.group(2) + ".xml"), policy);
         var schedule = report.schedule().orElseThrow();
         var text = new StringBuilder();
-        if (policy == Policy.CONTINUITY) text.append(ImpactText.tell(schedule.impact()));
+        if (policy == Policy.CONTINUITY) text.append(ImpactText.tell(Advisor.impact(schedule)));
         var changes = schedule.explanation().summary().tell();
         for (String change : changes) text.append("* ").append(change).append('\n');
         // Probes are not listed as changes, but they happen.

@@ -25,6 +25,7 @@ import java.util.Set;
 /// | `any A B … then C [ATTRIBUTE=VALUE …]` | C after any one of them |
 /// | `colocate A with B [SCORE]` | |
 /// | `locate A on NODE SCORE` | |
+/// | `constraint XML` | any other constraint |
 /// | `memory NAME AMOUNT` | what a node has, or a resource needs; used with `option placement-strategy=…` |
 /// | `set NODE standby`, `set NODE maintenance`, `set NODE NAME=VALUE` | a node attribute |
 /// | `needs NAME memory=4096` | what a resource needs of its node |
@@ -141,6 +142,7 @@ final class ScenarioCluster {
             case "group", "clone" -> collective(first, words);
             case "bundle" -> bundle(words.get(0), words.subList(2, words.size()));
             case "order" -> order(words);
+            case "constraint" -> constraints.add(String.join(" ", words));
             case "any" -> any(words);
             case "colocate" -> colocate(words);
             case "needs" ->

@@ -8,11 +8,11 @@ import io.systole.control.text.Answers;
 import io.systole.control.text.ImpactText;
 import io.systole.control.text.WhyText;
 import io.systole.model.Policy;
-import io.systole.scheduler.Schedule;
 import io.systole.scheduler.outage.ImpactReport;
 import io.systole.simulator.ReportText;
 import io.systole.simulator.Simulation;
 import io.systole.simulator.SimulationReport;
+import io.systole.simulator.remedy.Advisor;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -88,7 +88,7 @@ public final class Simulate implements Callable<Integer> {
     private static Optional<ImpactReport> impact(SimulationReport report, Policy policy) {
         return switch (policy) {
             case PACEMAKER -> Optional.empty();
-            case CONTINUITY -> report.schedule().map(Schedule::impact);
+            case CONTINUITY -> report.schedule().map(Advisor::impact);
         };
     }
 

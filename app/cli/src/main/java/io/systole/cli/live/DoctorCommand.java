@@ -55,6 +55,7 @@ final class DoctorCommand extends ClusterCommand {
                         ? Optional.of(
                                 Audit.of(
                                         CibReader.understand(snapshot.document()),
+                                        snapshot.policy(),
                                         snapshot.now(),
                                         new AuditCommand.Processors()))
                         : Optional.empty();

@@ -3,12 +3,19 @@ package io.systole.cli.render;
 import io.systole.model.NodeName;
 import io.systole.model.Role;
 import io.systole.model.Score;
+import io.systole.model.TaskName;
+import io.systole.scheduler.explain.Cause;
 import io.systole.scheduler.explain.NodeChoice;
 import io.systole.scheduler.explain.NodeRating;
+import io.systole.scheduler.explain.Outcome;
+import io.systole.scheduler.explain.Reason;
+import io.systole.scheduler.explain.ScorePart;
 import io.systole.scheduler.explain.Why;
 import io.systole.scheduler.explain.WhyNot;
-import io.systole.scheduler.obstacle.Obstacle;
-import io.systole.scheduler.obstacle.ScorePart;
+import io.systole.simulator.remedy.Advice;
+import io.systole.simulator.remedy.Advised;
+import io.systole.simulator.remedy.Way;
+import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -19,42 +26,63 @@ import java.util.Optional;
 final class AnswersJson {
     private AnswersJson() {}
 
-    static Map<String, Object> why(Why why) {
+    static Map<String, Object> why(Advised<Why> advised) {
+        Why why = advised.answer();
         var map = new LinkedHashMap<String, Object>();
         map.put("resource", why.resource());
         map.put("what", why.what());
         map.put("because", why.because());
-        map.put("advice", why.advice());
+        map.put("advice", advised.advice().sentences());
+        map.put("causes", obstacles(why.causes(), Advice.NONE));
+        map.put("remedies", remedies(advised.advice()));
         return map;
     }
 
-    static Map<String, Object> whyNot(WhyNot whyNot) {
+    static Map<String, Object> whyNot(Advised<WhyNot> advised) {
+        WhyNot whyNot = advised.answer();
         var map = new LinkedHashMap<String, Object>();
         map.put("resource", whyNot.resource());
         map.put("node", whyNot.node().value());
         map.put("verdict", word(whyNot.verdict()));
         map.put("text", whyNot.tell());
         map.put("what", whyNot.what());
-        map.put("obstacles", whyNot.obstacles().stream().map(AnswersJson::obstacle).toList());
-        map.put("advice", whyNot.advice());
+        map.put("obstacles", obstacles(whyNot.obstacles(), advised.advice()));
+        map.put("advice", advised.advice().sentences());
+        map.put("remedies", remedies(advised.advice()));
         return map;
     }
 
-    static Map<String, Object> choice(NodeChoice choice) {
+    static Map<String, Object> choice(Advised<NodeChoice> advised) {
+        NodeChoice choice = advised.answer();
         var map = new LinkedHashMap<String, Object>();
         map.put("resource", choice.resource());
         map.put("node", choice.place().map(NodeName::value));
-        map.put("nodes", choice.standings().stream().map(AnswersJson::standing).toList());
+        map.put(
+                "nodes",
+                choice.standings().stream()
+                        .map(it -> standing(choice.resource(), it, advised.advice()))
+                        .toList());
         return map;
     }
 
-    private static Map<String, Object> standing(NodeRating standing) {
+    private static Map<String, Object> standing(
+            String resource, NodeRating standing, Advice advice) {
         var map = new LinkedHashMap<String, Object>();
         map.put("node", standing.node().value());
         map.put("chosen", standing.chosen());
         map.put("score", standing.score().points());
         map.put("contributions", weights(standing.weights()));
-        map.put("obstacles", standing.obstacles().stream().map(AnswersJson::obstacle).toList());
+        var untried =
+                Optional.of(
+                        "`--why-not %s=%s` tries what would change it."
+                                .formatted(resource, standing.node()));
+        map.put(
+                "obstacles",
+                standing.obstacles().stream()
+                        .map(it ->
+                                obstacle(
+                                        it.reason(), advice(it.reason(), advice).or(() -> untried)))
+                        .toList());
         return map;
     }
 
@@ -71,12 +99,33 @@ final class AnswersJson {
         return map;
     }
 
-    private static Map<String, Object> obstacle(Obstacle obstacle) {
+    private static List<Map<String, Object>> remedies(Advice advice) {
+        return advice.ways().stream().map(AnswersJson::remedy).toList();
+    }
+
+    private static Map<String, Object> remedy(Way way) {
+        var map = new LinkedHashMap<String, Object>();
+        map.put("text", way.deed());
+        map.put("condition", way.condition());
+        map.put("effect", way.effect());
+        map.put("commands", way.commands());
+        return map;
+    }
+
+    private static List<Map<String, Object>> obstacles(List<Cause> causes, Advice advice) {
+        return Cause.reasons(causes).stream().map(it -> obstacle(it, advice(it, advice))).toList();
+    }
+
+    private static Optional<String> advice(Reason reason, Advice advice) {
+        return Optional.ofNullable(advice.byReason().get(reason)).map(Advice::sentence);
+    }
+
+    private static Map<String, Object> obstacle(Reason obstacle, Optional<String> advice) {
         var map = new LinkedHashMap<String, Object>();
         map.put("kind", dashed(obstacle.getClass().getSimpleName()));
         map.putAll(members((Record) obstacle));
         map.put("text", obstacle.sentence());
-        map.put("advice", obstacle.advice());
+        map.put("advice", advice);
         return map;
     }
 
@@ -100,6 +149,9 @@ final class AnswersJson {
             case ScorePart part -> weight(part);
             case Score score -> score.points();
             case NodeName node -> node.value();
+            case Outcome outcome -> outcome.clause();
+            case TaskName task -> task.toString();
+            case Instant time -> time.toString();
             case Role role -> role.toString();
             case Enum<?> constant -> word(constant);
             case Record part -> members(part);

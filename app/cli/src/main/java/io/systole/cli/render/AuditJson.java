@@ -27,7 +27,8 @@ public final class AuditJson {
         map.put("event", word(finding.event()));
         map.put("hosts", finding.hosts().stream().map(NodeName::value).toList());
         map.put("resources", finding.resources());
-        map.put("for-good", finding.isForGood());
+        map.put("for-good", finding.effect() == AuditFinding.Effect.DOWN);
+        map.put("effect", finding.effect().name().toLowerCase(Locale.ROOT));
         map.put("root", finding.root());
         map.put("because", finding.because());
         map.put("rules", finding.rules());
@@ -38,6 +39,8 @@ public final class AuditJson {
     private static Map<String, Object> tried(AuditFinding.Tried tried) {
         var map = new LinkedHashMap<String, Object>();
         map.put("command", tried.remedy().command());
+        map.put("commands", tried.remedy().commands());
+        map.put("text", tried.remedy().summary());
         map.put("condition", tried.remedy().condition());
         map.put("avoided", tried.avoided());
         map.put("of", tried.of());

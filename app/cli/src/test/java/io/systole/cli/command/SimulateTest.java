@@ -92,9 +92,15 @@ class SimulateTest {
 
                 domU2 restarts on xen2: it is stopped and started again.
                   because domU2 is ordered after domU1 (constraint 'someid'), and domU1 moves from xen1 to xen2 by stop and start
-                  because xen1 is on standby
-                  because domU1 can't migrate live: allow-migrate is not set
-                  To avoid it: Set allow-migrate=true on domU1 (pcs resource meta domU1 allow-migrate=true, or crm resource meta domU1 set allow-migrate true), if its hosts can migrate it live.
+                    because xen1 is on standby
+                    and domU1 can't migrate live: allow-migrate is not set
+                  To avoid it: set allow-migrate=true on domU1, if its hosts can migrate it live (tried: domU2 stays on xen2; also domU1 migrates live from xen1 to xen2)
+                        pcs resource meta domU1 allow-migrate=true
+                    or  crm resource meta domU1 set allow-migrate true
+                  Or: let Systole schedule, by the policy continuity, and set on-move=keep on domU2, if domU2 can do without domU1 for a while (tried: domU2 stays on xen2)
+                        systole scheduler policy continuity && crm_resource --resource domU2 --meta --set-parameter on-move --parameter-value keep
+                    or  systole scheduler policy continuity && pcs resource meta domU2 on-move=keep
+                    or  systole scheduler policy continuity && crm resource meta domU2 set on-move keep
                 """;
         assertTrue(answer.out().endsWith(why), answer.out());
         var classical = simulate("-S", "--standby", "xen1");
@@ -109,12 +115,13 @@ class SimulateTest {
                 """
                 domU1 moves from xen1 to xen2 by stop and start.
                   because xen1 is on standby
-                  because domU1 can't migrate live: allow-migrate is not set
-                  To avoid it: Set allow-migrate=true on domU1 (pcs resource meta domU1 allow-migrate=true, or crm resource meta domU1 set allow-migrate true), if its hosts can migrate it live.
+                  and domU1 can't migrate live: allow-migrate is not set
+                  To avoid it: set allow-migrate=true on domU1, if its hosts can migrate it live (tried: domU1 migrates live from xen1 to xen2)
+                        pcs resource meta domU1 allow-migrate=true
+                    or  crm resource meta domU1 set allow-migrate true
                   How the nodes compare:
                     xen2  score 0, chosen
                     xen1  score 110 (location 'domU1-home' +100, stickiness +10): xen1 is on standby
-                  To have it on xen1 instead: Take xen1 off standby (pcs node unstandby xen1, or crm node online xen1).
                 """,
                 answer.out());
     }
@@ -125,7 +132,12 @@ class SimulateTest {
                 """
                 domU1 will not run on xen2.
                   because domU1 prefers xen1 (score 110) to xen2 (score 0): xen1 has location 'domU1-home' +100, stickiness +10
-                  To change it: Add a location constraint for domU1 on xen2 with more than 110 points (pcs constraint location domU1 prefers xen2=111, or crm configure location domU1-on-xen2 domU1 111: xen2).
+                  To have it on xen2: pin domU1 to xen2 (tried: domU1 migrates live from xen1 to xen2)
+                        systole pin domU1 xen2
+                  Or: delete the constraint 'domU1-home', and migrate domU1 to xen2, if that constraint is no longer needed (tried: domU1 migrates live from xen1 to xen2)
+                        cibadmin --delete --xml-text '<rsc_location id="domU1-home"/>' && systole migrate domU1 xen2
+                    or  pcs constraint delete domU1-home && systole migrate domU1 xen2
+                    or  crm configure delete domU1-home && systole migrate domU1 xen2
 
                 domU1 runs on xen1, and stays there.
                 """,
@@ -143,7 +155,10 @@ class SimulateTest {
                         domU1 does not stay on xen1.
                           domU1 migrates live from xen1 to xen2: it goes on running.
                           because xen1 is on standby
-                          To change it: Take xen1 off standby (pcs node unstandby xen1, or crm node online xen1).
+                          To have it on xen1: end the standby of xen1 (tried: domU1 stays on xen1)
+                                systole undrain xen1
+                            or  pcs node unstandby xen1
+                            or  crm node online xen1
                         """,
                 asked.out());
     }
@@ -272,7 +287,9 @@ class SimulateTest {
                                 """
                                 0 resources move live, 1 outage
                                   domU1 stops on xen1 and starts again on xen2
-                                    why: domU1: it must leave xen1 and can't leave live: allow-migrate is not set
+                                    why: xen1 is on standby; domU1 can't migrate live: allow-migrate is not set; domU1 may be stopped and started: on-drain=relocate applies to it
+                                    to avoid it: set allow-migrate=true on domU1, if its hosts can migrate it live (tried: domU1 migrates live from xen1 to xen2): `pcs resource meta domU1 allow-migrate=true`, or `crm resource meta domU1 set allow-migrate true`
+                                    or: set on-drain=stay on domU1 (tried: domU1 stays on xen1; but xen1 can't be emptied): `pcs resource meta domU1 on-drain=stay`, or `crm resource meta domU1 set on-drain stay`
                                 """),
                 answer.out());
         assertEquals(0, simulate("--standby", "xen1", "--policy", "pacemaker").exitCode());

@@ -149,4 +149,18 @@ class InteractiveSessionTest {
                 """,
                 "");
     }
+
+    @Test
+    void aRecoveryThatWaitsForAMigrationSaysSo() throws InterruptedException {
+        String vm =
+                "<primitive id='%s' class='ocf' provider='heartbeat' type='VirtualDomain'><meta_attributes id='%<s-m'><nvpair id='%<s-live' name='allow-migrate' value='true'/><nvpair id='%<s-sticks' name='resource-stickiness' value='100'/></meta_attributes><operations><op id='%<s-monitor' name='monitor' interval='10s'/></operations></primitive>";
+        type(
+                document(vm.formatted("vm1") + vm.formatted("vm3"), ""),
+                "slow vm1 600",
+                "migrate vm1 kvm2 &",
+                "fail vm3 &",
+                "wait 30",
+                "why vm3");
+        assertSaid("vm3 waits for the migration of vm1");
+    }
 }

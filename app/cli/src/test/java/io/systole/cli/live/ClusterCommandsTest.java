@@ -126,7 +126,7 @@ class ClusterCommandsTest extends RehearsedCommands {
     @Test
     void aVmThatWouldMigrateBackAtOnceIsNotMigrated() {
         assertEquals(12, type("migrate domU2 xen1"));
-        assertTrue(err.contains("xen2 is preferred"), err);
+        assertTrue(err.contains("domU2 prefers xen2"), err);
         assertEquals(0, cluster.running().measured("domU2", cluster.now()).migrations());
     }
 

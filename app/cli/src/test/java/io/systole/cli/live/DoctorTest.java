@@ -45,7 +45,7 @@ class DoctorTest extends RehearsedCommands {
     void aVmThatOnlyOneHostMayRunIsADanger() {
         type("avoid domU2 xen1");
         isFound(11, "If xen2 is lost, domU2 will stay down.", "systole why-not domU2 xen1");
-        assertTold("domU2 could not leave xen2 if it were drained.");
+        assertTold("xen2 can NOT be emptied: domU2 stays there.");
         assertTold("domU2 avoids xen1, without an end.");
     }
 
@@ -53,7 +53,7 @@ class DoctorTest extends RehearsedCommands {
     void duringMaintenanceTheNextStepIsToEndIt() {
         type("drain xen2");
         isFound(11, "If xen1 is lost, domU1 and domU2 will stay down.", "systole undrain xen2");
-        assertFalse(out.contains("could not leave"), out);
+        assertFalse(out.contains("can NOT be emptied"), out);
     }
 
     @Test

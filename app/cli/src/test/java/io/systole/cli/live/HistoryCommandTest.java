@@ -99,7 +99,7 @@ class HistoryCommandTest {
         assertTrue(last.contains("it was requested: new kernel"), out::toString);
         out.getBuffer().setLength(0);
         assertEquals(0, run("show", last.split(" ")[0], "--journal", folder.toString()));
-        assertTrue(out.toString().contains("is on standby"), out::toString);
+        assertTrue(out.toString().contains("xen1 is drained"), out::toString);
         assertTrue(out.toString().contains("standby = on"), out::toString);
     }
 

@@ -79,7 +79,7 @@ class ResourceCommandsTest extends RehearsedCommands {
     @Test
     void aVmThatWouldGoBackAtOnceIsNotRelocated() {
         assertEquals(12, type("relocate domU2 xen1 --yes"));
-        assertTrue(err.contains("It would go back at once."), err);
+        assertTrue(err.contains("It would go back at once:"), err);
         assertEquals(Optional.of(XEN2), host("domU2"));
     }
 

@@ -6,15 +6,17 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.systole.cib.Problem;
 import io.systole.cib.xml.CibReader;
 import io.systole.cib.xml.ReadResult;
+import io.systole.control.OperatorWords;
 import io.systole.control.text.Answers;
 import io.systole.control.text.Json;
 import io.systole.model.NodeName;
 import io.systole.model.Policy;
-import io.systole.scheduler.obstacle.Obstacle;
+import io.systole.scheduler.explain.Reason;
 import io.systole.simulator.Modification;
 import io.systole.simulator.Simulation;
 import io.systole.simulator.SimulationReport;
 import io.systole.simulator.SimulationRequest;
+import io.systole.simulator.remedy.Advisor;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -69,17 +71,15 @@ class ReportJsonTest {
 
     /// Asks every question there is.
     private static String askAll(SimulationReport story) {
-        var explanation = story.schedule().orElseThrow().explanation();
+        var advisor = Advisor.of(story.schedule().orElseThrow());
         var impact = story.schedule().orElseThrow().impact();
         var resources = story.before().resources();
-        var whys =
-                resources.stream().flatMap(resource -> explanation.why(resource).stream()).toList();
+        var whys = resources.stream().flatMap(resource -> advisor.why(resource).stream()).toList();
         var whyNots =
                 resources.stream()
                         .flatMap(resource ->
                                 story.before().nodes().stream()
-                                        .flatMap(node ->
-                                                explanation.whyNot(resource, node).stream()))
+                                        .flatMap(node -> advisor.whyNot(resource, node).stream()))
                         .toList();
         return Json.write(
                 ReportJson.data(
@@ -92,7 +92,14 @@ class ReportJsonTest {
                                         "there is no node 'xen3'",
                                         "The location is ignored.",
                                         "")),
-                        new Answers(whys, whyNots, explanation.choices(), Optional.of(impact)),
+                        new Answers(
+                                whys,
+                                whyNots,
+                                resources.stream()
+                                        .flatMap(it -> advisor.choices(it).stream())
+                                        .toList(),
+                                Optional.of(impact),
+                                OperatorWords.NONE),
                         true));
     }
 
@@ -163,15 +170,19 @@ class ReportJsonTest {
     @Test
     void theDocumentedExampleIsReal() throws IOException {
         var story = play("founding", new Modification.Standby("xen1", Modification.Switch.ON));
-        var explanation = story.schedule().orElseThrow().explanation();
-        var whyNot = explanation.whyNot("domU1", new NodeName("xen1")).orElseThrow();
+        var advisor = Advisor.of(story.schedule().orElseThrow());
+        var whyNot = advisor.whyNot("domU1", new NodeName("xen1")).orElseThrow();
         String output =
                 Json.write(
                         ReportJson.data(
                                 story,
                                 List.of(),
                                 new Answers(
-                                        List.of(), List.of(whyNot), List.of(), Optional.empty()),
+                                        List.of(),
+                                        List.of(whyNot),
+                                        List.of(),
+                                        Optional.empty(),
+                                        OperatorWords.NONE),
                                 false));
         var examples = examples(document());
         assertEquals(1, examples.size());
@@ -196,12 +207,12 @@ class ReportJsonTest {
     @Test
     void everyObstacleIsDocumentedWithItsMembers() throws IOException {
         String chapter = document().split("## obstacle\n")[1].split("\n## ")[0];
-        for (Class<?> family : Obstacle.class.getPermittedSubclasses())
-            for (Class<?> obstacle : family.getPermittedSubclasses()) {
-                assertDocumented(chapter, obstacle.getSimpleName());
-                for (var member : obstacle.getRecordComponents())
-                    assertDocumented(chapter, member.getName());
-            }
+
+        for (Class<?> obstacle : Reason.class.getPermittedSubclasses()) {
+            assertDocumented(chapter, obstacle.getSimpleName());
+            for (var member : obstacle.getRecordComponents())
+                assertDocumented(chapter, member.getName());
+        }
     }
 
     private static void assertDocumented(String chapter, String name) {

@@ -2,12 +2,10 @@ package io.systole.control.checkup;
 
 import io.systole.control.status.Protection.Level;
 import io.systole.control.text.AuditText;
-import io.systole.model.Policy;
-import io.systole.scheduler.outage.HeldResource;
 import io.systole.simulator.audit.Audit;
 import io.systole.simulator.audit.AuditFinding;
 import io.systole.simulator.audit.HostEvent;
-import io.systole.simulator.audit.Trial;
+import io.systole.simulator.remedy.Way;
 import java.util.function.Consumer;
 
 /// What the drain of each host would interrupt needlessly, and which VMs could not leave.
@@ -26,31 +24,21 @@ final class MaintenanceCheck {
         // Where one host is drained, the others often can't be.
         if (cluster.status().protection().level() == Level.IN_MAINTENANCE) return;
         Audit audit = cluster.audit().get();
-        switch (cluster.status().policy()) {
-            case PACEMAKER ->
-                    audit.findings().stream()
-                            .filter(finding -> finding.event() == HostEvent.DRAINED)
-                            .map(MaintenanceCheck::interruption)
-                            .forEach(found);
-            case CONTINUITY -> {
-                for (Trial trial : audit.trials(HostEvent.DRAINED, Policy.CONTINUITY))
-                    for (HeldResource stay : trial.stays()) found.accept(blocker(stay));
-            }
-        }
+        audit.findings().stream()
+                .filter(finding -> finding.event() != HostEvent.LOST)
+                .map(MaintenanceCheck::interruption)
+                .forEach(found);
     }
 
     private static Finding interruption(AuditFinding finding) {
+        var way = finding.remedies().stream().findFirst().map(AuditFinding.Tried::remedy);
         return new Finding(
                 Finding.Severity.WARNING,
                 AuditText.what(finding),
-                "Why: " + AuditText.why(finding) + ".",
-                finding.remedies().stream().findFirst().map(tried -> tried.remedy().command()));
-    }
-
-    private static Finding blocker(HeldResource stay) {
-        return Finding.warning(
-                "%s could not leave %s if it were drained.".formatted(stay.resource(), stay.node()),
-                "It would stay, for %s; %s.".formatted(stay.because(), stay.remedy()),
-                "systole drain %s --plan".formatted(stay.node()));
+                "Why: "
+                        + AuditText.why(finding)
+                        + "."
+                        + way.map(it -> " To avoid it: " + it.summary() + ".").orElse(""),
+                way.map(Way::command).filter(it -> !it.isEmpty()));
     }
 }

@@ -27,8 +27,8 @@ public record PlanComparison(List<Difference> differences) {
                 subject -> first.getOrDefault(subject, List.of()).equals(second.get(subject)));
         if (subjects.isEmpty()) return new PlanComparison(List.of());
         var explanation = after.explanation().or(before::explanation);
-        Map<String, List<Why>> whys =
-                explanation.map(it -> it.why(subjects)).orElseGet(TreeMap::new);
+        Map<String, List<Why>> whys = new TreeMap<>();
+        explanation.ifPresent(it -> subjects.forEach(name -> whys.put(name, it.why(name))));
         return new PlanComparison(
                 subjects.stream()
                         .map(subject ->

@@ -1,9 +1,9 @@
 package io.systole.control.history;
 
 import io.systole.cib.document.Element;
+import io.systole.cib.secret.Secrets;
 import io.systole.control.CibDocument;
 import io.systole.control.Drain;
-import io.systole.control.secret.Secrets;
 import io.systole.model.LenientParser;
 import io.systole.model.NodeName;
 import io.systole.model.Task;

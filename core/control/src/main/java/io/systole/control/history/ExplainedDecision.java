@@ -2,14 +2,13 @@ package io.systole.control.history;
 
 import io.systole.cib.xml.CibReader;
 import io.systole.control.Bookkeeping;
-import io.systole.control.RequestedConstraints;
+import io.systole.control.OperatorWords;
 import io.systole.control.secret.Disclosure;
 import io.systole.model.Policy;
 import io.systole.scheduler.Scheduler;
 import io.systole.scheduler.explain.Why;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -40,10 +39,7 @@ public record ExplainedDecision(
             Disclosure disclosure) {
         var cib = CibReader.understand(decision.before());
         Policy policy = choice.apply(Scheduler.policyOf(cib, decision.at()));
-        Map<String, List<Why>> reasons =
-                Scheduler.scheduleLive(cib, decision.at(), policy)
-                        .explanation()
-                        .why(decision.movements().stream().map(Movement::resource).toList());
+        var explanation = Scheduler.scheduleLive(cib, decision.at(), policy).explanation();
         var movements =
                 decision.movements().stream()
                         .map(movement ->
@@ -52,8 +48,7 @@ public record ExplainedDecision(
                                         because(
                                                 decision,
                                                 movement,
-                                                reasons.getOrDefault(
-                                                        movement.resource(), List.of()))))
+                                                explanation.why(movement.resource()))))
                         .toList();
         return new ExplainedDecision(
                 decision.number(),
@@ -69,10 +64,14 @@ public record ExplainedDecision(
                 decision.reason(movement).map("it was requested: "::concat).stream();
         Stream<String> ofScheduler =
                 reasons.stream()
+                        .filter(why ->
+                                reasons.size() == 1
+                                        || movement.from()
+                                                .or(movement::to)
+                                                .filter(why::concerns)
+                                                .isPresent())
                         .limit(1)
-                        .flatMap(why ->
-                                RequestedConstraints.inPlainWords(decision.before(), why.because())
-                                        .stream());
+                        .flatMap(why -> OperatorWords.of(decision.before()).motives(why).stream());
         Stream<String> occasion = decision.occasion(movement).stream();
         if (movement.isAfterLoss()) return occasion.toList();
         return Stream.of(ofRequest, occasion, ofScheduler).flatMap(it -> it).distinct().toList();

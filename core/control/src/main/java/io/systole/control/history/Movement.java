@@ -1,7 +1,7 @@
 package io.systole.control.history;
 
 import io.systole.cib.document.Element;
-import io.systole.control.secret.Secrets;
+import io.systole.cib.secret.Secrets;
 import io.systole.model.NodeName;
 import java.time.Duration;
 import java.time.Instant;

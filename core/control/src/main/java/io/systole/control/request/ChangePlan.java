@@ -6,6 +6,7 @@ import io.systole.control.CibDocument;
 import io.systole.control.ConfiguredResources;
 import io.systole.control.Drain;
 import io.systole.control.Migration;
+import io.systole.control.OperatorWords;
 import io.systole.control.ResourceSettings;
 import io.systole.control.Snapshot;
 import io.systole.control.Wish;
@@ -18,6 +19,8 @@ import io.systole.scheduler.explain.ResourceChange;
 import io.systole.scheduler.explain.WhyNot;
 import io.systole.scheduler.outage.ImpactReport;
 import io.systole.scheduler.outage.ResourceImpact.Outage;
+import io.systole.simulator.remedy.Advised;
+import io.systole.simulator.remedy.Advisor;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -52,7 +55,7 @@ public record ChangePlan(Snapshot before, Element changed, Schedule schedule, Im
                 request.stopped()
                         .map(resource ->
                                 RequestedStop.of(before.with(changed), resource, schedule.impact()))
-                        .orElseGet(schedule::impact);
+                        .orElseGet(() -> Advisor.impact(schedule));
         return new ChangePlan(before, changed, schedule, impact);
     }
 
@@ -161,7 +164,14 @@ public record ChangePlan(Snapshot before, Element changed, Schedule schedule, Im
                 "The cluster would not stop %s.\n%s"
                         .formatted(
                                 resource,
-                                WhyText.tell(schedule.explanation().why(resource)).strip()));
+                                WhyText.tell(
+                                                new Answers(
+                                                        Advisor.of(schedule).why(resource),
+                                                        List.of(),
+                                                        List.of(),
+                                                        Optional.empty(),
+                                                        OperatorWords.of(before)))
+                                        .strip()));
     }
 
     /// Why a resource that is stopped first would not start on this host, or would not stay there.
@@ -175,25 +185,30 @@ public record ChangePlan(Snapshot before, Element changed, Schedule schedule, Im
     static Optional<String> whyNotStaying(Snapshot arrived, String resource, NodeName host) {
         return away(arrived.with(Migration.end(arrived.document(), resource)), resource, host)
                 .map(answer ->
-                        "It would go back at once. %s.\nTo keep it there: `systole pin %s %s`"
-                                .formatted(
-                                        answer.obstacles().stream()
-                                                .map(Reasons::brief)
-                                                .collect(Collectors.joining(". ")),
-                                        resource,
-                                        host));
+                        "It would go back at once: "
+                                + String.join(
+                                        "; ",
+                                        OperatorWords.of(arrived)
+                                                .sentences(answer.answer().obstacles()))
+                                + "."
+                                + answer.advice().ways().stream()
+                                        .findFirst()
+                                        .map(way -> "\nTo keep it there: " + way.sentence())
+                                        .orElse(""));
     }
 
     private static Optional<String> whyNotThere(Snapshot cluster, String resource, NodeName host) {
         return away(cluster, resource, host)
-                .map(answer -> WhyText.tell(Answers.whyNot(Optional.of(answer))).strip());
+                .map(answer ->
+                        WhyText.tell(Answers.whyNot(Optional.of(answer), OperatorWords.of(cluster)))
+                                .strip());
     }
 
     /// The reasons, if the resource would not run there.
-    private static Optional<WhyNot> away(Snapshot cluster, String resource, NodeName host) {
-        return cluster.schedule()
-                .explanation()
+    private static Optional<Advised<WhyNot>> away(
+            Snapshot cluster, String resource, NodeName host) {
+        return Advisor.of(cluster.schedule())
                 .whyNot(Names.parts(cluster.document(), resource).getFirst(), host)
-                .filter(answer -> !answer.verdict().isThere());
+                .filter(answer -> !answer.answer().verdict().isThere());
     }
 }

@@ -21,6 +21,7 @@ import io.systole.scheduler.Schedule;
 import io.systole.scheduler.outage.HeldResource;
 import io.systole.scheduler.outage.ImpactReport;
 import io.systole.scheduler.outage.ResourceImpact.Outage;
+import io.systole.simulator.remedy.Advisor;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -92,7 +93,7 @@ final class PlanMaker {
             } else break;
             schedule = cluster.schedule();
         }
-        List<HeldResource> stays = schedule.impact().stays();
+        List<HeldResource> stays = Advisor.stays(schedule);
         var blockers =
                 Stream.concat(refused.stream(), stays.stream().map(PlanMaker::blocker)).toList();
         var view = ClusterView.atRest(cluster);
@@ -167,7 +168,7 @@ final class PlanMaker {
     }
 
     private ImpactReport impact(Schedule schedule, Snapshot cluster) {
-        ImpactReport impact = schedule.impact();
+        ImpactReport impact = Advisor.impact(schedule);
         for (Request request : accepted)
             if (request.stopped().isPresent())
                 impact = RequestedStop.of(cluster, request.stopped().get(), impact);
@@ -189,11 +190,7 @@ final class PlanMaker {
     }
 
     private static Blocker blocker(HeldResource stay) {
-        return new Blocker(
-                stay.resource(),
-                stay.node(),
-                stay.because(),
-                stay.remedy().isEmpty() ? List.of() : List.of(stay.remedy()));
+        return new Blocker(stay.resource(), stay.node(), stay.because(), stay.remedies());
     }
 
     /// What has not left yet when a drain ends.

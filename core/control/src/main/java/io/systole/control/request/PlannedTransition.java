@@ -1,6 +1,6 @@
 package io.systole.control.request;
 
-import io.systole.control.RequestedConstraints;
+import io.systole.control.OperatorWords;
 import io.systole.control.Snapshot;
 import io.systole.control.request.PlanReport.Manner;
 import io.systole.control.request.PlanReport.PlannedOutage;
@@ -17,7 +17,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -37,13 +36,13 @@ record PlannedTransition(List<PlannedStep> steps, List<PlannedOutage> outages, D
         for (TimedStep step : timetable.steps())
             if (resources.contains(step.resource()))
                 byResource.computeIfAbsent(step.resource(), _ -> new ArrayList<>()).add(step);
-        Map<String, List<Why>> reasons = schedule.explanation().why(byResource.keySet());
+
         var steps = new ArrayList<PlannedStep>();
         byResource.forEach((resource, its) ->
                 step(
                                 resource,
                                 its,
-                                reasons.getOrDefault(resource, List.of()),
+                                schedule.explanation().why(resource),
                                 cluster,
                                 begins,
                                 failing.contains(resource))
@@ -103,9 +102,7 @@ record PlannedTransition(List<PlannedStep> steps, List<PlannedOutage> outages, D
                         fails,
                         reasons.stream()
                                 .findFirst()
-                                .map(why ->
-                                        RequestedConstraints.inPlainWords(
-                                                cluster.document(), why.because()))
+                                .map(OperatorWords.of(cluster)::motives)
                                 .orElse(List.of())));
     }
 

@@ -8,12 +8,16 @@ import io.systole.control.HostState;
 import io.systole.control.LiveReturn;
 import io.systole.control.MaintenanceRun;
 import io.systole.control.Migration;
+import io.systole.control.OperatorWords;
 import io.systole.control.ResourceSettings;
 import io.systole.control.Snapshot;
 import io.systole.control.text.Answers;
 import io.systole.control.text.WhyText;
 import io.systole.model.NodeName;
 import io.systole.scheduler.outage.ResourceImpact.Outage;
+import io.systole.simulator.remedy.Advised;
+import io.systole.simulator.remedy.Advisor;
+import io.systole.simulator.remedy.Goal;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -272,8 +276,21 @@ public sealed interface Request
                         plan.before().with(plan.changed()).afterTransition(List.of()),
                         resource,
                         target);
-            var whyNot = plan.schedule().explanation().whyNot(parts.getFirst(), target);
-            return Optional.of(WhyText.tell(Answers.whyNot(whyNot)).strip());
+            // A pin keeps the request from being made.
+            if (!Migration.isUnderWay(plan.changed(), resource))
+                return Optional.of(
+                        WhyText.tell(Reasons.whyNot(plan.before(), resource, target)).strip());
+            // The causes are those with the request in place; the remedies start from the cluster
+            // as it is.
+            var advice =
+                    Advisor.of(plan.before().schedule()).advise(new Goal.RunsOn(resource, target));
+            var whyNot =
+                    plan.schedule()
+                            .explanation()
+                            .whyNot(parts.getFirst(), target)
+                            .map(it -> new Advised<>(it, advice));
+            return Optional.of(
+                    WhyText.tell(Answers.whyNot(whyNot, OperatorWords.of(plan.before()))).strip());
         }
 
         @Override

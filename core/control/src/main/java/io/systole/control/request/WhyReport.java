@@ -1,17 +1,15 @@
 package io.systole.control.request;
 
-import io.systole.cib.document.Element;
 import io.systole.control.ClusterView;
 import io.systole.control.DomainTrouble;
-import io.systole.control.RequestedConstraints;
+import io.systole.control.OperatorWords;
 import io.systole.control.Snapshot;
+import io.systole.control.text.Answers;
 import io.systole.control.text.HostStateText;
 import io.systole.model.NodeName;
-import io.systole.scheduler.explain.NodeChoice;
 import io.systole.scheduler.explain.NodeRating;
 import io.systole.scheduler.explain.Why;
-import io.systole.scheduler.explain.WhyNot;
-import io.systole.scheduler.obstacle.Obstacle;
+import io.systole.simulator.remedy.Advice;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -31,13 +29,13 @@ public record WhyReport(
     /// @param possible whether the resource could run there, and only prefers another host
     public record ComparedHost(
             NodeName name, boolean chosen, boolean possible, String score, List<String> reasons) {
-        private static ComparedHost of(NodeRating rating, Element document) {
+        private static ComparedHost of(NodeRating rating, OperatorWords words) {
             return new ComparedHost(
                     rating.node(),
                     rating.chosen(),
-                    rating.chosen() || Reasons.isPossible(rating),
+                    rating.isPossible(),
                     rating.score().toString(),
-                    sentences(rating.obstacles(), document));
+                    words.sentences(rating.obstacles()));
         }
     }
 
@@ -55,44 +53,36 @@ public record WhyReport(
 
     /// For a group or clone, about all that belongs to it.
     public static List<WhyReport> of(Snapshot cluster, String resource) {
-        var explanation = cluster.schedule().explanation();
-        List<NodeChoice> choices = explanation.choices(resource);
-        return Reasons.why(cluster, resource, explanation, choices).stream()
-                .map(why -> of(why, choices, cluster.document()))
-                .toList();
+        Answers answers = Reasons.why(cluster, resource);
+        return answers.whys().stream().map(it -> of(it.answer(), it.advice(), answers)).toList();
     }
 
-    private static List<String> sentences(List<Obstacle> obstacles, Element document) {
-        return RequestedConstraints.inPlainWords(
-                document, obstacles.stream().map(Obstacle::sentence).toList());
-    }
-
-    private static WhyReport of(Why why, List<NodeChoice> choices, Element document) {
+    private static WhyReport of(Why why, Advice advice, Answers answers) {
+        var words = answers.words();
+        var hosts =
+                answers.choice(why.resource()).stream()
+                        .flatMap(choice -> choice.answer().standings().stream())
+                        .map(rating -> ComparedHost.of(rating, words))
+                        .toList();
         return new WhyReport(
                 why.resource(),
-                why.what(),
-                why.because(),
-                why.advice(),
-                choices.stream()
-                        .filter(choice -> choice.resource().equals(why.resource()))
-                        .flatMap(choice -> choice.standings().stream())
-                        .map(rating -> ComparedHost.of(rating, document))
-                        .toList());
+                words.what(why),
+                words.sentences(why.causes()),
+                advice.sentences(),
+                hosts);
     }
 
     /// Empty if there is no such resource or host.
     public static List<WhyReport> whyNot(Snapshot cluster, String resource, NodeName host) {
-        return cluster.schedule().explanation().whyNot(resource, host).stream()
-                .map(whyNot -> of(whyNot, cluster.document()))
+        Answers answers = Reasons.whyNot(cluster, resource, host);
+        return answers.whyNots().stream()
+                .map(it ->
+                        new WhyReport(
+                                it.answer().resource(),
+                                it.answer().tell(),
+                                answers.words().sentences(it.answer().obstacles()),
+                                it.advice().sentences(),
+                                List.of()))
                 .toList();
-    }
-
-    private static WhyReport of(WhyNot whyNot, Element document) {
-        return new WhyReport(
-                whyNot.resource(),
-                whyNot.tell(),
-                sentences(whyNot.obstacles(), document),
-                RequestedConstraints.advice(document, whyNot.advice()),
-                List.of());
     }
 }

@@ -2,6 +2,8 @@ package io.systole.control.secret;
 
 import io.systole.cib.document.Edit;
 import io.systole.cib.document.Element;
+import io.systole.cib.secret.Secrets;
+import io.systole.cib.secret.Settings;
 import io.systole.cib.xml.CibReader;
 import io.systole.scheduler.ReplacedDigests;
 import java.time.Instant;

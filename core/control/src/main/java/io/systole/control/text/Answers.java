@@ -1,9 +1,11 @@
 package io.systole.control.text;
 
+import io.systole.control.OperatorWords;
 import io.systole.scheduler.explain.NodeChoice;
 import io.systole.scheduler.explain.Why;
 import io.systole.scheduler.explain.WhyNot;
 import io.systole.scheduler.outage.ImpactReport;
+import io.systole.simulator.remedy.Advised;
 import java.util.List;
 import java.util.Optional;
 
@@ -14,12 +16,13 @@ import java.util.Optional;
 /// @param choices how places were chosen; of those asked about, or of all
 /// @param impact  what the plan means for everything that runs
 public record Answers(
-        List<Why> whys,
-        List<WhyNot> whyNots,
-        List<NodeChoice> choices,
-        Optional<ImpactReport> impact) {
+        List<Advised<Why>> whys,
+        List<Advised<WhyNot>> whyNots,
+        List<Advised<NodeChoice>> choices,
+        Optional<ImpactReport> impact,
+        OperatorWords words) {
     public static final Answers NONE =
-            new Answers(List.of(), List.of(), List.of(), Optional.empty());
+            new Answers(List.of(), List.of(), List.of(), Optional.empty(), OperatorWords.NONE);
 
     public Answers {
         whys = List.copyOf(whys);
@@ -27,15 +30,17 @@ public record Answers(
         choices = List.copyOf(choices);
     }
 
-    public static Answers whyNot(Optional<WhyNot> answer) {
-        return new Answers(List.of(), answer.stream().toList(), List.of(), Optional.empty());
+    public static Answers whyNot(Optional<Advised<WhyNot>> answer, OperatorWords words) {
+        return new Answers(List.of(), answer.stream().toList(), List.of(), Optional.empty(), words);
     }
 
     public boolean isEmpty() {
         return whys.isEmpty() && whyNots.isEmpty();
     }
 
-    Optional<NodeChoice> choice(String resource) {
-        return choices.stream().filter(choice -> choice.resource().equals(resource)).findFirst();
+    public Optional<Advised<NodeChoice>> choice(String resource) {
+        return choices.stream()
+                .filter(choice -> choice.answer().resource().equals(resource))
+                .findFirst();
     }
 }

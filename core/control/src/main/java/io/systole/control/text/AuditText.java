@@ -1,8 +1,8 @@
 package io.systole.control.text;
 
+import io.systole.control.ActiveOnHost;
 import io.systole.model.NodeName;
 import io.systole.model.Policy;
-import io.systole.scheduler.outage.InterruptionCause;
 import io.systole.simulator.audit.Audit;
 import io.systole.simulator.audit.AuditFinding;
 import io.systole.simulator.audit.HostEvent;
@@ -39,18 +39,21 @@ public final class AuditText {
     private static String headline(Audit audit) {
         var text = new StringBuilder();
         for (HostEvent event : HostEvent.values()) {
-            long stock = worst(audit, event, Policy.PACEMAKER);
+            long stock = worst(audit, event, audit.policy());
             if (stock == 0) continue;
             String what =
                     switch (event) {
                         case DRAINED -> "Emptying a host for maintenance interrupts %s needlessly";
-                        case LOST -> "Losing a host interrupts %s beyond what ran there";
+                        case LOST -> "Losing a host leaves down, or interrupts on other hosts, %s";
+                        case RETURNED -> "A host that comes back interrupts %s";
                     };
             long ours = worst(audit, event, Policy.CONTINUITY);
             text.append(what.formatted(stock == 1 ? "1 resource" : "up to " + stock + " resources"))
                     .append(ours < stock ? " (by the policy continuity: " + ours + ")" : "")
                     .append(".\n");
         }
+        if (audit.findings().stream().anyMatch(it -> it.effect() == AuditFinding.Effect.STAY))
+            text.append("Not every host can be emptied.\n");
         return text.toString();
     }
 
@@ -71,43 +74,41 @@ public final class AuditText {
     /// `When xen1 is emptied, web restarts.`
     public static String what(AuditFinding finding) {
         String hosts = names(finding.hosts().stream().map(NodeName::value).toList(), "or");
-        String resources = names(finding.resources(), "and");
-        boolean many = finding.resources().size() > 1;
+        var plain =
+                finding.resources().stream().map(ActiveOnHost::withoutNumber).distinct().toList();
+        String resources = names(plain, "and");
+        boolean many = plain.size() > 1;
         String event =
                 switch (finding.event()) {
                     case DRAINED -> "When %s is emptied, %s ".formatted(hosts, resources);
                     case LOST -> "When %s is lost, %s ".formatted(hosts, resources);
+                    case RETURNED -> "When %s comes back, %s ".formatted(hosts, resources);
                 };
-        if (finding.isForGood())
-            return event
-                    + (many ? "stop and don't come up again." : "stops and doesn't come up again.");
-        return event + (many ? "restart." : "restarts.");
+        return switch (finding.effect()) {
+            case DOWN ->
+                    event
+                            + (many
+                                    ? "stop and don't come up again."
+                                    : "stops and doesn't come up again.");
+            case RESTART -> event + (many ? "restart." : "restarts.");
+            case STAY ->
+                    "%s can NOT be emptied: %s %s there."
+                            .formatted(hosts, resources, many ? "stay" : "stays");
+        };
     }
 
     /// What forces it, without a full stop.
     public static String why(AuditFinding finding) {
-        if (finding.resources().equals(List.of(finding.root())))
-            return finding.root() + ": " + finding.because();
-        String rules = finding.rules().isEmpty() ? "" : " (" + names(finding.rules(), "and") + ")";
-        String what = finding.resources().size() == 1 ? "it depends" : "they depend";
-        boolean ranThere = finding.because().equals(InterruptionCause.HOST_LOST.words());
-        return ranThere
-                ? "%s on %s, which runs there%s".formatted(what, finding.root(), rules)
-                : "%s on %s%s, and %s: %s"
-                        .formatted(what, finding.root(), rules, finding.root(), finding.because());
+        return finding.because();
     }
 
     private static String tell(AuditFinding.Tried tried) {
-        String condition = tried.remedy().condition();
+
         String effect =
                 tried.avoided() == tried.of()
                         ? "avoids it"
                         : "avoids %d of %d".formatted(tried.avoided(), tried.of());
-        return "   %s%s:%n       %s%n"
-                .formatted(
-                        effect,
-                        condition.isEmpty() ? "" : ", " + condition,
-                        tried.remedy().command());
+        return WhyText.tell("   ", effect, tried.remedy());
     }
 
     /// `web, shop and 3 more`
@@ -142,6 +143,7 @@ public final class AuditText {
                 String what =
                         switch (event) {
                             case DRAINED -> "%s is emptied".formatted(stock.get(i).host());
+                            case RETURNED -> "%s comes back".formatted(stock.get(i).host());
                             case LOST -> "%s is lost".formatted(stock.get(i).host());
                         };
                 text.append(

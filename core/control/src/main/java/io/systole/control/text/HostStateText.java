@@ -88,7 +88,7 @@ public final class HostStateText {
                                     because(remaining),
                                     remaining.remedy().isEmpty() || blocked.awaitsRetry()
                                             ? ""
-                                            : ", and " + remaining.remedy()));
+                                            : ". To let it go: " + remaining.remedy()));
         if (blocked.awaitsRetry())
             return "%s is not empty yet: %s. Next attempt at %s."
                     .formatted(host, String.join("; ", reasons), blocked.nextTry().orElseThrow());

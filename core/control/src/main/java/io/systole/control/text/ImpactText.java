@@ -1,8 +1,10 @@
 package io.systole.control.text;
 
+import io.systole.scheduler.outage.HeldResource;
 import io.systole.scheduler.outage.ImpactReport;
 import io.systole.scheduler.outage.InterruptionCause;
 import io.systole.scheduler.outage.ResourceImpact;
+import java.util.List;
 import java.util.stream.Collectors;
 
 /// What a plan means for everything that runs: the count on the first line, then every outage with what forces it and
@@ -31,7 +33,11 @@ public final class ImpactText {
             text.append(
                     "  %s leaves %s; other instances of %s go on\n"
                             .formatted(leaving.resource(), leaving.from(), leaving.service()));
-        impact.stays().forEach(stay -> text.append("  ").append(stay.tell()).append('\n'));
+
+        for (HeldResource stay : impact.stays()) {
+            text.append("  ").append(stay.tell()).append('\n');
+            text.append(ways("to let it go", stay.remedies()));
+        }
         return text.toString();
     }
 
@@ -67,11 +73,12 @@ public final class ImpactText {
                                     .map(id -> "'" + id + "'")
                                     .collect(Collectors.joining(", ")))
                     .append('\n');
-        String word = "    avoidable by: ";
-        for (String remedy : outage.avoidableBy()) {
-            text.append(word).append(remedy).append('\n');
-            word = "    or by: ";
-        }
-        return text.toString();
+        return text.append(ways("to avoid it", outage.avoidableBy())).toString();
+    }
+
+    private static String ways(String purpose, List<String> ways) {
+        return ways.isEmpty()
+                ? ""
+                : "    " + purpose + ": " + String.join("\n    or: ", ways) + "\n";
     }
 }

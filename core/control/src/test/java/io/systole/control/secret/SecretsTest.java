@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.cib.document.Edit;
 import io.systole.cib.document.Element;
+import io.systole.cib.secret.Secrets;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

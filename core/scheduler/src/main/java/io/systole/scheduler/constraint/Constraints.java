@@ -27,7 +27,7 @@ public final class Constraints {
     private final List<TicketEffect> ticketEffects;
     private final List<RecoveryNeed.FencingWanted> demands;
     private final Set<Primitive> frozen = new HashSet<>();
-    private final Set<Resource> unpromotable;
+    private final Map<Resource, String> unpromotable;
     private final ColocationPartners afterPlacement;
     private final Map<String, OnMove> onMove = new HashMap<>();
 
@@ -43,7 +43,7 @@ public final class Constraints {
         this.colocations = colocations;
         this.ticketEffects = List.copyOf(tickets.effects);
         this.demands = List.copyOf(tickets.demands);
-        this.unpromotable = new HashSet<>(tickets.unpromotable);
+        this.unpromotable = tickets.unpromotable;
         for (TicketEffect effect : ticketEffects)
             if (effect instanceof TicketEffect.Freeze(var primitive, _)) frozen.add(primitive);
         this.afterPlacement = new ColocationPartners(colocations, ColocationPartners.Progress.DONE);
@@ -156,16 +156,16 @@ public final class Constraints {
 
     /// Whether a missing ticket stops or demotes it.
     public boolean lacksTicket(Resource resource) {
-        return isPromotionForbidden(resource)
+        return unpromotable.containsKey(resource)
                 || ticketEffects.stream()
                         .anyMatch(it ->
                                 it instanceof TicketEffect.Ban(var banned, _) && banned == resource)
                 || resource.parent().filter(this::lacksTicket).isPresent();
     }
 
-    /// Whether a ticket needed for promotion is missing.
-    public boolean isPromotionForbidden(Resource clone) {
-        return unpromotable.contains(clone);
+    /// The ticket that is needed for promotion, if it is missing.
+    public Optional<String> missingPromotionTicket(Resource clone) {
+        return Optional.ofNullable(unpromotable.get(clone));
     }
 
     /// The connection to the only node where the resource may run. The resource runs inside this connection, or inside

@@ -28,8 +28,8 @@ final class TicketReader {
     final List<TicketEffect> effects = new ArrayList<>();
     final List<RecoveryNeed.FencingWanted> demands = new ArrayList<>();
 
-    /// Resources that must not be promoted, as named by the constraints.
-    final List<Resource> unpromotable = new ArrayList<>();
+    /// Resources that must not be promoted, as named by the constraints, with the ticket that they lack.
+    final Map<Resource, String> unpromotable = new HashMap<>();
 
     TicketReader(Inventory inventory, Situation situation, ConstraintTargets targets) {
         this.inventory = inventory;
@@ -84,7 +84,7 @@ final class TicketReader {
         Role role = wanted.get();
         Possession possession = possessionOf(ticket);
         if (possession == Possession.GRANTED) return;
-        if (role == Role.PROMOTED) unpromotable.add(resource);
+        if (role == Role.PROMOTED) unpromotable.putIfAbsent(resource, ticket);
         LossPolicy policy = policyOf(definition, role);
         resource.forEachPrimitive(primitive -> lose(primitive, ticket, role, policy, possession));
     }

@@ -1,63 +1,60 @@
 package io.systole.scheduler.explain;
 
 import io.systole.model.NodeName;
-import java.util.Optional;
+import io.systole.model.Role;
+import io.systole.scheduler.explain.ResourceChange.Verb;
 
-/// What happens to a resource, as a sentence.
+/// What happens to a resource, in words.
 final class ChangeText {
     private ChangeText() {}
 
-    static String tell(ResourceChange change) {
-        String name = change.resource();
-        if (change.blocked()) return name + " " + wish(change) + ", but that is impossible.";
-        String from = place(change.from());
-        String to = place(change.to());
-        return name
-                + switch (change.verb()) {
-                    case START -> " starts on " + to + ".";
-                    case STOP -> " stops on " + from + ".";
-                    case RESTART -> " restarts on " + to + ": it is stopped and started again.";
-                    case RECOVER ->
-                            to.isEmpty() || to.equals(from)
-                                    ? " is recovered on "
-                                            + from
-                                            + ": it is stopped and started again."
-                                    : " is recovered: it is stopped on "
-                                            + from
-                                            + " and started on "
-                                            + to
-                                            + ".";
-                    case RELOAD ->
-                            " reads its changed parameters on " + to + " and goes on running.";
-                    case MOVE -> " moves from " + from + " to " + to + " by stop and start.";
-                    case MIGRATE ->
-                            " migrates live from " + from + " to " + to + ": it goes on running.";
-                    case PROMOTE -> " is promoted on " + to + ".";
-                    case DEMOTE -> " is demoted on " + from + ".";
-                    case REPROMOTE -> " is demoted and promoted again on " + to + ".";
-                };
+    static String tell(Outcome it) {
+        if (it.change().isEmpty() && it.before().isEmpty() && !it.name().equals(it.resource()))
+            return "An instance of " + it.clause() + ".";
+        if (it.change().isEmpty())
+            return "Nothing happens to " + it.name() + ": it " + predicate(it) + ".";
+        if (it.isStuck()) return it.clause() + ".";
+        if (it.is(Verb.MIGRATE) || it.is(Verb.RELOAD)) return it.clause() + ": it goes on running.";
+        return it.clause()
+                + (it.is(Verb.RESTART) || it.is(Verb.RECOVER)
+                        ? ": it is stopped and started again."
+                        : ".");
     }
 
-    /// Planned, but never begun.
-    static String tellNever(ResourceChange change) {
-        return change.resource() + " " + wish(change) + ", but that never begins.";
+    static String predicate(Outcome it) {
+        if (it.change().isEmpty()) {
+            if (it.after().isEmpty())
+                return it.before().isEmpty() ? "stays stopped" : "goes down with its node";
+            return (it.well() ? "stays on " : "is left as it is on ")
+                    + ReasonText.list(it.after())
+                    + (it.role() == Role.UNPROMOTED ? ", and is not promoted" : "");
+        }
+        Phrase phrase = phrase(it.change().get());
+        String plain = phrase.verb() + phrase.rest();
+        if (it.mood() == Outcome.Mood.NEVER_BEGINS)
+            return "should " + plain + ", but that never begins";
+        if (it.isStuck()) return "should " + plain + ", but that is impossible";
+        if (it.mood() == Outcome.Mood.WOULD_HAPPEN) return "would " + plain;
+        return (phrase.verb().equals("be") ? "is" : phrase.verb() + "s") + phrase.rest();
     }
 
-    private static String wish(ResourceChange change) {
+    private record Phrase(String verb, String rest) {}
+
+    private static Phrase phrase(ResourceChange change) {
+        String from = change.from().or(change::to).map(NodeName::value).orElse("");
+        String to = change.to().map(NodeName::value).orElse(from);
+        String way = from.equals(to) ? " on " + to : " from " + from + " to " + to;
         return switch (change.verb()) {
-            case START -> "should start on " + place(change.to());
-            case STOP -> "should stop on " + place(change.from());
-            case RESTART -> "should restart on " + place(change.to());
-            case RECOVER -> "should be recovered on " + place(change.from());
-            case RELOAD -> "should read its changed parameters on " + place(change.to());
-            case MOVE, MIGRATE ->
-                    "should go from " + place(change.from()) + " to " + place(change.to());
-            case PROMOTE, REPROMOTE -> "should be promoted on " + place(change.to());
-            case DEMOTE -> "should be demoted on " + place(change.from());
+            case START -> new Phrase("start", way);
+            case STOP -> new Phrase("stop", way);
+            case RESTART -> new Phrase("restart", way);
+            case RECOVER -> new Phrase("be", " recovered" + way);
+            case RELOAD -> new Phrase("read", " its changed parameters" + way);
+            case MOVE -> new Phrase("move", way + " by stop and start");
+            case MIGRATE -> new Phrase("migrate", " live" + way);
+            case PROMOTE -> new Phrase("be", " promoted" + way);
+            case DEMOTE -> new Phrase("be", " demoted" + way);
+            case REPROMOTE -> new Phrase("be", " demoted and promoted again" + way);
         };
-    }
-
-    private static String place(Optional<NodeName> node) {
-        return node.map(NodeName::value).orElse("");
     }
 }

@@ -3,6 +3,7 @@ package io.systole.scheduler.explain;
 import io.systole.model.Task;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.inventory.Resource;
+import io.systole.scheduler.outage.ConstraintIndex;
 import io.systole.scheduler.plan.ActionPlan;
 import io.systole.scheduler.plan.PlannedAction;
 import io.systole.scheduler.plan.PlannedInput;
@@ -16,9 +17,9 @@ import java.util.Set;
 final class EndlessWaits {
     private final ActionPlan plan;
     private final Set<PlannedAction> neverBegun;
-    private final ConstraintFinder constraints;
+    private final ConstraintIndex constraints;
 
-    EndlessWaits(ActionPlan plan, Set<PlannedAction> neverBegun, ConstraintFinder constraints) {
+    EndlessWaits(ActionPlan plan, Set<PlannedAction> neverBegun, ConstraintIndex constraints) {
         this.plan = plan;
         this.neverBegun = neverBegun;
         this.constraints = constraints;
@@ -29,27 +30,32 @@ final class EndlessWaits {
     }
 
     private Optional<PlannedAction> first(Primitive resource) {
-        return neverBegun.stream()
-                .filter(action -> action.primitive().filter(resource::equals).isPresent())
+        return plan.of(resource).stream()
+                .filter(neverBegun::contains)
                 .filter(action -> !action.is(Task.MONITOR))
                 .findFirst();
     }
 
-    /// `web waits for mail (constraint 'mail-web'), which waits for …`; empty if the resource waits for nothing in vain.
-    Optional<String> tell(Primitive resource) {
+    boolean neverBegins(PlannedAction action) {
+        return neverBegun.contains(action);
+    }
+
+    /// Who waits for whom, from the resource on; empty if it waits for nothing in vain.
+    List<Cause> causes(Primitive resource) {
         var way = first(resource).map(this::way).orElse(List.of());
-        if (way.size() < 2) return Optional.empty();
-        var text = new StringBuilder(way.getFirst().id());
-        for (int i = 1; i < way.size(); i++) {
+        List<Cause> rest = List.of();
+        for (int i = way.size() - 1; i > 0; i--) {
             Resource waiting = way.get(i - 1);
             Resource other = way.get(i);
-            text.append(i == 1 ? " waits for " : ", which waits for ").append(other.id());
-            constraints
-                    .orderBetween(other, waiting)
-                    .or(() -> constraints.orderBetween(waiting, other))
-                    .ifPresent(name -> text.append(" (").append(name).append(')'));
+            var bond =
+                    ResourceLink.order(other, waiting, constraints)
+                            .or(() -> ResourceLink.order(waiting, other, constraints));
+            rest =
+                    List.of(
+                            new Reason.WaitsInVain(waiting.plainName(), other.plainName(), bond)
+                                    .from(rest));
         }
-        return Optional.of(text.toString());
+        return rest;
     }
 
     /// From a step to the one it waits for, until a resource is met again.

@@ -1,11 +1,16 @@
 package io.systole.scheduler.explain;
 
+import io.systole.model.NaturalOrder;
 import io.systole.model.NodeName;
 import io.systole.scheduler.drift.Drift;
 import io.systole.scheduler.drift.Drift.SecretChange;
-import io.systole.scheduler.inventory.Resource;
+import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.observe.Observation;
+import io.systole.scheduler.outage.ImpactAnalysis;
+import io.systole.scheduler.outage.ImpactReport;
 import io.systole.scheduler.placement.Assignment;
+import io.systole.scheduler.placement.Hold;
+import io.systole.scheduler.placement.HoldReason;
 import io.systole.scheduler.placement.ScoreLine;
 import io.systole.scheduler.placement.Utilization;
 import io.systole.scheduler.placement.UtilizationLine;
@@ -13,8 +18,9 @@ import io.systole.scheduler.plan.ActionPlan;
 import io.systole.scheduler.plan.PlannedAction;
 import io.systole.scheduler.situation.Situation;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -22,6 +28,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// The decision in words: what is, what is going to happen, on what scores it rests, and why.
 public final class Explanation {
@@ -32,28 +40,25 @@ public final class Explanation {
     private final Summary summary;
     private final Supplier<Set<PlannedAction>> neverBegun;
 
-    private Explanation(
-            Situation situation,
+    private final ImpactAnalysis analysis;
+    private final List<ImpactAnalysis> rounds;
+    private @Nullable DecidedPlan decided;
+
+    /// @param rounds all plans that were made on the way, the first one first
+    /// @param neverBegun steps that would wait for one another without end; asked for only to explain them
+    public Explanation(
             Drift drift,
-            Assignment assignment,
-            ActionPlan plan,
+            ImpactAnalysis analysis,
+            List<ImpactAnalysis> rounds,
             Supplier<Set<PlannedAction>> neverBegun) {
-        this.situation = situation;
+        this.situation = analysis.situation();
         this.drift = drift;
-        this.assignment = assignment;
-        this.plan = plan;
+        this.assignment = analysis.assignment();
+        this.plan = analysis.plan();
+        this.analysis = analysis;
+        this.rounds = List.copyOf(rounds);
         this.neverBegun = neverBegun;
         this.summary = new Summarizer(situation, assignment, plan).summarize();
-    }
-
-    /// @param neverBegun steps that would wait for one another without end; asked for only to explain them
-    public static Explanation of(
-            Situation situation,
-            Drift drift,
-            Assignment assignment,
-            ActionPlan plan,
-            Supplier<Set<PlannedAction>> neverBegun) {
-        return new Explanation(situation, drift, assignment, plan, neverBegun);
     }
 
     /// What was seen before anything was decided.
@@ -90,32 +95,23 @@ public final class Explanation {
     /// What happens to the resource and why; for a collective, to all that belongs to it. Empty if there is no such
     /// resource.
     public List<Why> why(String resource) {
-        return reasoner().why(resource);
-    }
-
-    /// The same for several resources, much faster than one by one.
-    public Map<String, List<Why>> why(Collection<String> resources) {
-        var reasoner = reasoner();
-        var answers = new TreeMap<String, List<Why>>();
-        for (String resource : resources) answers.put(resource, reasoner.why(resource));
-        return Collections.unmodifiableMap(answers);
+        return primitives(resource).map(this::why).toList();
     }
 
     /// How the places of the resource, and of all that belongs to it, were chosen. Empty if there is no such resource.
     public List<NodeChoice> choices(String resource) {
-        var reasoner = reasoner();
-        var questions = new NodeQuestions(reasoner);
-        return reasoner.primitives(resource).stream().map(questions::choice).toList();
+
+        var questions = new NodeQuestions(decided());
+        return primitives(resource).map(questions::choice).toList();
     }
 
     /// How every place was chosen.
     public List<NodeChoice> choices() {
-        var questions = new NodeQuestions(reasoner());
-        var all = new ArrayList<NodeChoice>();
-        for (Resource resource : situation.inventory().topLevel()) {
-            resource.forEachPrimitive(primitive -> all.add(questions.choice(primitive)));
-        }
-        return all;
+        var questions = new NodeQuestions(decided());
+        return situation.inventory().topLevel().stream()
+                .flatMap(it -> it.primitives().stream())
+                .map(questions::choice)
+                .toList();
     }
 
     /// Why a resource does not run on a node; empty if there is no such resource or node. By the bare id of a clone,
@@ -124,7 +120,7 @@ public final class Explanation {
         return situation
                 .inventory()
                 .node(node.value())
-                .flatMap(where -> new NodeQuestions(reasoner()).whyNot(resource, where));
+                .flatMap(where -> new NodeQuestions(decided()).whyNot(resource, where));
     }
 
     /// Because of what a step of the transition is taken, by the step's number; steps without a cause of their own are
@@ -136,14 +132,89 @@ public final class Explanation {
         return Collections.unmodifiableMap(causes);
     }
 
-    private ReasonFinder reasoner() {
-        return new ReasonFinder(situation, assignment, plan, summary, neverBegun.get());
+    private DecidedPlan decided() {
+        DecidedPlan known = decided;
+        if (known == null) {
+            known = new DecidedPlan(analysis, rounds, neverBegun.get(), Outcome.Mood.HAPPENS);
+            decided = known;
+        }
+        return known;
+    }
+
+    private Why why(Primitive primitive) {
+        var search = new CauseSearch(decided());
+        var causes = new ArrayList<>(search.of(primitive));
+        causes.addAll(search.delays(primitive));
+        if (Cause.reasons(causes).stream().noneMatch(Reason.Requested.class::isInstance))
+            primitive
+                    .meta(LocationOrigins.NOTE)
+                    .ifPresent(
+                            note -> causes.add(new Reason.Note(primitive.plainName(), note).end()));
+        return new Why(decided().outcome(primitive), causes);
+    }
+
+    /// Without those that are neither configured nor active.
+    private Stream<Primitive> primitives() {
+        return situation.inventory().topLevel().stream()
+                .flatMap(it -> it.primitives().stream())
+                .filter(it -> !it.isRemoved() || situation.of(it).isActive());
+    }
+
+    /// Those that go by the name, or belong to what goes by it.
+    private Stream<Primitive> primitives(String name) {
+        return situation.inventory().all().stream()
+                .filter(it -> it.id().equals(name) || it.baseId().equals(name))
+                .flatMap(it -> it.primitives().stream())
+                .distinct()
+                .filter(it ->
+                        !it.isRemoved() || it.parent().isEmpty() || situation.of(it).isActive());
+    }
+
+    /// What the plan makes of every primitive.
+    public List<Outcome> outcomes() {
+        return primitives().map(decided()::outcome).toList();
+    }
+
+    /// The same for a resource and all that belongs to it.
+    public List<Outcome> outcomes(String resource) {
+        return primitives(resource).map(decided()::outcome).toList();
+    }
+
+    /// What the plan does to all that runs, with the causes in brief.
+    public ImpactReport impact() {
+        var known = new HashMap<Primitive, String>();
+        return analysis.impact(
+                primitive ->
+                        known.computeIfAbsent(
+                                primitive, it -> Cause.inBrief(new CauseSearch(decided()).of(it))),
+                this::tell);
+    }
+
+    /// Only the hold with which others begin is followed to its causes.
+    private String tell(Hold hold) {
+        var causes = new CauseSearch(decided()).kept(hold.resource()).getFirst().because();
+        return hold.reason() instanceof HoldReason.Spares && !causes.isEmpty()
+                ? Cause.inBrief(causes)
+                : hold.because();
     }
 
     /// Why resources that could migrate live, and what waits for such, are interrupted all the same; and why what was planned
     /// never begins.
     public List<Why> interruptions() {
-        return reasoner().interruptions();
+        return primitives()
+                .filter(this::isSurprise)
+                .map(this::why)
+                .sorted(Comparator.comparing(Why::resource, NaturalOrder.INSTANCE))
+                .toList();
+    }
+
+    private boolean isSurprise(Primitive primitive) {
+        if (decided().waits.concern(primitive)) return true;
+        var verb = decided().outcome(primitive).change().map(ResourceChange::verb);
+        if (verb.filter(it -> it.interrupts() && it != ResourceChange.Verb.RECOVER).isEmpty())
+            return false;
+        return primitive.isMigratable()
+                || analysis.culprits(primitive).anyMatch(Primitive::isMigratable);
     }
 
     /// Every score placement looked at, in the order in which it did.
@@ -204,5 +275,14 @@ public final class Explanation {
         return amounts.byName().entrySet().stream()
                 .map(amount -> " " + amount.getKey() + "=" + amount.getValue())
                 .collect(Collectors.joining());
+    }
+
+    /// Whether the node is to be emptied although nothing has failed.
+    public boolean isDrained(NodeName node) {
+        return situation
+                .inventory()
+                .node(node.value())
+                .filter(it -> situation.of(it).isDrained())
+                .isPresent();
     }
 }

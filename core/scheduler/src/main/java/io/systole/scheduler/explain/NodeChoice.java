@@ -18,9 +18,6 @@ public record NodeChoice(String resource, Optional<NodeName> place, List<NodeRat
     public Optional<NodeRating> alternative() {
         return standings.stream()
                 .filter(standing -> !standing.chosen())
-                .filter(standing ->
-                        standing.obstacles().stream()
-                                .anyMatch(obstacle -> obstacle.advice().isPresent()))
-                .min(Comparator.comparingInt(standing -> standing.obstacles().size()));
+                .min(Comparator.comparingInt(it -> it.isPossible() ? 0 : it.obstacles().size()));
     }
 }

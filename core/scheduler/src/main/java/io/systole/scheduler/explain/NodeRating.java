@@ -2,8 +2,6 @@ package io.systole.scheduler.explain;
 
 import io.systole.model.NodeName;
 import io.systole.model.Score;
-import io.systole.scheduler.obstacle.Obstacle;
-import io.systole.scheduler.obstacle.ScorePart;
 import java.util.List;
 
 /// How a node stood when a place was sought for a resource.
@@ -16,9 +14,14 @@ public record NodeRating(
         boolean chosen,
         Score score,
         List<ScorePart> weights,
-        List<Obstacle> obstacles) {
+        List<Cause> obstacles) {
     public NodeRating {
         weights = List.copyOf(weights);
         obstacles = List.copyOf(obstacles);
+    }
+
+    /// Whether nothing but preferences could keep the resource away.
+    public boolean isPossible() {
+        return obstacles.stream().map(Cause::reason).allMatch(NodeObstacles::isPreference);
     }
 }

@@ -1,15 +1,30 @@
 package io.systole.scheduler.explain;
 
+import io.systole.model.NodeName;
 import java.util.List;
 
-/// The answer to "why?": what happens to a resource, from what that follows, and what would avoid it.
-///
-/// @param what    one sentence
-/// @param because sentences, each the reason of the one before
-/// @param advice  sentences; empty where nothing is to be avoided, or nothing helps
-public record Why(String resource, String what, List<String> because, List<String> advice) {
+/// The answer to "why?": what happens to a resource, and from what that follows.
+public record Why(Outcome outcome, List<Cause> causes) {
     public Why {
-        because = List.copyOf(because);
-        advice = List.copyOf(advice);
+        causes = List.copyOf(causes);
+    }
+
+    public String resource() {
+        return outcome.resource();
+    }
+
+    /// One sentence.
+    public String what() {
+        return ChangeText.tell(outcome);
+    }
+
+    /// Sentences, each followed by its own reasons.
+    public List<String> because() {
+        return Cause.sentences(causes);
+    }
+
+    /// Tells the instances of a clone apart.
+    public boolean concerns(NodeName node) {
+        return outcome.before().contains(node) || outcome.after().contains(node);
     }
 }

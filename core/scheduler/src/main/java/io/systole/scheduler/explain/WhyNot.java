@@ -1,7 +1,6 @@
 package io.systole.scheduler.explain;
 
 import io.systole.model.NodeName;
-import io.systole.scheduler.obstacle.Obstacle;
 import java.util.List;
 import java.util.Optional;
 
@@ -14,7 +13,7 @@ public record WhyNot(
         NodeName node,
         Verdict verdict,
         Optional<String> what,
-        List<Obstacle> obstacles) {
+        List<Cause> obstacles) {
     public WhyNot {
         obstacles = List.copyOf(obstacles);
     }
@@ -45,13 +44,5 @@ public record WhyNot(
             case LEAVES -> resource + " does not stay on " + node + ".";
             case STAYS_AWAY -> resource + " will not run on " + node + ".";
         };
-    }
-
-    /// What would remove the obstacles, as sentences.
-    public List<String> advice() {
-        return obstacles.stream()
-                .flatMap(obstacle -> obstacle.advice().stream())
-                .distinct()
-                .toList();
     }
 }

@@ -5,6 +5,7 @@ import io.systole.scheduler.outage.Deadlock;
 import io.systole.scheduler.outage.DeadlockDetector;
 import io.systole.scheduler.placement.Assignment;
 import io.systole.scheduler.placement.Hold;
+import io.systole.scheduler.placement.HoldReason;
 import io.systole.scheduler.placement.Holds;
 import io.systole.scheduler.plan.ActionPlan;
 import io.systole.scheduler.situation.Situation;
@@ -14,7 +15,6 @@ import java.util.List;
 
 /// Resolves deadlocks and arrival conflicts: decides which resource moves to a temporary target, or stays.
 final class DeadlockResolver {
-    private static final String DEADLOCK = "it and others would wait for one another without end";
 
     private final Situation situation;
     private final RunningResources running;
@@ -36,11 +36,7 @@ final class DeadlockResolver {
                 case Deadlock.Impossible(var members) -> {
                     for (Primitive member : members)
                         if (isFree(member, assignment) && mayStay(member))
-                            wanted.add(
-                                    running.hold(
-                                            member,
-                                            "its move would wait for what can't happen",
-                                            "see why that can't happen"));
+                            wanted.add(running.hold(member, HoldReason.Plain.WAITS_IN_VAIN));
                 }
                 case Deadlock.Conflict _ -> {}
             }
@@ -81,11 +77,7 @@ final class DeadlockResolver {
         free.stream()
                 .filter(this::mayStay)
                 .findFirst()
-                .map(member ->
-                        running.hold(
-                                member,
-                                DEADLOCK,
-                                "a third node with room for one of them would let them go"))
+                .map(member -> running.hold(member, HoldReason.Plain.DEADLOCK))
                 .ifPresent(wanted::add);
     }
 
@@ -93,7 +85,7 @@ final class DeadlockResolver {
     private void holdInsteadOfWaiting(List<Primitive> members, Holds holds, List<Hold> wanted) {
         for (Primitive member : members) {
             if (holds.of(member).filter(Hold::isTemporary).isEmpty() || !mayStay(member)) continue;
-            wanted.add(running.hold(member, DEADLOCK, "the end of what it waits for"));
+            wanted.add(running.hold(member, HoldReason.Plain.DEADLOCK));
             return;
         }
     }

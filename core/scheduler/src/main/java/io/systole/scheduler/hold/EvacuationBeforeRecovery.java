@@ -13,6 +13,7 @@ import io.systole.scheduler.outage.Interruption;
 import io.systole.scheduler.placement.Assignment;
 import io.systole.scheduler.placement.Hold;
 import io.systole.scheduler.placement.Hold.Strength;
+import io.systole.scheduler.placement.HoldReason;
 import io.systole.scheduler.situation.Situation;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -105,16 +106,7 @@ final class EvacuationBeforeRecovery {
             if (!used.stream().allMatch(clone -> staysHealthyOn(node, clone, home))) continue;
             nodes.reserve(vm, node);
             return Optional.of(
-                    new Hold(
-                            vm,
-                            node,
-                            Strength.TEMPORARY,
-                            instance
-                                    + " is stopped on "
-                                    + home
-                                    + ", and another instance is well on "
-                                    + node,
-                            "see why " + instance + " is stopped"));
+                    new Hold(vm, node, Strength.TEMPORARY, new HoldReason.Evades(instance, home)));
         }
         return Optional.empty();
     }

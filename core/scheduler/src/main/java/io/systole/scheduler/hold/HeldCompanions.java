@@ -7,6 +7,7 @@ import io.systole.scheduler.inventory.Clone;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.inventory.Resource;
 import io.systole.scheduler.placement.Hold;
+import io.systole.scheduler.placement.HoldReason;
 import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.Deque;
@@ -43,8 +44,7 @@ final class HeldCompanions {
                 partner,
                 hold.node(),
                 Hold.Strength.KEEP_NODE,
-                "it must be together with " + hold.resource() + " (" + rule + "), which stays",
-                hold.remedy());
+                new HoldReason.Accompanies(hold.resource(), rule));
     }
 
     /// The resources on the same node that must run with it, with the id of the constraint.
@@ -59,7 +59,12 @@ final class HeldCompanions {
             for (Resource end : List.of(colocation.primary(), colocation.dependent())) {
                 if (isWithin(hold.resource(), end)) continue;
                 end.forEachPrimitive(partner -> {
-                    if (isHeldBy(hold, partner)) companions.put(partner, colocation.id());
+                    if (isHeldBy(hold, partner))
+                        companions.put(
+                                partner,
+                                colocation.explicit()
+                                        ? colocation.id()
+                                        : colocation.primary().topIncludingBundle().id());
                 });
             }
         }

@@ -26,7 +26,7 @@ public final class HoldPlanner {
 
     public HoldPlanner(Situation situation, Constraints constraints) {
         this.situation = situation;
-        this.constraints = new ConstraintIndex(constraints);
+        this.constraints = new ConstraintIndex(situation.inventory(), constraints);
         this.running = new RunningResources(situation, constraints);
         this.shutdowns = new NodeShutdowns(situation);
         this.companions = new HeldCompanions(running);

@@ -13,6 +13,7 @@ import io.systole.scheduler.need.Need;
 import io.systole.scheduler.need.Needs;
 import io.systole.scheduler.placement.Hold;
 import io.systole.scheduler.placement.Hold.Strength;
+import io.systole.scheduler.placement.HoldReason;
 import io.systole.scheduler.plan.PlannedAction;
 import io.systole.scheduler.situation.Situation;
 import java.util.ArrayDeque;
@@ -168,17 +169,15 @@ final class NeededResources {
         if (!review.running().isWell(needed) || review.running().mustStop(needed)) return;
         if (runsOnFailed(needed, new HashSet<>())) return;
         boolean isHeld = review.holds().of(needed).filter(it -> !it.isTemporary()).isPresent();
-        Hold ofUser = review.holds().of(user).orElse(found.get(user));
+
         found.put(
                 needed,
                 new Hold(
                         needed,
                         review.running().node(needed),
                         isHeld ? Strength.KEEP_RUNNING : Strength.KEEP_NODE,
-                        situation.of(user).isLocationUncertain()
-                                ? user + " needs it, and where that runs is still being found out"
-                                : user + " stays on " + node + " and needs it",
-                        ofUser == null ? "it goes when " + user + " has left" : ofUser.remedy()));
+                        new HoldReason.NeededBy(
+                                user, node, situation.of(user).isLocationUncertain())));
         open.add(needed);
     }
 }

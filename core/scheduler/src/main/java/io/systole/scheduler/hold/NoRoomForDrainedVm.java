@@ -6,6 +6,7 @@ import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.outage.Interruption;
 import io.systole.scheduler.placement.Hold;
 import io.systole.scheduler.placement.Hold.Strength;
+import io.systole.scheduler.placement.HoldReason;
 import io.systole.scheduler.placement.Utilization;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -34,13 +35,13 @@ final class NoRoomForDrainedVm implements HoldRule {
         if (!mustLeave || !resource.isMigratable() || !isFree(resource)) return Optional.empty();
         for (Node target : review.situation().inventory().nodes()) {
             if (!nodes.lacksOnlyRoom(resource, target)) continue;
-            var holds = makeRoom(resource, interruption.from(), target);
+            var holds = makeRoom(resource, target);
             if (!holds.isEmpty()) return Optional.of(new Prevention(holds, List.of()));
         }
         return Optional.empty();
     }
 
-    private List<Hold> makeRoom(Primitive resource, Node from, Node target) {
+    private List<Hold> makeRoom(Primitive resource, Node target) {
         Utilization need = ArrivalConflicts.need(resource);
         for (Primitive other : smallestFirst(review.situation().runningOn(target))) {
             boolean suffices =
@@ -56,14 +57,9 @@ final class NoRoomForDrainedVm implements HoldRule {
                             other,
                             third.get(),
                             Strength.TEMPORARY,
-                            "it makes room on " + target + " for " + resource,
-                            "more room on " + target + " would let it stay"),
+                            new HoldReason.MakesRoom(resource, target)),
                     new Hold(
-                            resource,
-                            target,
-                            Strength.TEMPORARY,
-                            from + " is drained, and " + other + " makes room on " + target,
-                            "an end of the drain would let it stay"));
+                            resource, target, Strength.TEMPORARY, new HoldReason.TakesRoom(other)));
         }
         return List.of();
     }

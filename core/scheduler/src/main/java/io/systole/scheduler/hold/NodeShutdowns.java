@@ -7,6 +7,7 @@ import io.systole.scheduler.inventory.Resource;
 import io.systole.scheduler.outage.ImpactAnalysis;
 import io.systole.scheduler.outage.Interruption;
 import io.systole.scheduler.placement.Assignment;
+import io.systole.scheduler.placement.HoldReason;
 import io.systole.scheduler.placement.Holds;
 import io.systole.scheduler.plan.ActionPlan;
 import io.systole.scheduler.plan.PlannedAction;
@@ -34,7 +35,7 @@ final class NodeShutdowns {
 
     /// Why a resource can't leave such a node in this transition: an earlier migration must be completed first, or all
     /// other nodes are avoided for a while after a failed one.
-    Optional<String> reasonToWait(Interruption interruption, Assignment assignment) {
+    Optional<HoldReason> reasonToWait(Interruption interruption, Assignment assignment) {
         Primitive resource = interruption.resource();
         boolean isKept =
                 isShuttingDown(interruption.from())
@@ -46,10 +47,10 @@ final class NodeShutdowns {
         if (!isKept) return Optional.empty();
         var activity = situation.of(resource);
         if (activity.requiredNode().isPresent())
-            return activity.requiredNode().map(stay -> stay.because().toString());
+            return activity.requiredNode().map(stay -> new HoldReason.Migration(stay.because()));
         return activity.avoided().isEmpty()
                 ? Optional.empty()
-                : Optional.of("migrating it has just failed, and will be tried again");
+                : Optional.of(HoldReason.Plain.RETRY);
     }
 
     /// The holds, without those of resources that would stay on such a node although there is nothing to wait for; for

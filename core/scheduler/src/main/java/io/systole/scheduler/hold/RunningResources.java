@@ -9,6 +9,7 @@ import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.inventory.Resource;
 import io.systole.scheduler.placement.Hold;
 import io.systole.scheduler.placement.Hold.Strength;
+import io.systole.scheduler.placement.HoldReason;
 import io.systole.scheduler.situation.Activity;
 import io.systole.scheduler.situation.Situation;
 import java.util.LinkedHashSet;
@@ -61,8 +62,8 @@ final class RunningResources {
                 .orElseGet(() -> activity.active().getFirst());
     }
 
-    Hold hold(Primitive resource, String because, String remedy) {
-        return new Hold(resource, node(resource), Strength.KEEP_NODE, because, remedy);
+    Hold hold(Primitive resource, HoldReason reason) {
+        return new Hold(resource, node(resource), Strength.KEEP_NODE, reason);
     }
 
     /// The colocations of the resource and its parents, in either role.

@@ -1,6 +1,5 @@
 package io.systole.scheduler.hold;
 
-import io.systole.model.AdminCommands;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.OnDrain;
 import io.systole.scheduler.inventory.Primitive;
@@ -8,6 +7,7 @@ import io.systole.scheduler.inventory.Resource;
 import io.systole.scheduler.migrationhistory.RequiredNode.Because;
 import io.systole.scheduler.placement.Hold;
 import io.systole.scheduler.placement.Hold.Strength;
+import io.systole.scheduler.placement.HoldReason;
 import io.systole.scheduler.situation.Situation;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,7 +18,6 @@ import java.util.List;
 /// - Resources that migrate to a node which is to be emptied and fenced, or have just done so. The migration is
 ///   completed and cleaned up before they leave.
 final class StandingHolds {
-    private static final String END_OF_MOVE = "the end of that would let it go";
 
     private final Situation situation;
     private final NodeShutdowns shutdowns;
@@ -39,32 +38,23 @@ final class StandingHolds {
                         hold(
                                 primitive,
                                 Strength.KEEP_NODE,
-                                Because.CLEAN_UP.toString(),
-                                END_OF_MOVE));
+                                new HoldReason.Migration(Because.CLEAN_UP)));
             if (isArriving(primitive))
                 holds.add(
                         hold(
                                 primitive,
                                 Strength.KEEP_RUNNING,
-                                Because.HALF_DONE.toString(),
-                                END_OF_MOVE));
+                                new HoldReason.Migration(Because.HALF_DONE)));
             if (primitive.onDrain() != OnDrain.STAY || !running.canBeHeld(primitive)) continue;
             Node node = running.node(primitive);
             if (situation.of(node).isDrained() && !shutdowns.isShuttingDown(node))
-                holds.add(
-                        hold(
-                                primitive,
-                                Strength.KEEP_NODE,
-                                node + " is drained, and on-drain is stay",
-                                "on-drain=live or relocate would let it leave "
-                                        + AdminCommands.setMeta(
-                                                primitive.configuredId(), "on-drain", "live")));
+                holds.add(hold(primitive, Strength.KEEP_NODE, HoldReason.Plain.DRAIN_STAY));
         }
         return holds;
     }
 
-    private Hold hold(Primitive resource, Strength strength, String because, String remedy) {
-        return new Hold(resource, running.node(resource), strength, because, remedy);
+    private Hold hold(Primitive resource, Strength strength, HoldReason reason) {
+        return new Hold(resource, running.node(resource), strength, reason);
     }
 
     private boolean isToBeTidiedUp(Primitive resource) {

@@ -17,12 +17,7 @@ final class StopDuringShutdown implements HoldRule {
         return review.shutdowns()
                 .reasonToWait(interruption, review.assignment())
                 .filter(_ -> review.running().canBeHeld(interruption.resource()))
-                .map(reason ->
-                        review.running()
-                                .hold(
-                                        interruption.resource(),
-                                        reason,
-                                        "the end of that would let it go"))
+                .map(reason -> review.running().hold(interruption.resource(), reason))
                 .map(Prevention::by);
     }
 }

@@ -6,11 +6,11 @@ import io.systole.scheduler.outage.Interruption;
 import io.systole.scheduler.outage.Justification;
 import io.systole.scheduler.placement.Hold;
 import io.systole.scheduler.placement.Hold.Strength;
+import io.systole.scheduler.placement.HoldReason;
 import io.systole.scheduler.placement.Utilization;
-import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 
 /// Prevents that a VM is stopped because no node has room for it. It stays, and the reason names the node that lacks least.
 final class StopForLackOfRoom implements HoldRule {
@@ -43,8 +43,7 @@ final class StopForLackOfRoom implements HoldRule {
                                     resource,
                                     interruption.from(),
                                     Strength.KEEP_NODE,
-                                    "others would take its room there",
-                                    "more room elsewhere would let them go there"))
+                                    HoldReason.Plain.ROOM_TAKEN))
                     : Optional.empty();
         Optional<Hold> hold = Optional.empty();
         long least = Long.MAX_VALUE;
@@ -60,22 +59,12 @@ final class StopForLackOfRoom implements HoldRule {
                                     resource,
                                     interruption.from(),
                                     Strength.KEEP_NODE,
-                                    "no other node has room for it; "
-                                            + node
-                                            + " lacks "
-                                            + words(missing),
-                                    "that much more room on " + node + " would let it go"));
+                                    new HoldReason.LacksRoom(node, missing)));
         }
         return hold;
     }
 
-    private static String words(Map<String, Integer> amounts) {
-        return amounts.entrySet().stream()
-                .map(amount -> amount.getKey() + "=" + amount.getValue())
-                .collect(Collectors.joining(" "));
-    }
-
-    private Map<String, Integer> missing(Primitive resource, Node node) {
+    private SortedMap<String, Integer> missing(Primitive resource, Node node) {
         Utilization need = ArrivalConflicts.need(resource);
         Utilization room = nodes.room(node);
         var missing = new TreeMap<String, Integer>();

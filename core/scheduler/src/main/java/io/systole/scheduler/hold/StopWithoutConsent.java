@@ -1,14 +1,13 @@
 package io.systole.scheduler.hold;
 
-import io.systole.model.AdminCommands;
 import io.systole.scheduler.inventory.Bundle;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.outage.Interruption;
-import io.systole.scheduler.outage.InterruptionCause;
 import io.systole.scheduler.outage.Justification;
 import io.systole.scheduler.placement.Hold;
 import io.systole.scheduler.placement.Hold.Strength;
+import io.systole.scheduler.placement.HoldReason;
 import java.util.Optional;
 
 /// Prevents interruptions that no setting allows. Holds the resource with which the interruption begins, or else the
@@ -45,8 +44,7 @@ final class StopWithoutConsent implements HoldRule {
                 root,
                 review.running().node(root),
                 Strength.KEEP_NODE,
-                review.analysis().reasonToHold(root, interruption),
-                remedy(interruption, " on " + interruption.resource()));
+                new HoldReason.Spares(interruption.resource()));
     }
 
     /// If holding it on its node was not enough, the next hold also exempts it from orderings.
@@ -64,24 +62,7 @@ final class StopWithoutConsent implements HoldRule {
                         resource,
                         review.running().node(resource),
                         isHeld || !rootMoves ? Strength.KEEP_RUNNING : Strength.KEEP_NODE,
-                        review.analysis().reasonToHold(resource, interruption),
-                        remedy(interruption, "")));
-    }
-
-    /// Consent to a stop is only of use where a start follows.
-    private static String remedy(Interruption interruption, String where) {
-        var cause = interruption.cause();
-        if (cause.kind().isTemporary() || interruption.hasNoPlace())
-            return cause.kind().remedy() + " would let it go";
-        if (cause.kind() == InterruptionCause.NO_PLACE || interruption.to().isEmpty())
-            return "a node that "
-                    + (interruption.to().isEmpty() ? interruption.resource() : cause.root())
-                    + " may run on would let it go";
-        return "on-drain=relocate%s would allow a stop and start %s"
-                .formatted(
-                        where,
-                        AdminCommands.setMeta(
-                                interruption.resource().configuredId(), "on-drain", "relocate"));
+                        new HoldReason.Spares(resource)));
     }
 
     /// The resource uses the replica of a bundle on its own node, and this is one on another node.

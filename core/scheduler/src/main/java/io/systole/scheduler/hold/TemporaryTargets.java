@@ -6,6 +6,7 @@ import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.placement.Assignment;
 import io.systole.scheduler.placement.Hold;
 import io.systole.scheduler.placement.Hold.Strength;
+import io.systole.scheduler.placement.HoldReason;
 import io.systole.scheduler.plan.ActionPlan;
 import io.systole.scheduler.plan.MoveKind;
 import io.systole.scheduler.situation.Situation;
@@ -40,8 +41,7 @@ final class TemporaryTargets {
                             resource,
                             node,
                             Strength.TEMPORARY,
-                            "it makes room on " + move.from() + " until " + move.to() + " is free",
-                            "a free place on " + move.to()));
+                            new HoldReason.AwaitsTarget(move.from(), move.to())));
         }
         return Optional.empty();
     }

@@ -4,6 +4,7 @@ import io.systole.cib.config.ResourceDefinition;
 import io.systole.model.Interval;
 import io.systole.model.LenientParser;
 import io.systole.model.Role;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -247,5 +248,24 @@ public abstract sealed class Resource permits Primitive, Collective {
     @Override
     public final String toString() {
         return id;
+    }
+
+    /// How people call it: the numbers of anonymous instances mean nothing to them.
+    public String plainName() {
+        return isUnique() ? id : baseId();
+    }
+
+    /// Itself, then its ancestors from the nearest on.
+    public List<Resource> lineage() {
+        var lineage = new ArrayList<Resource>(3);
+        for (Resource at = this; at != null; at = at.parent) lineage.add(at);
+        return lineage;
+    }
+
+    /// The primitives at or below it, depth first.
+    public List<Primitive> primitives() {
+        var all = new ArrayList<Primitive>();
+        forEachPrimitive(all::add);
+        return all;
     }
 }

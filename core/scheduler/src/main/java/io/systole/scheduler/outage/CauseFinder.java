@@ -2,7 +2,6 @@ package io.systole.scheduler.outage;
 
 import io.systole.model.Role;
 import io.systole.model.Task;
-import io.systole.scheduler.constraint.Constraints;
 import io.systole.scheduler.constraint.TicketEffect;
 import io.systole.scheduler.drift.Difference;
 import io.systole.scheduler.drift.Drift;
@@ -18,7 +17,6 @@ import io.systole.scheduler.outage.Interruption.Cause;
 import io.systole.scheduler.placement.Assignment;
 import io.systole.scheduler.plan.ActionPlan;
 import io.systole.scheduler.plan.MoveKind;
-import io.systole.scheduler.plan.PlannedAction;
 import io.systole.scheduler.situation.NodeCondition;
 import io.systole.scheduler.situation.Situation;
 import java.util.ArrayList;
@@ -27,8 +25,9 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
-/// Finds the cause of an interruption: in the resource itself, or in others, by following the reasons of its actions.
+/// Finds with which resource an interruption begins, and of what kind it is. On that rests whether there is consent to it.
 final class CauseFinder {
     private final Situation situation;
     private final Assignment assignment;
@@ -41,7 +40,6 @@ final class CauseFinder {
 
     CauseFinder(
             Situation situation,
-            Constraints constraints,
             Drift drift,
             Assignment assignment,
             ActionPlan plan,
@@ -52,7 +50,7 @@ final class CauseFinder {
         this.plan = plan;
         this.effects = effects;
         this.constraintIndex = constraintIndex;
-        for (TicketEffect effect : constraints.ticketEffects())
+        for (TicketEffect effect : constraintIndex.all().ticketEffects())
             if (effect instanceof TicketEffect.Ban(var resource, _)) banned.add(resource);
         for (Difference difference : drift.differences()) {
             switch (difference) {
@@ -72,16 +70,13 @@ final class CauseFinder {
     }
 
     Cause of(Primitive resource) {
+        var found = new Search().follow(resource);
         var cause =
-                new Search()
-                        .follow(resource)
-                        .filter(found -> !mayBePrevented(found))
+                found.filter(it -> !mayBePrevented(it))
                         .or(() -> inevitable(resource))
-                        .orElseGet(() ->
-                                new Search()
-                                        .follow(resource)
-                                        .orElseGet(() ->
-                                                new Cause(fallback(resource), List.of(resource))));
+                        .or(() -> stoppedWithPrimary(List.of(resource), new HashSet<>()))
+                        .or(() -> found)
+                        .orElseGet(() -> new Cause(fallback(resource), List.of(resource)));
         if (cause.isOwn() || !cause.kind().isForced()) return cause;
         Primitive next = cause.chain().get(1);
         boolean needless =
@@ -110,6 +105,29 @@ final class CauseFinder {
         return Optional.empty();
     }
 
+    /// The last of the chain has no node, because what it must run with is stopped on request.
+    private Optional<Cause> stoppedWithPrimary(List<Primitive> chain, Set<Primitive> seen) {
+        Primitive last = chain.getLast();
+        if (assignment.node(last).isPresent() || !seen.add(last)) return Optional.empty();
+        var own =
+                ownCause(last)
+                        .filter(it ->
+                                it == InterruptionCause.DISABLED
+                                        || it == InterruptionCause.TICKET_LOST);
+        if (own.isPresent()) return Optional.of(new Cause(own.get(), chain));
+        return constraintIndex.primaries(last).stream()
+                .filter(it -> it.score().isInfinity() && it.dependentRole() != Role.PROMOTED)
+                .flatMap(it -> it.primary().primitives().stream())
+                .filter(it ->
+                        !Collections.disjoint(
+                                situation.of(it).active(), situation.of(last).active()))
+                .flatMap(it ->
+                        stoppedWithPrimary(
+                                Stream.concat(chain.stream(), Stream.of(it)).toList(), seen)
+                                .stream())
+                .findFirst();
+    }
+
     /// Whether the resource has been using on its node what can't start.
     private boolean hasBeenUsed(Primitive resource, Cause cause) {
         Primitive next = cause.chain().get(1);
@@ -134,7 +152,7 @@ final class CauseFinder {
         boolean anyBeside = !isFromElsewhere;
         boolean anyLasts = false;
         for (Primitive other : constraintIndex.dependencies(resource)) {
-            if (other == instance || !isSameMember(other, instance)) continue;
+            if (other == instance || !isSameMember(instance, other)) continue;
             boolean beside = !Collections.disjoint(situation.of(other).active(), here);
             boolean lasts = effects.interruption(other).isEmpty();
             boolean mayStay = isFromElsewhere && runsWell(other) && ownCause(other).isEmpty();
@@ -187,7 +205,7 @@ final class CauseFinder {
         if (resource.targetRole() == Role.STOPPED) return Optional.of(InterruptionCause.DISABLED);
         if (situation.inventory().options().stopAll())
             return Optional.of(InterruptionCause.STOP_ALL);
-        if (isBanned(resource)) return Optional.of(InterruptionCause.TICKET_LOST);
+        if (banned.contains(resource)) return Optional.of(InterruptionCause.TICKET_LOST);
         if (isWithoutQuorum(resource)) return Optional.of(InterruptionCause.NO_QUORUM);
         if (assignment.locks().containsKey(resource))
             return Optional.of(InterruptionCause.SHUTDOWN_LOCK);
@@ -229,6 +247,10 @@ final class CauseFinder {
         return (stays && changed.contains(resource)) || agentChanged.contains(resource);
     }
 
+    boolean isRedefined(Primitive resource) {
+        return changed.contains(resource) || agentChanged.contains(resource);
+    }
+
     private boolean isStoppedByDrain(Primitive resource) {
         return resource.onDrain() == OnDrain.STOP
                 && situation
@@ -236,11 +258,6 @@ final class CauseFinder {
                         .map(situation::of)
                         .filter(NodeCondition::isDrained)
                         .isPresent();
-    }
-
-    private boolean isBanned(Resource resource) {
-        if (banned.contains(resource)) return true;
-        return resource.parent().filter(this::isBanned).isPresent();
     }
 
     private boolean isWithoutQuorum(Primitive resource) {
@@ -255,18 +272,17 @@ final class CauseFinder {
     /// Follows the reasons of actions from resource to resource.
     private final class Search {
         private final List<Primitive> chain = new ArrayList<>();
-        private final Set<PlannedAction> seen = new HashSet<>();
+        private final Set<Primitive> seen = new HashSet<>();
 
         private Optional<Cause> follow(Primitive resource) {
-            if (chain.contains(resource)) return Optional.empty();
+            if (!seen.add(resource)) return Optional.empty();
             chain.add(resource);
             var ownCause = ownCause(resource);
             boolean couldLeave = couldLeave(resource);
             if (ownCause.isPresent() && !couldLeave)
                 return Optional.of(new Cause(ownCause.get(), chain));
-            for (PlannedAction action : plan.of(resource)) {
-                if (!isStep(action) || plan.culprit(action).isEmpty()) continue;
-                var found = follow(plan.culprit(action).get());
+            for (Primitive culprit : new Culprits(plan, effects).named(resource)) {
+                var found = follow(culprit);
                 if (found.isPresent()) return found;
             }
             if (couldLeave) return ownCause.map(kind -> new Cause(kind, chain));
@@ -283,13 +299,6 @@ final class CauseFinder {
             return Optional.empty();
         }
 
-        private boolean isStep(PlannedAction action) {
-            return action.is(Task.STOP)
-                    || action.is(Task.START)
-                    || action.is(Task.DEMOTE)
-                    || action.is(Task.PROMOTE);
-        }
-
         /// It is interrupted or can't start, and no other resource is the cause.
         private boolean isDown(Primitive resource) {
             if (effects.interruption(resource).isPresent()) return true;
@@ -299,42 +308,6 @@ final class CauseFinder {
         private boolean cantStart(Primitive resource) {
             return plan.of(resource).stream()
                     .noneMatch(action -> action.is(Task.START) && plan.isRunnable(action));
-        }
-
-        private Optional<Cause> follow(PlannedAction action) {
-            if (!seen.add(action)) return Optional.empty();
-            if (action.primitive().isPresent()) return follow(action.primitive().get());
-            if (plan.culprit(action).isPresent()) {
-                var found = follow(plan.culprit(action).get());
-                if (found.isPresent()) return found;
-            }
-            return action.resource().isPresent()
-                    ? followParts(action.resource().get())
-                    : followInputs(action);
-        }
-
-        private Optional<Cause> followParts(Resource collective) {
-            var parts = new ArrayList<Primitive>();
-            collective.forEachPrimitive(parts::add);
-            for (Primitive part : parts) {
-                if (effects.interruption(part).isEmpty()) continue;
-                var found = follow(part);
-                if (found.isPresent()) return found;
-            }
-            for (Primitive part : parts) {
-                var found = follow(part);
-                if (found.isPresent()) return found;
-            }
-            return Optional.empty();
-        }
-
-        private Optional<Cause> followInputs(PlannedAction gate) {
-            for (var input : plan.inputs(gate)) {
-                if (input.isDisabled()) continue;
-                var found = follow(input.action());
-                if (found.isPresent()) return found;
-            }
-            return Optional.empty();
         }
     }
 }

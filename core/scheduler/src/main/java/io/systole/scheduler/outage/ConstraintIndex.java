@@ -1,11 +1,13 @@
 package io.systole.scheduler.outage;
 
+import io.systole.cib.config.ConstraintDefinition;
 import io.systole.model.Score;
 import io.systole.scheduler.constraint.Colocation;
 import io.systole.scheduler.constraint.Constraints;
 import io.systole.scheduler.constraint.Location;
 import io.systole.scheduler.constraint.OnMove;
 import io.systole.scheduler.constraint.Ordering;
+import io.systole.scheduler.inventory.Inventory;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.inventory.Resource;
@@ -14,7 +16,10 @@ import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 /// Finds the constraints between two resources.
 public final class ConstraintIndex {
@@ -24,7 +29,12 @@ public final class ConstraintIndex {
     private final Constraints constraints;
     private final Map<Resource, List<Link>> byThen = new HashMap<>();
 
-    public ConstraintIndex(Constraints constraints) {
+    private final Map<Resource, List<Link>> othersByThen = new HashMap<>();
+    private final Map<String, ConstraintDefinition> definitions = new HashMap<>();
+
+    public ConstraintIndex(Inventory inventory, Constraints constraints) {
+        for (var definition : inventory.cib().configuration().constraints())
+            definitions.putIfAbsent(definition.id(), definition);
         this.constraints = constraints;
         for (Ordering ordering : constraints.orderings()) link(ordering);
     }
@@ -33,6 +43,10 @@ public final class ConstraintIndex {
         switch (ordering) {
             case Ordering.Pair(var id, var first, var then, var force) -> {
                 if (force == Ordering.Force.MANDATORY) link(id, first.resource(), then.resource());
+                else if (force != Ordering.Force.MANDATORY_INVERSE)
+                    othersByThen
+                            .computeIfAbsent(then.resource(), _ -> new ArrayList<>())
+                            .add(new Link(id, first.resource(), then.resource()));
             }
             case Ordering.AtLeast atLeast -> {
                 for (var first : atLeast.firsts())
@@ -49,8 +63,8 @@ public final class ConstraintIndex {
     /// Orderings by which `first` has to be up while `then` is.
     List<Link> links(Primitive first, Primitive then) {
         var links = new ArrayList<Link>();
-        var firsts = family(first);
-        for (Resource end : family(then))
+        var firsts = first.lineage();
+        for (Resource end : then.lineage())
             for (Link link : byThen.getOrDefault(end, List.of()))
                 if (firsts.contains(link.first)) links.add(link);
         return links;
@@ -75,7 +89,7 @@ public final class ConstraintIndex {
     /// All primitives it is directly ordered after.
     public Set<Primitive> dependencies(Primitive then) {
         var firsts = new LinkedHashSet<Primitive>();
-        for (Resource end : family(then))
+        for (Resource end : then.lineage())
             for (Link link : byThen.getOrDefault(end, List.of()))
                 link.first.forEachPrimitive(firsts::add);
         return firsts;
@@ -84,31 +98,61 @@ public final class ConstraintIndex {
     /// Ids of the location constraints that ban it from its node.
     List<String> bans(Primitive resource, Node from) {
         var ids = new LinkedHashSet<String>();
-        for (Resource owner : family(resource)) {
-            for (Location location : constraints.locations(owner))
-                for (var rule : location.wishes())
-                    if (rule.node() == from && rule.score().equals(Score.MINUS_INFINITY))
-                        ids.add(location.id());
-        }
+        for (Location location : locations(resource))
+            if (location.wishes().contains(new Location.Wish(from, Score.MINUS_INFINITY)))
+                ids.add(location.id());
         return List.copyOf(ids);
     }
 
     /// Ids of mandatory colocations of a dependent with a primary.
     List<String> colocations(Primitive dependent, Primitive primary) {
         var ids = new LinkedHashSet<String>();
-        var dependents = family(dependent);
-        for (Resource owner : family(primary))
+        var dependents = dependent.lineage();
+        for (Resource owner : primary.lineage())
             for (Colocation colocation : constraints.withThis(owner))
                 if (colocation.score().isMandatory() && dependents.contains(colocation.dependent()))
                     ids.add(colocation.id());
         return List.copyOf(ids);
     }
 
-    private static Set<Resource> family(Resource resource) {
-        var family = new LinkedHashSet<Resource>();
-        family.add(resource);
-        for (var at = resource.parent(); at.isPresent(); at = at.get().parent())
-            family.add(at.get());
-        return family;
+    public Constraints all() {
+        return constraints;
+    }
+
+    public Optional<ConstraintDefinition> definition(String id) {
+        return Optional.ofNullable(definitions.get(id));
+    }
+
+    /// The id of an ordering of whatever kind, a mandatory one first.
+    public Optional<String> anyOrdering(Resource first, Resource then) {
+        return Stream.of(byThen, othersByThen)
+                .flatMap(links ->
+                        then.lineage().stream()
+                                .flatMap(end -> links.getOrDefault(end, List.of()).stream()))
+                .filter(link -> first.lineage().contains(link.first))
+                .map(Link::id)
+                .findFirst();
+    }
+
+    /// Its own locations, and those of its ancestors.
+    public List<Location> locations(Resource resource) {
+        return inherited(resource, constraints::locations);
+    }
+
+    /// The colocations in which it, or an ancestor, is the dependent.
+    public List<Colocation> primaries(Resource resource) {
+        return inherited(resource, constraints::thisWith);
+    }
+
+    /// The colocations in which it, or an ancestor, is the primary.
+    public List<Colocation> dependents(Resource resource) {
+        return inherited(resource, constraints::withThis);
+    }
+
+    private static <T> List<T> inherited(Resource resource, Function<Resource, List<T>> own) {
+        return resource.lineage().stream()
+                .flatMap(it -> own.apply(it).stream())
+                .distinct()
+                .toList();
     }
 }

@@ -2,28 +2,34 @@ package io.systole.scheduler.outage;
 
 import io.systole.scheduler.constraint.Constraints;
 import io.systole.scheduler.drift.Drift;
+import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.inventory.Resource;
 import io.systole.scheduler.placement.Assignment;
-import io.systole.scheduler.placement.Holds;
+import io.systole.scheduler.placement.Hold;
 import io.systole.scheduler.plan.ActionPlan;
+import io.systole.scheduler.plan.MoveKind;
 import io.systole.scheduler.plan.PlannedAction;
 import io.systole.scheduler.situation.Situation;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 /// Finds out what a settled plan does to everything that runs.
 public final class ImpactAnalysis {
     private final Situation situation;
     private final PlanEffects effects;
     private final List<Interruption> interruptions = new ArrayList<>();
-    private final InterruptionText text;
+    private final ConstraintIndex constraintIndex;
+    private final CauseFinder causeFinder;
     private final Set<Primitive> leaving;
-    private final Holds holds;
+    private final Assignment assignment;
     private final ActionPlan plan;
 
-    private ImpactAnalysis(
+    public ImpactAnalysis(
             Situation situation,
             Constraints constraints,
             Drift drift,
@@ -31,14 +37,13 @@ public final class ImpactAnalysis {
             ActionPlan plan) {
         this.situation = situation;
         this.effects = new PlanEffects(situation, assignment, plan);
-        var constraintIndex = new ConstraintIndex(constraints);
-        var causeFinder =
-                new CauseFinder(
-                        situation, constraints, drift, assignment, plan, effects, constraintIndex);
+        this.constraintIndex = new ConstraintIndex(situation.inventory(), constraints);
+        this.causeFinder =
+                new CauseFinder(situation, drift, assignment, plan, effects, constraintIndex);
         var consent = new Consent(constraintIndex, effects, situation);
-        this.holds = assignment.holds();
+        this.assignment = assignment;
         this.plan = plan;
-        this.text = new InterruptionText(constraintIndex, plan);
+
         for (Resource resource : situation.inventory().all()) {
             if (!(resource instanceof Primitive primitive) || isIgnored(primitive)) continue;
             var effect = effects.interruption(primitive);
@@ -68,21 +73,36 @@ public final class ImpactAnalysis {
         return effects.interruption(resource).isEmpty() && effects.live(resource).isEmpty();
     }
 
-    private ResourceImpact tell(Interruption interruption) {
+    private ResourceImpact tell(Interruption interruption, Function<Primitive, String> because) {
         Primitive resource = interruption.resource();
-        return leaving.contains(resource)
-                ? new ResourceImpact.Leaves(
-                        resource.id(), interruption.from().name(), resource.top().id())
-                : text.tell(interruption);
+        var from = interruption.from().name();
+        if (leaving.contains(resource))
+            return new ResourceImpact.Leaves(resource.id(), from, resource.top().id());
+        var cause = interruption.cause();
+        return new ResourceImpact.Outage(
+                resource.id(),
+                resource.isMigratable(),
+                from,
+                interruption.to().map(Node::name),
+                new ResourceImpact.Outage.Root(cause.root().id(), because.apply(cause.root())),
+                cause.isOwn() ? cause.kind() : InterruptionCause.DEPENDENCY,
+                interruption.justification(),
+                because.apply(resource),
+                rules(interruption),
+                List.of());
     }
 
-    public static ImpactAnalysis of(
-            Situation situation,
-            Constraints constraints,
-            Drift drift,
-            Assignment assignment,
-            ActionPlan plan) {
-        return new ImpactAnalysis(situation, constraints, drift, assignment, plan);
+    private List<String> rules(Interruption interruption) {
+        if (interruption.cause().isOwn())
+            return constraintIndex.bans(interruption.resource(), interruption.from());
+        var ids = new LinkedHashSet<String>();
+        var chain = interruption.cause().chain();
+        for (int i = 1; i < chain.size(); i++) {
+            ids.addAll(constraintIndex.between(chain.get(i), chain.get(i - 1)));
+            ids.addAll(constraintIndex.between(chain.get(i - 1), chain.get(i)));
+            ids.addAll(constraintIndex.colocations(chain.get(i - 1), chain.get(i)));
+        }
+        return ids.stream().filter(id -> constraintIndex.definition(id).isPresent()).toList();
     }
 
     public List<Interruption> interruptions() {
@@ -102,30 +122,66 @@ public final class ImpactAnalysis {
         return DeadlockDetector.stuckActions(plan);
     }
 
-    /// Why a resource is held to prevent an interruption.
-    public String reasonToHold(Primitive held, Interruption interruption) {
-        return text.reasonToHold(held, interruption);
+    public Situation situation() {
+        return situation;
+    }
+
+    public Assignment assignment() {
+        return assignment;
+    }
+
+    public ConstraintIndex constraints() {
+        return constraintIndex;
+    }
+
+    /// Its actions that get into the transition.
+    public List<PlannedAction> chosen(Primitive resource) {
+        return effects.of(resource);
+    }
+
+    public Set<Node> fenced() {
+        return effects.fenced();
+    }
+
+    public boolean isRedefined(Primitive resource) {
+        return causeFinder.isRedefined(resource);
+    }
+
+    /// The primitives that the reasons of its actions name.
+    public Stream<Primitive> culprits(Primitive resource) {
+        return new Culprits(plan, effects).named(resource).stream();
+    }
+
+    /// The primitives that it waits for in vain, then all that it is ordered after.
+    public Stream<Primitive> awaited(Primitive resource) {
+        return Stream.concat(
+                new Culprits(plan, effects).awaited(resource),
+                constraintIndex.dependencies(resource).stream());
+    }
+
+    /// The resources that are held where they are.
+    public List<HeldResource> stays(Function<Hold, String> because) {
+        return assignment.holds().all().stream()
+                .filter(hold -> !hold.isTemporary() && staysInPlace(hold.resource()))
+                .map(hold ->
+                        new HeldResource(
+                                hold.resource().id(),
+                                hold.node().name(),
+                                because.apply(hold),
+                                List.of()))
+                .toList();
     }
 
     /// The result for other modules, as names and text.
-    public ImpactReport impact() {
+    ///
+    /// @param because the causes of what happens to a resource
+    public ImpactReport impact(Function<Primitive, String> because, Function<Hold, String> held) {
         var impacts = new ArrayList<ResourceImpact>();
-        var remaining = interruptions.iterator();
-        var next = remaining.hasNext() ? remaining.next() : null;
-        for (Resource resource : situation.inventory().all()) {
-            if (!(resource instanceof Primitive primitive)) continue;
-            if (next != null && next.resource() == primitive) {
-                impacts.add(tell(next));
-                next = remaining.hasNext() ? remaining.next() : null;
-                continue;
-            }
-            impacts.add(
-                    effects.live(primitive)
-                            .<ResourceImpact>map(move ->
-                                    new ResourceImpact.Live(
-                                            primitive.id(), move.from().name(), move.to().name()))
-                            .orElseGet(() -> new ResourceImpact.Untouched(primitive.id())));
-        }
-        return new ImpactReport(impacts, InterruptionText.stays(holds, this::staysInPlace));
+        for (Interruption it : interruptions) impacts.add(tell(it, because));
+        for (Resource resource : situation.inventory().all())
+            if (resource instanceof Primitive it
+                    && effects.live(it).orElse(null) instanceof MoveKind.Live(var from, var to, _))
+                impacts.add(new ResourceImpact.Live(it.id(), from.name(), to.name()));
+        return new ImpactReport(impacts, stays(held));
     }
 }

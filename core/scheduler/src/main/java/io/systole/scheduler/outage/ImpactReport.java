@@ -5,9 +5,9 @@ import io.systole.scheduler.outage.ResourceImpact.Live;
 import io.systole.scheduler.outage.ResourceImpact.Outage;
 import java.util.List;
 
-/// The impact of a plan on every primitive, in the order of the inventory.
+/// The impact of a plan on the primitives that it interrupts or moves.
 ///
-/// @param impacts one per primitive
+/// @param impacts at most one per primitive
 /// @param stays   resources that are held where they are
 public record ImpactReport(List<ResourceImpact> impacts, List<HeldResource> stays) {
     public ImpactReport {

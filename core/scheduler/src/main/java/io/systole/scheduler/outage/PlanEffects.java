@@ -45,6 +45,10 @@ final class PlanEffects {
         return action.is(Task.FENCE) && !action.isUnfencing();
     }
 
+    Set<Node> fenced() {
+        return fenced;
+    }
+
     boolean isFenced(Node node) {
         return fenced.contains(node);
     }
@@ -62,7 +66,7 @@ final class PlanEffects {
         return false;
     }
 
-    private List<PlannedAction> of(Primitive resource) {
+    List<PlannedAction> of(Primitive resource) {
         return chosen.getOrDefault(resource, List.of());
     }
 

@@ -9,9 +9,6 @@ public sealed interface ResourceImpact {
     /// Its own name, instance number included.
     String resource();
 
-    /// It keeps running where it is, or it wasn't running.
-    record Untouched(String resource) implements ResourceImpact {}
-
     /// It moves without interruption. Completing an unfinished migration counts as well.
     record Live(String resource, NodeName from, NodeName to) implements ResourceImpact {}
 
@@ -28,7 +25,7 @@ public sealed interface ResourceImpact {
     /// @param root        where the interruption begins
     /// @param because     why, as a sentence
     /// @param rules       ids of the constraints that force it, if any do
-    /// @param avoidableBy settings and steps that would avoid it, as noun phrases
+    /// @param avoidableBy what would avoid it; empty unless that has been tried
     record Outage(
             String resource,
             boolean canMigrate,
@@ -48,8 +45,22 @@ public sealed interface ResourceImpact {
 
         /// The resource where an interruption begins: the interrupted one, or one that it depends on.
         ///
-        /// @param because what happens to it, without a subject
+        /// @param because the causes of what happens to it
         public record Root(String resource, String because) {}
+
+        public Outage avoidableBy(List<String> ways) {
+            return new Outage(
+                    resource,
+                    canMigrate,
+                    from,
+                    to,
+                    root,
+                    kind,
+                    justification,
+                    because,
+                    rules,
+                    ways);
+        }
 
         /// Whether it has another cause than a failure or loss.
         public boolean isPlanned() {

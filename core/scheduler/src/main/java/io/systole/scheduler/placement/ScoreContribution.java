@@ -11,34 +11,29 @@ import java.util.Optional;
 public record ScoreContribution(
         Node node, Cause cause, String detail, Score amount, Optional<ScoreContribution> earlier) {
     public enum Cause {
-        NODE("score of the node"),
-        HISTORY("what its history says"),
-        TICKET("a missing ticket"),
-        SHUTDOWN_LOCK("locked to the node that shut down"),
-        LOCATION("location"),
-        STICKINESS("stickiness"),
-        FAILURES("too many failures"),
-        MIGRATION("a live migration of it"),
-        NOT_NAMED("it may only run where a location names the node"),
-        NOT_FOR_REMOTE_NODES("it can't run on a remote node"),
-        BUNDLE("its place in the bundle"),
-        COLOCATION("colocation with what it depends on"),
-        PARTNER("colocation with what depends on it"),
-        KEPT("kept possible although a partner is banned there"),
-        PROMOTION("promotion score"),
-        INSTANCE("other instances of the clone"),
-        ROLE("it shall be stopped"),
-        CAPACITY("not enough capacity");
-
-        private final String words;
-
-        Cause(String words) {
-            this.words = words;
-        }
-
-        @Override
-        public String toString() {
-            return words;
-        }
+        NODE,
+        HISTORY,
+        TICKET,
+        SHUTDOWN_LOCK,
+        LOCATION,
+        STICKINESS,
+        FAILURES,
+        MIGRATION,
+        /// It may only run where a location names the node.
+        NOT_NAMED,
+        NOT_FOR_REMOTE_NODES,
+        BUNDLE,
+        /// A colocation with what it depends on.
+        COLOCATION,
+        /// A colocation with what depends on it.
+        PARTNER,
+        /// The node stays possible although a partner is banned there.
+        KEPT,
+        PROMOTION,
+        /// Other instances of the clone.
+        INSTANCE,
+        /// It shall be stopped.
+        ROLE,
+        CAPACITY
     }
 }

@@ -17,48 +17,28 @@ public sealed interface MoveKind {
 
     MoveKind NONE = new None();
 
-    /// Why a resource can't migrate live, and what would help.
+    /// Why a resource can't migrate live.
     enum Hindrance {
-        NOT_CONFIGURED(
-                "allow-migrate is not set",
-                "Set allow-migrate=true, if its hosts can migrate it live."),
-        FORBIDDEN_BY_HISTORY(
-                "an earlier migration left it in doubt",
-                "Check where it runs, then clean up its history."),
-        GIVEN_UP(
-                "live migration has failed too often, and the node shuts down",
-                "See why its migration fails."),
-        UNMANAGED("it is unmanaged", "Manage it again."),
-        FAILED(
-                "it has failed and must be recovered",
-                "Recover or clean it up before it has to move."),
-        START_PENDING("its start is still in progress", "Wait until it has started."),
-        AGENT_CHANGED(
-                "its agent was exchanged", "Let it restart where it is before it has to move."),
-        SOURCE_UNCLEAN(
-                "the node it leaves is unclean", "Nothing helps: the node has to be fenced."),
-        TARGET_UNCLEAN(
-                "the node it goes to is unclean",
-                "Wait until that node is clean, or choose another."),
-        PARTIAL_ELSEWHERE(
-                "a half-done migration was meant for another node",
-                "Prefer the node it is being migrated to."),
-        ACTIVE_TWICE("it is active in more than one place", "Find out where it really runs.");
+        NOT_CONFIGURED("allow-migrate is not set"),
+        FORBIDDEN_BY_HISTORY("an earlier migration left it in doubt"),
+        GIVEN_UP("live migration has failed too often, and the node shuts down"),
+        UNMANAGED("it is unmanaged"),
+        FAILED("it has failed and must be recovered"),
+        START_PENDING("its start is still in progress"),
+        AGENT_CHANGED("its agent was exchanged"),
+        SOURCE_UNCLEAN("the node it leaves is unclean"),
+        TARGET_UNCLEAN("the node it goes to is unclean"),
+        PARTIAL_ELSEWHERE("a half-done migration was meant for another node"),
+        ACTIVE_TWICE("it is active in more than one place");
 
         private final String reason;
-        private final String advice;
 
-        Hindrance(String reason, String advice) {
+        Hindrance(String reason) {
             this.reason = reason;
-            this.advice = advice;
         }
 
         public String reason() {
             return reason;
-        }
-
-        public String advice() {
-            return advice;
         }
     }
 }

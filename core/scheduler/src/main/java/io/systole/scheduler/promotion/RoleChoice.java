@@ -182,7 +182,8 @@ public final class RoleChoice {
                                     DependentPreferences.Negative.AVOID,
                                     DependentPreferences.IfNoNodeLeft.ROLL_BACK));
         }
-        if (constraints.isPromotionForbidden(clone)) clone.forEachDownwards(this::forbid);
+        if (constraints.missingPromotionTicket(clone).isPresent())
+            clone.forEachDownwards(this::forbid);
         for (Resource instance : builder.children(clone)) priorities.put(instance, rank(instance));
         Comparator<Resource> order =
                 Comparator.comparing(this::promotionPriority)

@@ -1,6 +1,7 @@
 package io.systole.scheduler.situation;
 
 import io.systole.cib.status.HistoryEntry;
+import io.systole.model.Policy;
 import io.systole.model.Score;
 import io.systole.scheduler.inventory.InventoryBuilder;
 import io.systole.scheduler.inventory.Node;
@@ -47,6 +48,7 @@ final class SituationBuilder {
         var builder = resources.get(resource.index());
         if (builder == null) {
             builder = new ActivityBuilder(resource);
+            if (inventoryBuilder.policy() == Policy.CONTINUITY) builder.followUnmanagedParent();
             resources.set(resource.index(), builder);
         }
         return builder;

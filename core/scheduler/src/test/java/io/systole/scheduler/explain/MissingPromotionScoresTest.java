@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 
 class MissingPromotionScoresTest {
     private static final String MISSING =
-            "no agent of disks has set a promotion score (the node attribute master-disk)";
+            "the agent of disk has set no promotion score on xen1 (the node attribute master-disk)";
 
     private static SmallCluster disks(String... meta) {
         var cluster = new SmallCluster("xen1", "xen2");
@@ -27,19 +27,20 @@ class MissingPromotionScoresTest {
     @Test
     void whereNothingIsPromotedTheMissingScoresAreTheReason() {
         var why = why(disks());
-        assertEquals(
-                "Nothing happens to disk:0: it stays on xen1, and is not promoted.", why.what());
+        assertEquals("Nothing happens to disk: it stays on xen1, and is not promoted.", why.what());
         assertEquals(List.of(MISSING), why.because());
     }
 
     @Test
     void oneScoreIsEnoughForAPromotion() {
-        var why = why(disks().attribute("xen2", "master-disk", "10"));
-        assertEquals(List.of(), why.because().stream().filter(MISSING::equals).toList());
+        var why = why(disks().attribute("xen1", "master-disk", "10"));
+        assertEquals("disk is promoted on xen1.", why.what());
     }
 
     @Test
     void whatShallNotBePromotedLacksNoScore() {
-        assertEquals(List.of(), why(disks("target-role", "Unpromoted")).because());
+        assertEquals(
+                List.of("target-role=Unpromoted is set on disk"),
+                why(disks("target-role", "Unpromoted")).because());
     }
 }

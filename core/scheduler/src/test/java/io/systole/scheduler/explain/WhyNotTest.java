@@ -11,8 +11,6 @@ import io.systole.model.NodeName;
 import io.systole.model.Policy;
 import io.systole.scheduler.SmallCluster;
 import io.systole.scheduler.explain.WhyNot.Verdict;
-import io.systole.scheduler.obstacle.Obstacle;
-import io.systole.scheduler.obstacle.ScorePart;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -28,7 +26,7 @@ class WhyNotTest {
     }
 
     private static List<String> obstacles(WhyNot answer) {
-        return answer.obstacles().stream().map(Obstacle::sentence).toList();
+        return Cause.sentences(answer.obstacles());
     }
 
     private static SmallCluster two() {
@@ -57,14 +55,10 @@ class WhyNotTest {
         assertEquals(Verdict.STAYS_AWAY, answer.verdict());
         assertEquals(
                 List.of("web may not run on a: location 'never' -INFINITY"), obstacles(answer));
-        assertEquals(
-                List.of(
-                        "Remove constraint 'never' (pcs constraint delete never, or crm configure delete never)."),
-                answer.advice());
     }
 
     @Test
-    void aPreferenceIsToldWithThePointsThatDecideAndTheAdviceWorks() {
+    void aPreferenceIsToldWithThePointsThatDecide() {
         var cluster = two();
         cluster.resource(dummy("web", "resource-stickiness", "50"))
                 .running("web", "a")
@@ -76,7 +70,6 @@ class WhyNotTest {
                         "web prefers a (score 150) to b (score 30): a has location 'loc1' +100, stickiness +50; b has"
                                 + " location 'loc2' +30"),
                 obstacles(answer));
-        assertEquals(List.of("Give constraint 'loc2' more than 150 points on b."), answer.advice());
 
         cluster.constraint(location("loc3", "web", "b", "121"));
         assertEquals(Verdict.COMES, ask(cluster, "web", "b").verdict());
@@ -90,15 +83,10 @@ class WhyNotTest {
                 List.of(
                         "a is as good for web as b (score 0), and had fewer resources, or comes first by name"),
                 obstacles(answer));
-        assertEquals(
-                List.of(
-                        "Add a location constraint for web on b with any score above 0 (pcs constraint location web prefers b=1,"
-                                + " or crm configure location web-on-b web 1: b)."),
-                answer.advice());
     }
 
     @Test
-    void aDrainedNodeIsToUndrainAndWhatStillOutweighsItIsToldToo() {
+    void aDrainedNodeIsToldAndWhatStillOutweighsItIsToldToo() {
         var cluster = two();
         cluster.attribute("b", "standby", "on")
                 .resource(dummy("web"))
@@ -109,9 +97,6 @@ class WhyNotTest {
                         "b is on standby",
                         "web prefers a (score 10) to b (score 0): a has location 'home' +10"),
                 obstacles(answer));
-        assertEquals(
-                "Take b off standby (pcs node unstandby b, or crm node online b).",
-                answer.advice().getFirst());
     }
 
     @Test
@@ -163,7 +148,6 @@ class WhyNotTest {
         assertEquals(
                 List.of("web has failed too often on a (fail count 3, migration-threshold 3)"),
                 obstacles(answer));
-        assertTrue(answer.advice().getFirst().contains("pcs resource cleanup web node=a"));
     }
 
     @Test
@@ -173,9 +157,10 @@ class WhyNotTest {
                 .resource(dummy("free", "is-managed", "false"))
                 .running("free", "a");
         assertEquals(
-                List.of("the target-role of off is Stopped"), obstacles(ask(cluster, "off", "a")));
+                List.of("off shall not run", "target-role=Stopped is set on off"),
+                obstacles(ask(cluster, "off", "a")));
         assertEquals(
-                List.of("free is unmanaged, and is left on a"),
+                List.of("free is unmanaged, and is left on a", "is-managed=false is set on free"),
                 obstacles(ask(cluster, "free", "b")));
         assertEquals(Verdict.STAYS, ask(cluster, "free", "a").verdict());
     }

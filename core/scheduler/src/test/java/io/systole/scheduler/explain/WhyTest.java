@@ -6,6 +6,7 @@ import static io.systole.scheduler.SmallCluster.vm;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.systole.model.Policy;
+import io.systole.scheduler.PastOperation;
 import io.systole.scheduler.SmallCluster;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -24,6 +25,12 @@ class WhyTest {
                 .running("domU2", "xen2");
     }
 
+    private record Told(String what, List<String> because) {}
+
+    private static List<Told> told(List<Why> whys) {
+        return whys.stream().map(it -> new Told(it.what(), it.because())).toList();
+    }
+
     private static Explanation explain(SmallCluster cluster) {
         return cluster.schedule(Policy.PACEMAKER).explanation();
     }
@@ -32,43 +39,35 @@ class WhyTest {
     void aLiveMigrationTellsWhatDrivesItAway() {
         assertEquals(
                 List.of(
-                        new Why(
-                                "domU1",
+                        new Told(
                                 "domU1 migrates live from xen1 to xen2: it goes on running.",
-                                List.of("xen1 is on standby"),
-                                List.of())),
-                explain(estate(MIGRATES).attribute("xen1", "standby", "true")).why("domU1"));
+                                List.of("xen1 is on standby"))),
+                told(explain(estate(MIGRATES).attribute("xen1", "standby", "true")).why("domU1")));
     }
 
     @Test
     void whatIsNotTouchedSaysSo() {
         assertEquals(
                 List.of(
-                        new Why(
-                                "domU2",
+                        new Told(
                                 "Nothing happens to domU2: it stays on xen2.",
-                                List.of(),
-                                List.of())),
-                explain(estate(MIGRATES).attribute("xen1", "standby", "true")).why("domU2"));
+                                List.of("no other host can run it"))),
+                told(explain(estate(MIGRATES).attribute("xen1", "standby", "true")).why("domU2")));
     }
 
     @Test
     void aRestartIsFollowedToTheMachineThatCannotMigrate() {
         var why =
-                new Why(
-                        "domU2",
+                new Told(
                         "domU2 restarts on xen2: it is stopped and started again.",
                         List.of(
                                 "domU2 is ordered after domU1 (constraint 'someid'), and domU1 moves from xen1 to xen2 by stop and"
                                         + " start",
                                 "xen1 is on standby",
-                                "domU1 can't migrate live: allow-migrate is not set"),
-                        List.of(
-                                "Set allow-migrate=true on domU1 (pcs resource meta domU1 allow-migrate=true, or crm resource meta domU1 set"
-                                        + " allow-migrate true), if its hosts can migrate it live."));
+                                "domU1 can't migrate live: allow-migrate is not set"));
         var explanation = explain(estate().attribute("xen1", "standby", "true"));
-        assertEquals(List.of(why), explanation.why("domU2"));
-        assertEquals(List.of(why), explanation.interruptions());
+        assertEquals(List.of(why), told(explanation.why("domU2")));
+        assertEquals(List.of(why), told(explanation.interruptions()));
     }
 
     @Test
@@ -79,12 +78,10 @@ class WhyTest {
                         .attribute("xen2", "standby", "true");
         assertEquals(
                 List.of(
-                        new Why(
-                                "domU2",
+                        new Told(
                                 "domU2 stops on xen2.",
-                                List.of("xen1 is on standby", "xen2 is on standby"),
-                                List.of())),
-                explain(cluster).why("domU2"));
+                                List.of("xen2 is on standby", "xen1 is on standby"))),
+                told(explain(cluster).why("domU2")));
     }
 
     @Test
@@ -103,14 +100,13 @@ class WhyTest {
                                 .constraint("<rsc_order id='mail-dns' first='mail' then='dns'/>"));
         assertEquals(
                 List.of(
-                        new Why(
-                                "dns",
+                        new Told(
                                 "dns should start on xen1, but that never begins.",
                                 List.of(
-                                        "dns waits for mail (constraint 'mail-dns'), which waits for ldap (constraint 'ldap-mail'),"
-                                                + " which waits for dns (constraint 'dns-ldap')"),
-                                List.of("Remove one of these constraints, or make it optional."))),
-                explanation.why("dns"));
+                                        "dns waits for mail (constraint 'mail-dns')",
+                                        "mail waits for ldap (constraint 'ldap-mail')",
+                                        "ldap waits for dns (constraint 'dns-ldap')"))),
+                told(explanation.why("dns")));
     }
 
     @Test
@@ -126,5 +122,23 @@ class WhyTest {
                         "ip must run with fs (group 'g'), which is nowhere",
                         "fs may not run on xen1: location 'never' -INFINITY"),
                 explanation.why("ip").getFirst().because());
+    }
+
+    @Test
+    void theWordsOfAnAgentAreToldWithoutTheSecretsThatTheyQuote() {
+        var cluster =
+                new SmallCluster("xen1")
+                        .resource(
+                                SmallCluster.primitive(
+                                        "db", SmallCluster.parameters("db", "password", "sesame")))
+                        .history(
+                                "xen1",
+                                "db",
+                                PastOperation.op("stop")
+                                        .with("rc-code", "1")
+                                        .with("exit-reason", "sesame was refused"));
+        assertEquals(
+                "the stop of db on xen1 failed: error occurred (\"****** was refused\")",
+                explain(cluster).why("db").getFirst().because().get(1));
     }
 }

@@ -62,26 +62,10 @@ class ImpactReportTest {
         assertEquals(InterruptionCause.DEPENDENCY, outage.kind());
         assertEquals(Justification.UNASKED, outage.justification());
         assertEquals(List.of("db-web"), outage.rules());
-        assertTrue(outage.because().startsWith("web is tied to db, and db: it must leave xen1"));
-    }
-
-    @Test
-    void adviceNamesTheCommandsThatFollowIt() {
-        var outage = outage(impact(twoVms().constraint(DB_THEN_WEB), Policy.PACEMAKER), "web");
-        assertEquals(
-                List.of(
-                        "on-move=keep (pcs resource meta web on-move=keep, or crm resource meta web"
-                                + " set on-move keep), if web can do without db for a while",
-                        "on-drain=stay (pcs resource meta db on-drain=stay, or crm resource meta db"
-                                + " set on-drain stay)"),
-                outage.avoidableBy());
-    }
-
-    @Test
-    void aResourceThatMustRunWithItsDependencyIsNotAdvisedToDoWithoutIt() {
-        var together = "<rsc_colocation id='both' rsc='web' with-rsc='db' score='INFINITY'/>";
-        var cluster = twoVms().constraint(DB_THEN_WEB + together);
-        assertEquals(1, outage(impact(cluster, Policy.PACEMAKER), "web").avoidableBy().size());
+        assertTrue(
+                outage.because()
+                        .startsWith(
+                                "web is ordered after db (constraint 'db-web'), and db moves from xen1"));
     }
 
     @Test
@@ -98,10 +82,7 @@ class ImpactReportTest {
         assertEquals(List.of(), impact.outages());
         assertEquals(
                 List.of(
-                        "db stays on xen1: moving it would interrupt web (db-web); on-drain=relocate on"
-                                + " web would allow a stop and start (pcs resource meta web"
-                                + " on-drain=relocate, or crm resource meta web set on-drain"
-                                + " relocate)."),
+                        "db stays on xen1: otherwise web would restart on xen2; web is ordered after db (constraint 'db-web'), and db would move from xen1 to xen2 by stop and start; xen1 is on standby; db can't migrate live: allow-migrate is not set."),
                 impact.stays().stream().map(HeldResource::tell).toList());
     }
 
@@ -150,8 +131,7 @@ class ImpactReportTest {
         assertEquals(List.of(), impact.outages());
         assertEquals(
                 List.of(
-                        "web stays on xen1: its start hasn't finished; waiting until it has started"
-                                + " would let it go."),
+                        "web stays on xen1: otherwise web would move from xen1 to xen2 by stop and start; the start of web has not finished; xen1 is on standby; web can't migrate live: its start is still in progress."),
                 impact.stays().stream().map(HeldResource::tell).toList());
     }
 

@@ -1,33 +1,38 @@
 package io.systole.simulator.audit;
 
-import static java.util.stream.Collectors.toSet;
-
 import io.systole.cib.Cib;
+import io.systole.cib.document.Element;
 import io.systole.model.NodeName;
 import io.systole.model.Policy;
+import io.systole.scheduler.Schedule;
+import io.systole.scheduler.Scheduler;
+import io.systole.scheduler.outage.HeldResource;
 import io.systole.scheduler.outage.ResourceImpact.Outage;
+import io.systole.simulator.audit.AuditFinding.Effect;
 import io.systole.simulator.audit.AuditFinding.Tried;
+import io.systole.simulator.remedy.Advisor;
+import io.systole.simulator.remedy.Goal;
+import io.systole.simulator.remedy.Way;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Simulates the drain and the loss of each host, and finds interruptions that could be avoided.
+/// Simulates the drain, the loss and the return of each host, and finds what goes worse than it need.
 ///
+/// @param policy   the one in force
 /// @param trials   one for each policy, event and host
-/// @param findings avoidable interruptions by Pacemaker's own decisions, the worst first
-public record Audit(List<Trial> trials, List<AuditFinding> findings) {
-    /// Changes of the configuration are tried only for this many findings, the worst ones, because a trial
-    /// takes as long as a decision of the scheduler.
+/// @param findings under the policy in force, the worst first
+public record Audit(Policy policy, List<Trial> trials, List<AuditFinding> findings) {
+    /// Remedies are tried only for this many findings, the worst ones, because a trial takes as long as a decision of the scheduler.
     public static final int MOST_TRIED = 10;
-
-    private static final int MOST_REMEDIES = 3;
 
     public Audit {
         trials = List.copyOf(trials);
@@ -40,140 +45,170 @@ public record Audit(List<Trial> trials, List<AuditFinding> findings) {
         <T> List<T> all(List<Supplier<T>> work);
     }
 
+    /// Under the policy that the document names, else under Pacemaker's.
+    ///
     /// @param present the real time
     public static Audit of(Cib cib, Instant present, Workers workers) {
+        return of(cib, Scheduler.policyOf(cib, present).orElse(Policy.PACEMAKER), present, workers);
+    }
+
+    public static Audit of(Cib cib, Policy policy, Instant present, Workers workers) {
         var events = new EventTrials(cib, present);
+        var hosts = events.hosts(policy);
         var work = new ArrayList<Supplier<Trial>>();
         for (HostEvent event : HostEvent.values())
-            for (NodeName host : events.hosts())
-                work.add(() -> events.play(host, event, Policy.PACEMAKER));
+            for (NodeName host : hosts) work.add(() -> events.play(host, event, Policy.PACEMAKER));
         List<Trial> byPacemaker = workers.all(work);
         List<Trial> byContinuity =
                 workers.all(
                         byPacemaker.stream()
-                                .<Supplier<Trial>>map(trial -> () -> continuityTrial(trial, events))
+                                .<Supplier<Trial>>map(
+                                        trial -> () -> continuityTrial(trial, events, policy))
                                 .toList());
+        var cases = cases(cib, policy == Policy.PACEMAKER ? byPacemaker : byContinuity);
+        var findings = new ArrayList<Supplier<AuditFinding>>();
+        for (Case it : cases)
+            findings.add(findings.size() < MOST_TRIED ? () -> it.advised(events) : it::finding);
         return new Audit(
+                policy,
                 Stream.concat(byPacemaker.stream(), byContinuity.stream()).toList(),
-                workers.all(findings(cib, events, byPacemaker, byContinuity)));
+                workers.all(findings));
     }
 
-    /// Skips hosts for which nothing can improve, because a large cluster has many hosts.
-    private static Trial continuityTrial(Trial byPacemaker, EventTrials events) {
-        boolean mayBeBetter =
-                switch (byPacemaker.event()) {
-                    case DRAINED -> !byPacemaker.outages().isEmpty();
-                    case LOST -> !byPacemaker.surprises().isEmpty();
+    /// Where it is only for comparison, skips hosts for which nothing can improve: a large cluster has many hosts.
+    private static Trial continuityTrial(Trial other, EventTrials events, Policy inForce) {
+        boolean mayDiffer =
+                switch (other.event()) {
+                    case DRAINED -> inForce == Policy.CONTINUITY || !other.outages().isEmpty();
+                    case LOST -> inForce == Policy.CONTINUITY || !other.surprises().isEmpty();
+                    case RETURNED -> !other.outages().isEmpty();
                 };
-        return mayBeBetter
-                ? events.play(byPacemaker.host(), byPacemaker.event(), Policy.CONTINUITY)
+        return mayDiffer
+                ? events.play(other.host(), other.event(), Policy.CONTINUITY)
                 : new Trial(
-                        byPacemaker.host(),
-                        byPacemaker.event(),
+                        other.host(),
+                        other.event(),
                         Policy.CONTINUITY,
-                        byPacemaker.outages(),
-                        List.of());
+                        other.outages(),
+                        other.stays());
     }
 
-    public List<Trial> trials(HostEvent event, Policy policy) {
+    public List<Trial> trials(HostEvent event, Policy of) {
         return trials.stream()
-                .filter(trial -> trial.event() == event && trial.policy() == policy)
+                .filter(trial -> trial.event() == event && trial.policy() == of)
                 .toList();
     }
 
-    /// Interruptions with the same cause become one finding.
-    private record Cause(HostEvent event, String root, boolean isForGood) {}
+    /// What begins with the same resource or group becomes one finding.
+    private record Origin(HostEvent event, String root, Effect effect) {}
 
-    /// The interruptions with one cause in one trial.
-    private record Share(Trial trial, List<Outage> outages) {}
+    /// What one trial does to one resource.
+    private record Harm(
+            Trial trial,
+            String resource,
+            String root,
+            String because,
+            List<String> rules,
+            Goal goal) {}
 
-    private static Map<Cause, List<Share>> causes(List<Trial> trials) {
-        var causes = new LinkedHashMap<Cause, List<Share>>();
+    /// The worst first.
+    private static List<Case> cases(Cib cib, List<Trial> trials) {
+        var groups = new HashMap<String, String>();
+        cib.root().child("configuration").stream()
+                .flatMap(Element::everything)
+                .filter(it -> it.is("group"))
+                .forEach(group ->
+                        group.children().forEach(member -> groups.put(member.id(), group.id())));
+        var harms = new LinkedHashMap<Origin, List<Harm>>();
         for (Trial trial : trials) {
-            var ofHost = new LinkedHashMap<Cause, List<Outage>>();
-            for (Outage outage : trial.surprises())
-                ofHost.computeIfAbsent(
-                                new Cause(
-                                        trial.event(),
-                                        RemedyFinder.withoutNumber(outage.root().resource()),
-                                        outage.to().isEmpty()),
-                                _ -> new ArrayList<>())
-                        .add(outage);
-            ofHost.forEach((cause, outages) ->
-                    causes.computeIfAbsent(cause, _ -> new ArrayList<>())
-                            .add(new Share(trial, outages)));
+            for (Outage it : trial.surprises()) {
+                String name = withoutNumber(it.resource());
+                boolean isDown = it.to().isEmpty();
+                String root = withoutNumber(it.root().resource());
+                var origin =
+                        new Origin(
+                                trial.event(),
+                                groups.getOrDefault(root, root),
+                                isDown ? Effect.DOWN : Effect.RESTART);
+                Goal goal =
+                        isDown && name.equals(it.resource())
+                                ? new Goal.Runs(name, 1)
+                                : new Goal.Spared(name, it.from());
+                harms.computeIfAbsent(origin, _ -> new ArrayList<>())
+                        .add(new Harm(trial, it.resource(), root, it.because(), it.rules(), goal));
+            }
+            for (HeldResource it : trial.stays()) {
+                var origin =
+                        new Origin(
+                                trial.event(),
+                                withoutNumber(trial.stays().getFirst().resource()),
+                                Effect.STAY);
+                harms.computeIfAbsent(origin, _ -> new ArrayList<>())
+                        .add(
+                                new Harm(
+                                        trial,
+                                        it.resource(),
+                                        origin.root(),
+                                        it.because(),
+                                        List.of(),
+                                        new Goal.Leaves(withoutNumber(it.resource()), it.node())));
+            }
         }
-        return causes;
+        return harms.entrySet().stream()
+                .map(it -> Case.of(it.getKey(), it.getValue()))
+                .sorted(Comparator.comparing(Case::finding, AuditFinding.WORST_FIRST))
+                .toList();
     }
 
-    /// The findings, the worst first. Each task tries the remedies of one.
-    private static List<Supplier<AuditFinding>> findings(
-            Cib cib, EventTrials events, List<Trial> byPacemaker, List<Trial> byContinuity) {
-        var remedies = new RemedyFinder(cib);
-        var cases =
-                causes(byPacemaker).values().stream()
-                        .map(Case::of)
-                        .sorted(Comparator.comparing(Case::finding, AuditFinding.WORST_FIRST))
-                        .toList();
-        var work = new ArrayList<Supplier<AuditFinding>>();
-        for (Case it : cases) {
-            Trial worst = it.worst().trial();
-            Trial continuityTrial = byContinuity.get(byPacemaker.indexOf(worst));
-            var finding = it.finding();
-            List<Remedy> settings =
-                    work.size() < MOST_TRIED
-                            ? remedies.of(finding.root(), finding.rules())
-                            : List.of();
-            work.add(() -> {
-                var tried = new ArrayList<Tried>();
-                it.effect(new Remedy.Continuity(), continuityTrial).ifPresent(tried::add);
-                for (Remedy remedy : settings)
-                    it.effect(remedy, events.play(worst.host(), worst.event(), remedy))
-                            .ifPresent(tried::add);
-                tried.sort(Comparator.comparing(Tried::avoided).reversed());
-                return finding.with(tried.subList(0, Math.min(tried.size(), MOST_REMEDIES)));
-            });
-        }
-        return work;
+    /// Makes `storage` of the instance `storage:1`.
+    static String withoutNumber(String resource) {
+        return resource.split(":", 2)[0];
     }
 
-    /// A finding, and the trial with the most interruptions.
-    private record Case(AuditFinding finding, Share worst) {
-        static Case of(List<Share> shares) {
-            Share worst =
-                    shares.stream()
-                            .max(Comparator.comparing(share -> share.outages().size()))
-                            .orElseThrow();
-            Outage example = worst.outages().getFirst();
-            var resources = new LinkedHashSet<String>();
-            for (Share share : shares)
-                for (Outage outage : share.outages()) resources.add(outage.resource());
-            var rules = new LinkedHashSet<String>();
-            for (Outage outage : worst.outages()) rules.addAll(outage.rules());
-            var finding =
+    /// A finding, and what the trial with the most of its resources does to them.
+    private record Case(AuditFinding finding, List<Harm> worst) {
+        static Case of(Origin origin, List<Harm> harms) {
+            var byHost =
+                    harms.stream()
+                            .collect(
+                                    Collectors.groupingBy(
+                                            it -> it.trial().host(),
+                                            LinkedHashMap::new,
+                                            Collectors.toList()));
+            List<Harm> worst =
+                    Collections.max(byHost.values(), Comparator.comparingInt(List::size));
+            return new Case(
                     new AuditFinding(
-                            worst.trial().event(),
-                            RemedyFinder.withoutNumber(example.root().resource()),
-                            example.root().because(),
-                            List.copyOf(rules),
-                            shares.stream().map(share -> share.trial().host()).toList(),
-                            List.copyOf(resources),
-                            example.to().isEmpty(),
-                            List.of());
-            return new Case(finding, worst);
+                            origin.event(),
+                            worst.getFirst().root(),
+                            worst.getFirst().because(),
+                            worst.stream().flatMap(it -> it.rules().stream()).distinct().toList(),
+                            List.copyOf(byHost.keySet()),
+                            harms.stream().map(Harm::resource).distinct().toList(),
+                            origin.effect(),
+                            List.of()),
+                    worst);
         }
 
-        /// Empty if the remedy avoids none of the interruptions, or causes as many others.
-        Optional<Tried> effect(Remedy remedy, Trial after) {
-            var interrupted = after.outages().stream().map(Outage::resource).collect(toSet());
-            int all = worst.outages().size();
-            int avoided = 0;
-            for (Outage outage : worst.outages())
-                if (!interrupted.contains(outage.resource())) avoided++;
-            boolean isImprovement = after.surprises().size() < worst.trial().surprises().size();
-            return avoided > 0 && isImprovement
-                    ? Optional.of(new Tried(remedy, avoided, all))
-                    : Optional.empty();
+        /// If nothing helps them all, what helps the last of them.
+        AuditFinding advised(EventTrials events) {
+            Trial trial = worst.getFirst().trial();
+            Schedule schedule = events.schedule(trial.host(), trial.event(), trial.policy());
+            var advisor = Advisor.of(schedule);
+            var goals = worst.stream().map(Harm::goal).toList();
+            var tried = new ArrayList<Tried>();
+            for (Way way : advisor.advise(new Goal.All(goals), Set.of(trial.host())).ways())
+                tried.add(new Tried(way, goals.size(), goals.size()));
+            if (tried.isEmpty() && goals.size() > 1)
+                for (Way way : advisor.advise(goals.getLast(), Set.of(trial.host())).ways()) {
+                    var plan = way.appliedTo(schedule.input()).schedule().explanation();
+                    tried.add(
+                            new Tried(
+                                    way,
+                                    (int) goals.stream().filter(goal -> goal.isMet(plan)).count(),
+                                    goals.size()));
+                }
+            return finding.with(tried);
         }
     }
 }

@@ -1,17 +1,18 @@
 package io.systole.simulator.audit;
 
 import io.systole.model.NodeName;
+import io.systole.simulator.remedy.Way;
 import java.util.Comparator;
 import java.util.List;
 
 /// Interruptions that begin with the same resource, on any host.
 ///
 /// @param root      the resource with which they begin, without an instance number
-/// @param because   what happens to the root, without a subject
+/// @param because   the causes, for the first of the resources
 /// @param rules     the constraints through which the others follow
 /// @param hosts     the hosts whose drain or loss causes them
 /// @param resources the resources that would be interrupted
-/// @param isForGood whether they would stay stopped
+/// @param effect    what becomes of them
 /// @param remedies  what would avoid them, the best first
 public record AuditFinding(
         HostEvent event,
@@ -20,12 +21,22 @@ public record AuditFinding(
         List<String> rules,
         List<NodeName> hosts,
         List<String> resources,
-        boolean isForGood,
+        Effect effect,
         List<Tried> remedies) {
+    /// The mildest first.
+    public enum Effect {
+        RESTART,
+        /// They can't leave the host.
+        STAY,
+        /// They stay stopped.
+        DOWN
+    }
+
     static final Comparator<AuditFinding> WORST_FIRST =
-            Comparator.comparing(AuditFinding::isForGood)
-                    .thenComparing(finding -> finding.resources().size())
-                    .thenComparing(finding -> finding.hosts().size())
+            Comparator.comparing(AuditFinding::effect)
+                    .thenComparing(finding -> finding.event() != HostEvent.RETURNED)
+                    .thenComparingInt(finding -> finding.resources().size())
+                    .thenComparingInt(finding -> finding.hosts().size())
                     .reversed();
 
     public AuditFinding {
@@ -36,12 +47,12 @@ public record AuditFinding(
     }
 
     AuditFinding with(List<Tried> tried) {
-        return new AuditFinding(event, root, because, rules, hosts, resources, isForGood, tried);
+        return new AuditFinding(event, root, because, rules, hosts, resources, effect, tried);
     }
 
     /// A remedy, and its effect in a simulation.
     ///
     /// @param avoided how many interruptions it avoids, in the trial with the most of them
     /// @param of      how many there are without it
-    public record Tried(Remedy remedy, int avoided, int of) {}
+    public record Tried(Way remedy, int avoided, int of) {}
 }

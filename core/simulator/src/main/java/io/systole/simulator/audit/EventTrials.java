@@ -3,73 +3,132 @@ package io.systole.simulator.audit;
 import io.systole.cib.Cib;
 import io.systole.model.NodeName;
 import io.systole.model.Policy;
+import io.systole.scheduler.Schedule;
 import io.systole.scheduler.Scheduler;
+import io.systole.scheduler.explain.Cause;
+import io.systole.scheduler.explain.Outcome;
+import io.systole.scheduler.explain.Why;
 import io.systole.scheduler.observe.NodeStatus;
+import io.systole.scheduler.outage.HeldResource;
 import io.systole.scheduler.outage.ImpactReport;
+import io.systole.scheduler.outage.InterruptionCause;
+import io.systole.scheduler.outage.Justification;
 import io.systole.scheduler.outage.ResourceImpact.Outage;
-import io.systole.simulator.Modification;
 import io.systole.simulator.Simulation;
+import io.systole.simulator.SmallerDocument;
 import java.time.Instant;
 import java.util.EnumMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/// Simulates events on one document.
+/// Simulates events on one document, as `simulate` does.
 final class EventTrials {
     private final Cib cib;
     private final Instant present;
 
-    /// Resources that are interrupted even without an event, because something is already wrong.
-    private final Map<Policy, Set<String>> interruptedAnyway = new EnumMap<>(Policy.class);
+    /// What happens without an event. Resources that are interrupted even then don't count.
+    private final Map<Policy, List<Outcome>> anyway = new EnumMap<>(Policy.class);
+
+    private final Set<String> fenceDevices = new HashSet<>();
 
     EventTrials(Cib cib, Instant present) {
         this.cib = SmallerDocument.of(cib);
         this.present = present;
         for (Policy policy : Policy.values())
-            interruptedAnyway.put(
+            anyway.put(
                     policy,
-                    impact(this.cib, List.of(), policy).outages().stream()
-                            .map(Outage::resource)
-                            .collect(Collectors.toSet()));
+                    Simulation.schedule(this.cib, List.of(), policy, present)
+                            .explanation()
+                            .outcomes());
+        cib.root()
+                .child("configuration")
+                .ifPresent(all ->
+                        all.visit(it -> {
+                            if (it.attribute("class", "").equals("stonith"))
+                                fenceDevices.add(it.id());
+                        }));
     }
 
     /// The cluster nodes that are online.
-    List<NodeName> hosts() {
-        return Scheduler.observe(cib, present).status().nodes().stream()
+    List<NodeName> hosts(Policy policy) {
+        return Scheduler.observe(cib, present, policy).status().nodes().stream()
                 .filter(node -> node.kind() == NodeStatus.Kind.CLUSTER)
                 .filter(node -> node.state() == NodeStatus.State.ONLINE)
                 .map(NodeStatus::name)
                 .toList();
     }
 
+    Schedule schedule(NodeName host, HostEvent event, Policy policy) {
+        Cib before =
+                event == HostEvent.RETURNED
+                        ? Simulation.after(schedule(host, HostEvent.DRAINED, policy))
+                        : cib;
+        return Simulation.schedule(before, List.of(event.to(host)), policy, present);
+    }
+
     Trial play(NodeName host, HostEvent event, Policy policy) {
-        return play(cib, host, event, policy);
-    }
-
-    /// The same after applying a remedy.
-    Trial play(NodeName host, HostEvent event, Remedy remedy) {
-        Policy policy =
-                switch (remedy) {
-                    case Remedy.Continuity _ -> Policy.CONTINUITY;
-                    case Remedy.Meta _, Remedy.OptionalOrders _ -> Policy.PACEMAKER;
-                };
-        return play(remedy.in(cib), host, event, policy);
-    }
-
-    private Trial play(Cib document, NodeName host, HostEvent event, Policy policy) {
-        var impact = impact(document, List.of(event.to(host)), policy);
-        Set<String> known = interruptedAnyway.getOrDefault(policy, Set.of());
+        Schedule schedule = schedule(host, event, policy);
+        ImpactReport impact = schedule.impact();
+        List<Outcome> before =
+                event == HostEvent.RETURNED ? List.of() : anyway.getOrDefault(policy, List.of());
+        var known =
+                before.stream()
+                        .filter(it -> it.disturbed() && !(it.well() && it.before().contains(host)))
+                        .map(Outcome::resource)
+                        .collect(Collectors.toSet());
+        var outages = new LinkedHashMap<String, Outage>();
+        for (Outage outage : impact.outages()) outages.put(outage.resource(), outage);
+        if (event == HostEvent.LOST)
+            for (Outcome it : before)
+                if (it.before().contains(host)
+                        && it.resource().equals(it.name())
+                        && !outages.containsKey(it.resource())
+                        && !fenceDevices.contains(it.name()))
+                    for (Why why : schedule.explanation().why(it.resource()))
+                        outages.put(it.resource(), lost(why, host));
+        outages.keySet().removeAll(known);
         return new Trial(
                 host,
                 event,
                 policy,
-                impact.outages().stream().filter(it -> !known.contains(it.resource())).toList(),
-                impact.stays());
+                List.copyOf(outages.values()),
+                event == HostEvent.DRAINED ? remaining(schedule, impact, host) : List.of());
     }
 
-    private ImpactReport impact(Cib document, List<Modification> changes, Policy policy) {
-        return Simulation.schedule(document, changes, policy, present).impact();
+    /// Without fencing the plan takes what ran on a lost host for stopped, and has no step that interrupts it.
+    private static Outage lost(Why why, NodeName host) {
+        Outcome it = why.outcome();
+        String because = Cause.inBrief(why.causes());
+        return new Outage(
+                it.resource(),
+                it.canMigrate(),
+                host,
+                it.after().stream().findFirst().filter(_ -> it.well()),
+                new Outage.Root(it.resource(), because),
+                InterruptionCause.HOST_LOST,
+                Justification.FORCED,
+                because,
+                List.of(),
+                List.of());
+    }
+
+    /// What is held there, and what is blocked or unmanaged.
+    private static List<HeldResource> remaining(
+            Schedule schedule, ImpactReport impact, NodeName host) {
+        var stays = new LinkedHashMap<String, HeldResource>();
+        for (HeldResource stay : impact.stays())
+            if (stay.node().equals(host)) stays.put(stay.resource(), stay);
+        for (Outcome it : schedule.explanation().outcomes())
+            if (it.after().contains(host) && !stays.containsKey(it.resource()))
+                for (Why why : schedule.explanation().why(it.resource()))
+                    stays.put(
+                            it.resource(),
+                            new HeldResource(
+                                    it.resource(), host, Cause.inBrief(why.causes()), List.of()));
+        return List.copyOf(stays.values());
     }
 }

@@ -34,6 +34,7 @@ public record Trial(
         return switch (event) {
             case DRAINED -> outage.canMigrate();
             case LOST -> false;
+            case RETURNED -> true;
         };
     }
 }

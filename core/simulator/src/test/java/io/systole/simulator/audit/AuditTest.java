@@ -8,6 +8,7 @@ import io.systole.cib.xml.CibReader;
 import io.systole.cib.xml.ReadResult;
 import io.systole.model.NodeName;
 import io.systole.model.Policy;
+import io.systole.scheduler.Schedule;
 import io.systole.scheduler.outage.ResourceImpact.Outage;
 import io.systole.simulator.RunOutcome;
 import io.systole.simulator.Simulation;
@@ -53,8 +54,8 @@ class AuditTest {
         assertEquals(List.of(new NodeName("alpha")), worst.hosts());
         assertEquals(List.of("shop", "wiki"), worst.resources());
         assertEquals(
-                "systole scheduler policy continuity",
-                worst.remedies().getFirst().remedy().command());
+                "systole scheduler policy continuity && pcs resource meta shop on-move=keep && pcs resource meta wiki on-move=keep",
+                worst.remedies().getFirst().remedy().commands().get(1));
     }
 
     /// Simulates each event and compares the resources that are stopped. Clone instances don't count, because
@@ -65,6 +66,7 @@ class AuditTest {
         Cib cib = example(name);
         Set<String> cloned = cloned(cib);
         for (Trial trial : Audit.of(cib, PRESENT, ONE_BY_ONE).trials()) {
+            if (trial.event() == HostEvent.RETURNED) continue;
             var reported = names(trial.outages(), trial);
             var stopped = stopped(cib, trial);
             reported.removeAll(cloned);
@@ -90,7 +92,7 @@ class AuditTest {
         var names = new TreeSet<String>();
         for (Outage outage : outages)
             if (trial.event() == HostEvent.DRAINED || !outage.from().equals(trial.host()))
-                names.add(RemedyFinder.withoutNumber(outage.resource()));
+                names.add(Audit.withoutNumber(outage.resource()));
         return names;
     }
 
@@ -111,7 +113,7 @@ class AuditTest {
             if (!(line instanceof RunOutcome.Line.Done(var text))) continue;
             String[] words = text.split(" +");
             if (words.length < 5 || !words[0].equals("Resource")) continue;
-            String resource = RemedyFinder.withoutNumber(words[2]);
+            String resource = Audit.withoutNumber(words[2]);
             if (words[3].equals("migrate_to")) migrated.add(resource);
             boolean counts = !resource.startsWith("fence") && !migrated.contains(resource);
             if (words[3].equals("stop") && counts) stopped.add(resource);
@@ -133,7 +135,18 @@ class AuditTest {
                 int after =
                         surprises(
                                 finding,
-                                host -> events.play(host, finding.event(), tried.remedy()));
+                                host -> {
+                                    var changed =
+                                            tried.remedy()
+                                                    .appliedTo(
+                                                            new Schedule.Input(
+                                                                    cib,
+                                                                    PRESENT,
+                                                                    Policy.PACEMAKER,
+                                                                    false));
+                                    return new EventTrials(changed.cib(), PRESENT)
+                                            .play(host, finding.event(), changed.policy());
+                                });
                 assertTrue(after < before, tried.remedy().command());
             }
     }

@@ -132,11 +132,7 @@ final class Changes {
                 outages.stream()
                         .map(outage ->
                                 "%s would be interrupted: %s."
-                                        .formatted(
-                                                outage.resource(),
-                                                outage.root().resource().equals(outage.resource())
-                                                        ? outage.root().because()
-                                                        : outage.because()))
+                                        .formatted(outage.resource(), outage.because()))
                         .collect(Collectors.joining(" "));
         return Refusal.wouldInterrupt(sentences);
     }

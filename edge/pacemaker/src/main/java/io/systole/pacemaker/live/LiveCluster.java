@@ -2,6 +2,7 @@ package io.systole.pacemaker.live;
 
 import io.systole.cib.document.Element;
 import io.systole.cib.patch.Version;
+import io.systole.cib.secret.Secrets;
 import io.systole.control.CibDocument;
 import io.systole.control.Cluster;
 import io.systole.control.DaemonReports;
@@ -11,7 +12,6 @@ import io.systole.control.MigrationProgress;
 import io.systole.control.PastFencing;
 import io.systole.control.history.CibUpdate;
 import io.systole.control.quorum.Votes;
-import io.systole.control.secret.Secrets;
 import io.systole.model.NodeName;
 import io.systole.pacemaker.progress.ReportedMigrations;
 import io.systole.pacemaker.tools.CorosyncVotes;

@@ -1,0 +1,49 @@
+package io.systole.cib.config;
+
+import io.systole.cib.rule.Condition;
+import io.systole.cib.rule.DateText;
+import io.systole.model.NodeName;
+import java.time.Instant;
+import java.util.Optional;
+
+/// A location constraint that a command made: `crm_resource --move` or `--ban`, their forms in pcs and crmsh, or one of Systole's.
+///
+/// @param until when it ends by itself
+public record RequestedLocation(String id, Kind kind, NodeName node, Optional<Instant> until) {
+    public static final String PREFER = "cli-prefer-";
+    public static final String BAN = "cli-ban-";
+
+    /// The score of a [Kind#MOVE]: above the usual stickiness, but below INFINITY.
+    public static final String MOVE_SCORE = "100000";
+
+    public enum Kind {
+        PIN,
+        AVOID,
+        /// Systole removes it when the resource has arrived.
+        MOVE
+    }
+
+    public static Optional<RequestedLocation> of(ConstraintDefinition.LocationDefinition location) {
+        String resource = location.attribute("rsc", "");
+        boolean isBan = location.id().startsWith(BAN + resource + "-on-");
+        if (!isBan && !location.id().equals(PREFER + resource)) return Optional.empty();
+        Kind kind = isBan ? Kind.AVOID : Kind.PIN;
+        String node = location.attribute("node", "");
+        Optional<Instant> until = Optional.empty();
+        for (Condition.Rule rule : location.rules()) {
+            if (MOVE_SCORE.equals(rule.attributes().get("score"))) kind = Kind.MOVE;
+            for (Condition part : rule.conditions()) {
+                if (part instanceof Condition.NodeAttribute test)
+                    node = test.attributes().getOrDefault("value", "");
+                if (part instanceof Condition.Date date)
+                    until =
+                            Optional.ofNullable(date.attributes().get("end"))
+                                    .flatMap(end -> DateText.parse(end, Instant.EPOCH));
+            }
+        }
+        return node.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        new RequestedLocation(location.id(), kind, new NodeName(node), until));
+    }
+}

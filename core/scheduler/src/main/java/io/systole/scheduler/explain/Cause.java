@@ -1,0 +1,80 @@
+package io.systole.scheduler.explain;
+
+import static java.util.stream.Collectors.joining;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/// A reason, and the reasons for that: a tree that ends at what a person can touch.
+public record Cause(Reason reason, List<Cause> because) {
+    private static final int MOST_IN_BRIEF = 8;
+
+    public Cause {
+        because = List.copyOf(because);
+    }
+
+    /// @param depth 0 for a cause of the decision itself
+    public record Line(int depth, String sentence) {}
+
+    /// This cause and all beneath it, each before its own causes.
+    public Stream<Cause> all() {
+        return Stream.concat(Stream.of(this), because.stream().flatMap(Cause::all));
+    }
+
+    public static List<Reason> reasons(List<Cause> causes) {
+        return causes.stream().flatMap(Cause::all).map(Cause::reason).distinct().toList();
+    }
+
+    public static List<String> sentences(List<Cause> causes) {
+        return lines(causes, Reason::sentence).stream().map(Line::sentence).toList();
+    }
+
+    /// The first sentences, in one line.
+    public static String inBrief(List<Cause> causes) {
+        var all = sentences(causes);
+        return all.stream()
+                .limit(MOST_IN_BRIEF)
+                .collect(joining("; ", "", all.size() > MOST_IN_BRIEF ? "; …" : ""));
+    }
+
+    /// Each sentence once, followed by its causes.
+    public static List<Line> lines(List<Cause> causes, Function<Reason, String> words) {
+        var lines = new LinkedHashMap<String, Line>();
+        collect(causes, 0, words, lines);
+        return List.copyOf(lines.values());
+    }
+
+    private static void collect(
+            List<Cause> causes,
+            int depth,
+            Function<Reason, String> words,
+            Map<String, Line> lines) {
+        var merged = new LinkedHashMap<String, List<Cause>>();
+        for (Cause cause : causes)
+            for (Cause told : cause.isOnlyPoints() ? cause.because : List.of(cause))
+                merged.computeIfAbsent(words.apply(told.reason), _ -> new ArrayList<>())
+                        .addAll(told.because);
+        merged.forEach((sentence, beneath) -> {
+            boolean isNew = lines.putIfAbsent(sentence, new Line(depth, sentence)) == null;
+            collect(beneath, isNew ? depth + 1 : depth, words, lines);
+        });
+    }
+
+    /// The score that a request or a failed migration makes tells less than these do themselves.
+    private boolean isOnlyPoints() {
+        boolean isScore =
+                reason instanceof Reason.Banned
+                        || reason instanceof Reason.Outweighed
+                        || reason instanceof Reason.Stays;
+        return isScore
+                && because.stream()
+                        .map(Cause::reason)
+                        .anyMatch(it ->
+                                it instanceof Reason.Requested
+                                        || it instanceof Reason.MigrationFailed);
+    }
+}

@@ -1,0 +1,384 @@
+package io.systole.scheduler.explain;
+
+import io.systole.model.Policy;
+import io.systole.model.Role;
+import io.systole.model.Task;
+import io.systole.scheduler.constraint.Colocation;
+import io.systole.scheduler.explain.ResourceChange.Verb;
+import io.systole.scheduler.inventory.Clone;
+import io.systole.scheduler.inventory.Node;
+import io.systole.scheduler.inventory.OnDrain;
+import io.systole.scheduler.inventory.Primitive;
+import io.systole.scheduler.inventory.Resource;
+import io.systole.scheduler.placement.Assignment;
+import io.systole.scheduler.placement.Hold;
+import io.systole.scheduler.placement.HoldReason;
+import io.systole.scheduler.plan.MoveKind;
+import io.systole.scheduler.plan.PlannedAction;
+import io.systole.scheduler.plan.PlannedInput;
+import io.systole.scheduler.situation.Situation;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/// Finds the causes of what a plan does, or leaves undone, from resource to resource down to where they end.
+///
+/// Good for one answer. It asks no question twice, so an answer has no circle.
+final class CauseSearch {
+    /// Nobody reads a longer chain. The last link names the resource to ask about next.
+    private static final int DEEPEST = 60;
+
+    private enum Topic {
+        FATE,
+        PLACE,
+        ROLE,
+        HOLD
+    }
+
+    private record Question(Topic topic, Primitive resource, Optional<Node> node) {}
+
+    private final DecidedPlan decided;
+    private final Situation situation;
+    private final Assignment assignment;
+    private final OwnCauses own;
+    private final int deepest;
+    private final Set<Question> asked = new HashSet<>();
+    private final List<Question> open = new ArrayList<>();
+
+    CauseSearch(DecidedPlan decided) {
+        this(decided, DEEPEST);
+    }
+
+    CauseSearch(DecidedPlan decided, int deepest) {
+        this.decided = decided;
+        this.situation = decided.situation;
+        this.assignment = decided.assignment;
+        this.own = new OwnCauses(decided);
+        this.deepest = deepest;
+    }
+
+    private List<Cause> ask(
+            Topic topic, Primitive resource, Optional<Node> node, Supplier<List<Cause>> answer) {
+        var question = new Question(topic, resource, node);
+        if (open.size() >= deepest || !asked.add(question)) return List.of();
+        open.add(question);
+        List<Cause> causes = List.copyOf(new LinkedHashSet<>(answer.get()));
+        open.removeLast();
+        return causes;
+    }
+
+    /// Whether an earlier link of the chain is about this resource on this node.
+    boolean isAsking(Resource resource, Node node) {
+        return open.stream()
+                .anyMatch(it ->
+                        it.node().equals(Optional.of(node))
+                                && it.resource().lineage().contains(resource));
+    }
+
+    /// Why it comes to its outcome.
+    List<Cause> of(Primitive primitive) {
+        var found = new ArrayList<>(fate(primitive));
+        Outcome outcome = decided.outcome(primitive);
+        if (found.isEmpty() && outcome.is(Verb.START) && !outcome.isStuck())
+            found.add(new Reason.ShallRun(outcome.name()).end());
+        if (found.isEmpty() && outcome.change().isEmpty())
+            assignment.node(primitive).ifPresent(node -> found.add(stays(primitive, node)));
+        return found;
+    }
+
+    /// What has to end before its change begins.
+    List<Cause> delays(Primitive primitive) {
+        Outcome outcome = decided.outcome(primitive);
+        if (outcome.change().isEmpty()
+                || outcome.isStuck()
+                || !outcome.well()
+                || decided.busy.contains(primitive)) return List.of();
+        var found = new ArrayList<Cause>();
+        var awaited =
+                decided.analysis.chosen(primitive).stream()
+                        .filter(it -> !outcome.is(Verb.MIGRATE) || it.is(Task.MIGRATE_TO))
+                        .flatMap(it -> decided.plan.inputs(it).stream())
+                        .map(PlannedInput::action)
+                        .filter(it -> it.is(Task.FENCE) && !it.isUnfencing())
+                        .flatMap(it -> it.node().stream());
+        for (Node node : awaited.distinct().filter(decided.analysis.fenced()::contains).toList())
+            found.add(new Reason.WaitsForFencing(outcome.name(), node.name()).from(unfit(node)));
+        for (Primitive other : decided.busy) {
+            var pending = situation.of(other).pending().orElseThrow();
+            found.add(
+                    new Reason.WaitsForOperation(
+                                    outcome.name(),
+                                    other.plainName(),
+                                    pending.task(),
+                                    pending.node().name())
+                            .end());
+        }
+        return found;
+    }
+
+    List<Cause> against(Primitive primitive, Node node) {
+        return ask(
+                Topic.PLACE,
+                primitive,
+                Optional.of(node),
+                () -> new NodeObstacles(this, decided).of(primitive, node));
+    }
+
+    /// Empty unless it is a promotable instance that has a node.
+    List<Cause> role(Primitive instance) {
+        var node = assignment.node(instance);
+        if (!(instance.top() instanceof Clone clone) || !clone.isPromotable() || node.isEmpty())
+            return List.of();
+        return ask(
+                Topic.ROLE,
+                instance,
+                node,
+                () -> new RoleCauses(this, decided).of(instance, clone, node.get()));
+    }
+
+    /// A remote node is down for the reasons of its connection.
+    List<Cause> unfit(Node node) {
+        var condition = assignment.of(node);
+        var connection =
+                node.connection().filter(_ -> !condition.isClean() || condition.shuttingDown());
+        return own.unfit(node, connection.map(this::fate).orElse(List.of()));
+    }
+
+    /// Empty unless it is held.
+    List<Cause> kept(Primitive primitive) {
+        Hold hold = assignment.holds().of(primitive).orElse(null);
+        if (hold == null) return List.of();
+        var why = ask(Topic.HOLD, primitive, Optional.empty(), () -> held(hold));
+        return List.of(kept(hold, why));
+    }
+
+    private static Cause kept(Hold hold, List<Cause> why) {
+        String name = hold.resource().plainName();
+        return new Reason.Kept(name, hold.node().name(), List.of(hold.because())).from(why);
+    }
+
+    private List<Cause> held(Hold hold) {
+        Primitive sake = hold.reason().sake().orElse(hold.resource());
+        if (hold.reason() == HoldReason.Plain.DRAIN_STAY)
+            return OwnCauses.setting(sake, "on-drain");
+        if (sake != hold.resource() && !(hold.reason() instanceof HoldReason.Spares))
+            return fate(sake);
+        return decided.without(hold).stream()
+                .map(earlier ->
+                        new Reason.Spared(earlier.outcome(sake))
+                                .from(new CauseSearch(earlier, deepest - open.size()).fate(sake)))
+                .toList();
+    }
+
+    private List<Cause> fate(Primitive primitive) {
+        return ask(Topic.FATE, primitive, Optional.empty(), () -> findFate(primitive));
+    }
+
+    private List<Cause> findFate(Primitive primitive) {
+        Outcome outcome = decided.outcome(primitive);
+        var found = new ArrayList<>(own.of(primitive));
+        boolean isSettled = !found.isEmpty() || decided.isLeftAlone(primitive);
+        found.addAll(own.trouble(primitive));
+        if (decided.isLeftAlone(primitive) && outcome.before().isEmpty())
+            found.addAll(own.failures(primitive));
+        if (situation.of(primitive).startPending())
+            found.add(new Reason.Starting(outcome.name()).end());
+        for (Node node : situation.of(primitive).active())
+            if (!assignment.of(node).isClean()) found.addAll(unfit(node));
+        if (!isSettled) found.addAll(placement(primitive, outcome));
+        if (!isSettled
+                && (open.size() == 1
+                        || outcome.role() != Role.PROMOTED
+                        || outcome.is(Verb.PROMOTE))) found.addAll(role(primitive));
+        if (!outcome.before().isEmpty())
+            found.addAll(
+                    own.failedMigrations(
+                            primitive, node -> !outcome.before().contains(node.name())));
+        return outcome.change().isEmpty() || (isSettled && !outcome.isStuck())
+                ? found
+                : ofActions(primitive, outcome, found);
+    }
+
+    /// Adds why its actions are necessary, or impossible.
+    private List<Cause> ofActions(Primitive primitive, Outcome outcome, List<Cause> found) {
+        if (decided.analysis.isRedefined(primitive) || outcome.is(Verb.RELOAD))
+            found.add(new Reason.DefinitionChanged(outcome.name()).end());
+        if (!outcome.well()) found.addAll(own.quorum());
+        var culprits =
+                decided.plan.of(primitive).stream()
+                        .flatMap(it -> decided.plan.culprit(it).stream());
+        if (outcome.disturbed() && culprits.anyMatch(PlannedAction::isUnfencing))
+            found.add(new Reason.Unfencing(outcome.name()).end());
+        if (decided.waits.concern(primitive)) {
+            found.addAll(decided.waits.causes(primitive));
+            found.addAll(own.unmanaged(primitive));
+        } else if (outcome.isStuck()
+                || outcome.disturbed()
+                || (found.isEmpty() && !outcome.is(Verb.START))) {
+            boolean isUnexplained =
+                    found.isEmpty()
+                            || outcome.isStuck()
+                            || (!outcome.well() && assignment.node(primitive).isPresent());
+            found.addAll(others(primitive, isUnexplained));
+        }
+        if (outcome.isStuck())
+            assignment.node(primitive).ifPresent(node -> found.addAll(unfit(node)));
+        if (outcome.isStuck() && found.isEmpty())
+            for (Node node : decided.inventory.nodes())
+                if (assignment.of(node).unclean()) found.addAll(unfit(node));
+        if (outcome.is(Verb.MOVE) && !outcome.isStuck()) found.addAll(notLive(primitive));
+        return found;
+    }
+
+    /// Why it leaves its node, and why it has no other.
+    private List<Cause> placement(Primitive primitive, Outcome outcome) {
+        if (assignment.holds().of(primitive).isPresent()) return kept(primitive);
+        var home = situation.currentNode(primitive);
+        var place = assignment.node(primitive);
+        var nodes = new LinkedHashSet<Node>();
+        var required = situation.of(primitive).requiredNode();
+        var found = new ArrayList<Cause>();
+        if (!home.equals(place) || outcome.change().isEmpty())
+            home.ifPresent(node -> found.addAll(unfit(node)));
+        if (!home.equals(place)) home.ifPresent(nodes::add);
+        if (place.isEmpty()) {
+            // Where other instances run, this one is not missed.
+            var free = new ArrayList<>(decided.nodesFor(primitive));
+            if (primitive.top() instanceof Clone clone)
+                for (Primitive other : clone.primitives())
+                    if (other.baseId().equals(primitive.baseId()))
+                        assignment.node(other).ifPresent(free::remove);
+            boolean isMissed = home.isEmpty() || primitive.isUnique();
+            if (isMissed) nodes.addAll(free.isEmpty() ? decided.nodesFor(primitive) : free);
+        }
+        for (Node node : nodes) found.addAll(against(primitive, node));
+        if (!found.stream().map(Cause::reason).allMatch(NodeObstacles::isPreference))
+            found.removeIf(it -> NodeObstacles.isPreference(it.reason()));
+        if (required.isPresent() && home.equals(place)) {
+            var reason = new HoldReason.Migration(required.get().because());
+            var hold = new Hold(primitive, required.get().node(), Hold.Strength.KEEP_NODE, reason);
+            found.add(kept(hold, List.of()));
+        }
+        return found;
+    }
+
+    private List<Cause> notLive(Primitive primitive) {
+        if (situation
+                .currentNode(primitive)
+                .filter(node -> assignment.of(node).isClean())
+                .isEmpty()) return List.of();
+        String name = primitive.plainName();
+        var found = new ArrayList<Cause>();
+        if (decided.plan.moves().get(primitive.index())
+                instanceof MoveKind.Cold(_, _, var hindrance))
+            found.add(
+                    new Reason.NotLive(
+                                    name,
+                                    hindrance.reason(),
+                                    hindrance == MoveKind.Hindrance.NOT_CONFIGURED)
+                            .end());
+        if (!primitive.isMigratable() && !primitive.agent().isMachine()) return found;
+        for (Colocation colocation : decided.index.primaries(primitive))
+            if (colocation.score().isInfinity()
+                    && colocation.primaryRole() == Role.PROMOTED
+                    && colocation.primary() instanceof Clone clone
+                    && clone.copies().promotedMax() == 1)
+                found.add(
+                        new Reason.PromotedOnce(name, clone.baseId(), ResourceLink.of(colocation))
+                                .end());
+        if (decided.inventory.policy() == Policy.CONTINUITY
+                && primitive.onDrain() == OnDrain.RELOCATE)
+            found.add(new Reason.MayRelocate(name).end());
+        return found;
+    }
+
+    /// The other resource whose doing it is.
+    ///
+    /// @param isUnexplained also looks at those that the reasons of its actions don't name
+    private List<Cause> others(Primitive primitive, boolean isUnexplained) {
+        var suspects = decided.analysis.culprits(primitive);
+        if (isUnexplained) suspects = Stream.concat(suspects, decided.analysis.awaited(primitive));
+        var here = new ArrayList<>(situation.of(primitive).active());
+        assignment.node(primitive).ifPresent(here::add);
+        var concerned =
+                suspects.distinct()
+                        .filter(other -> open.stream().noneMatch(it -> it.resource() == other))
+                        .filter(this::isRemarkable)
+                        .toList();
+        if (concerned.isEmpty()) return List.of();
+        // Of the instances of one clone, that on the same node is the likeliest.
+        Primitive first = concerned.getFirst();
+        Primitive other =
+                concerned.stream()
+                        .filter(it ->
+                                it.baseId().equals(first.baseId())
+                                        && !Collections.disjoint(situation.of(it).active(), here))
+                        .findFirst()
+                        .orElse(first);
+        var why = new ArrayList<Cause>();
+        if (primitive.top() instanceof Clone clone
+                && other.top() instanceof Clone partner
+                && clone != partner
+                && !clone.copies().interleave())
+            why.add(new Reason.NotInterleaved(clone.configuredId(), partner.configuredId()).end());
+        why.addAll(fate(other));
+        return List.of(new Cause(follows(primitive, other), why));
+    }
+
+    private boolean isRemarkable(Primitive primitive) {
+        Outcome outcome = decided.outcome(primitive);
+        if (outcome.change().isPresent()) return true;
+        if (outcome.before().isEmpty()) return !primitive.isRemoved();
+        return !outcome.well()
+                || outcome.role() == Role.UNPROMOTED
+                || decided.isLeftAlone(primitive)
+                || assignment.holds().of(primitive).isPresent();
+    }
+
+    private Reason follows(Primitive primitive, Primitive other) {
+        var after = ResourceLink.order(other, primitive, decided.index);
+        var before = ResourceLink.order(primitive, other, decided.index);
+        var with =
+                decided.index.primaries(primitive).stream()
+                        .filter(it ->
+                                other.lineage().contains(it.primary()) && !it.score().isNegative())
+                        .findFirst()
+                        .map(ResourceLink::of);
+        var tie = with.isPresent() ? Reason.Tie.WITH : Reason.Tie.OTHER;
+        if (before.isPresent()) tie = Reason.Tie.BEFORE;
+        if (after.isPresent())
+            tie = with.isPresent() ? Reason.Tie.AFTER_AND_WITH : Reason.Tie.AFTER;
+        return new Reason.Follows(
+                primitive.plainName(),
+                tie,
+                after.or(() -> before).or(() -> with),
+                decided.outcome(other));
+    }
+
+    private Cause stays(Primitive primitive, Node node) {
+        var scores = assignment.scores(primitive);
+        var wanted =
+                ScorePart.of(scores, node).stream()
+                        .filter(it ->
+                                it.isConstraint()
+                                        && it.points().points() > 0
+                                        && primitive.isUnique())
+                        .toList();
+        boolean hasChoice =
+                primitive.parent().isPresent()
+                        || !decided.index.primaries(primitive).isEmpty()
+                        || scores.nodes().stream()
+                                .anyMatch(it ->
+                                        it != node
+                                                && !scores.of(it).isNegative()
+                                                && assignment.of(it).isUsable());
+        return new Reason.Stays(primitive.plainName(), node.name(), wanted, hasChoice)
+                .from(new NodeObstacles(this, decided).pull(primitive, wanted, node));
+    }
+}

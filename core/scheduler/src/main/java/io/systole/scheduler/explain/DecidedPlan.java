@@ -1,0 +1,162 @@
+package io.systole.scheduler.explain;
+
+import io.systole.cib.secret.Secrets;
+import io.systole.model.NodeName;
+import io.systole.model.Role;
+import io.systole.model.Task;
+import io.systole.model.TaskName;
+import io.systole.scheduler.inventory.Clone;
+import io.systole.scheduler.inventory.Inventory;
+import io.systole.scheduler.inventory.Node;
+import io.systole.scheduler.inventory.Primitive;
+import io.systole.scheduler.inventory.Resource;
+import io.systole.scheduler.outage.ConstraintIndex;
+import io.systole.scheduler.outage.ImpactAnalysis;
+import io.systole.scheduler.placement.Assignment;
+import io.systole.scheduler.placement.Hold;
+import io.systole.scheduler.plan.ActionPlan;
+import io.systole.scheduler.plan.PlannedAction;
+import io.systole.scheduler.situation.Situation;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/// One plan with all that led to it, as the search for causes reads it.
+final class DecidedPlan {
+    final ImpactAnalysis analysis;
+    final Situation situation;
+    final Inventory inventory;
+    final Assignment assignment;
+    final ActionPlan plan;
+    final ConstraintIndex index;
+    final EndlessWaits waits;
+
+    /// Primitives with an operation in progress, other than a monitor.
+    final List<Primitive> busy = new ArrayList<>();
+
+    private final Map<String, ResourceChange> changes = new HashMap<>();
+    private final List<ImpactAnalysis> rounds;
+    private final Map<ImpactAnalysis, DecidedPlan> earlier = new HashMap<>();
+    private final Map<String, String> masked = new HashMap<>();
+    private final Outcome.Mood mood;
+
+    /// @param rounds all plans that were made for this decision, the first one first
+    DecidedPlan(
+            ImpactAnalysis analysis,
+            List<ImpactAnalysis> rounds,
+            Set<PlannedAction> neverBegun,
+            Outcome.Mood mood) {
+        this.analysis = analysis;
+        this.situation = analysis.situation();
+        this.inventory = situation.inventory();
+        this.assignment = analysis.assignment();
+        this.plan = analysis.plan();
+        this.index = analysis.constraints();
+        this.waits = new EndlessWaits(plan, neverBegun, index);
+        this.rounds = rounds;
+        this.mood = mood;
+        for (ResourceChange change :
+                new Summarizer(situation, assignment, plan).summarize().changes())
+            changes.putIfAbsent(change.resource(), change);
+        for (Resource resource : inventory.all()) {
+            var activity = situation.of(resource);
+            var pending = activity.pending().filter(it -> situation.of(it.node()).isClean());
+            if (resource instanceof Primitive it
+                    && pending.isPresent()
+                    && !activity.monitorPending()) busy.add(it);
+        }
+    }
+
+    /// The last plan without this hold, which shows what it prevents. None for a hold that depends on no plan.
+    Optional<DecidedPlan> without(Hold hold) {
+        return rounds.stream()
+                .takeWhile(round ->
+                        !round.assignment().holds().of(hold.resource()).equals(Optional.of(hold)))
+                .reduce((_, later) -> later)
+                .map(round ->
+                        earlier.computeIfAbsent(
+                                round,
+                                _ ->
+                                        new DecidedPlan(
+                                                round,
+                                                rounds,
+                                                round.stuckActions(),
+                                                Outcome.Mood.WOULD_HAPPEN)));
+    }
+
+    /// An agent may quote its parameters when it fails.
+    String withoutSecrets(String words) {
+        return masked.computeIfAbsent(
+                words, _ -> Secrets.of(inventory.cib().root()).maskedIn(words));
+    }
+
+    Optional<Node> place(Primitive primitive) {
+        return plan.withheld().contains(primitive) ? Optional.empty() : assignment.node(primitive);
+    }
+
+    boolean isPlaced(Primitive primitive, Node node) {
+        return assignment.node(primitive).filter(node::equals).isPresent();
+    }
+
+    boolean isLeftAlone(Primitive primitive) {
+        return !assignment.isManaged(primitive) || situation.of(primitive).isLocationUncertain();
+    }
+
+    /// The nodes of which one may ask why it isn't there.
+    List<Node> nodesFor(Primitive primitive) {
+        var own = assignment.initialNodes(primitive);
+        boolean isInside =
+                primitive.isBundled() && primitive.top() instanceof Clone && !own.isEmpty();
+        return isInside
+                ? own
+                : inventory.nodes().stream()
+                        .filter(node ->
+                                node.isClusterNode()
+                                        || (own.contains(node) && !node.isInsideBundle()))
+                        .toList();
+    }
+
+    Outcome outcome(Primitive primitive) {
+        var activity = situation.of(primitive);
+        var after = new LinkedHashSet<>(activity.active());
+        after.removeAll(analysis.fenced());
+        var done = new HashSet<TaskName>();
+        for (PlannedAction action : analysis.chosen(primitive)) {
+            if (waits.neverBegins(action) || (action.is(Task.START) && action.isPseudo())) continue;
+            done.add(action.task());
+            if (action.is(Task.STOP)) action.node().ifPresent(after::remove);
+        }
+        boolean arrives = done.contains(Task.START) || done.contains(Task.MIGRATE_FROM);
+        if (arrives) assignment.node(primitive).ifPresent(after::add);
+        boolean wasPromoted = assignment.currentRole(primitive) == Role.PROMOTED;
+        Role role = primitive.top().options().promotable() ? Role.UNPROMOTED : Role.STARTED;
+        if (done.contains(Task.PROMOTE) || (wasPromoted && !done.contains(Task.DEMOTE) && !arrives))
+            role = Role.PROMOTED;
+        boolean goesOn =
+                !after.isEmpty()
+                        && !activity.blocked()
+                        && (!activity.failed() || done.contains(Task.DEMOTE))
+                        && after.stream().allMatch(node -> assignment.of(node).isClean());
+        return new Outcome(
+                primitive.id(),
+                primitive.plainName(),
+                primitive.isMigratable(),
+                names(activity.active()),
+                names(after),
+                after.isEmpty() ? Role.STOPPED : role,
+                arrives || goesOn,
+                analysis.interrupts(primitive) || done.contains(Task.DEMOTE),
+                Optional.ofNullable(changes.get(primitive.id())),
+                waits.concern(primitive) ? Outcome.Mood.NEVER_BEGINS : mood);
+    }
+
+    static List<NodeName> names(Collection<Node> nodes) {
+        return nodes.stream().map(Node::name).toList();
+    }
+}

@@ -1,0 +1,134 @@
+package io.systole.scheduler.explain;
+
+import io.systole.cib.config.ConstraintDefinition.LocationDefinition;
+import io.systole.cib.config.RequestedLocation;
+import io.systole.cib.rule.Condition;
+import io.systole.cib.rule.RuleContext;
+import io.systole.cib.rule.RuleEvaluator;
+import io.systole.cib.rule.RuleText;
+import io.systole.model.LenientParser;
+import io.systole.model.Score;
+import io.systole.scheduler.constraint.Location;
+import io.systole.scheduler.inventory.Inventory;
+import io.systole.scheduler.inventory.Node;
+import io.systole.scheduler.inventory.Resource;
+import io.systole.scheduler.outage.ConstraintIndex;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.TreeSet;
+
+/// Where the score of a location comes from: a command, DRBD's fence handler, or a rule with the attributes that it tests.
+final class LocationOrigins {
+    static final String NOTE = "systole-reason";
+    private static final String DRBD = "drbd-fence-by-handler";
+    private static final String HEALTH = "#health";
+
+    private final Inventory inventory;
+    private final ConstraintIndex index;
+
+    LocationOrigins(DecidedPlan decided) {
+        this.inventory = decided.inventory;
+        this.index = decided.index;
+    }
+
+    List<Cause> of(List<ScorePart> parts, Node node) {
+        return parts.stream().flatMap(part -> of(part, node).stream()).toList();
+    }
+
+    List<Cause> of(ScorePart part, Node node) {
+        if (part.kind() != ScorePart.Kind.LOCATION) return List.of();
+        if (part.isHealth()) return health(node);
+        if (part.by().startsWith(DRBD))
+            return List.of(new Reason.DrbdFence(part.by(), node.name()).end());
+        if (!(index.definition(part.by()).orElse(null) instanceof LocationDefinition location))
+            return List.of();
+        String resource = location.attribute("rsc", "");
+        var note = inventory.resource(resource).flatMap(it -> it.meta(NOTE));
+        return RequestedLocation.of(location)
+                .map(it -> List.of(new Reason.Requested(resource, it, note).end()))
+                .orElseGet(() -> rule(location, node, true));
+    }
+
+    /// The rules that would let the resource run on the node, if they applied.
+    List<Cause> unmet(Resource resource, Node node) {
+        var found = new ArrayList<Cause>();
+        for (Location location : index.locations(resource))
+            if (location.wishes().stream()
+                            .noneMatch(wish -> wish.node() == node || wish.score().isNegative())
+                    && index.definition(location.id()).orElse(null)
+                            instanceof LocationDefinition written)
+                found.addAll(rule(written, node, false));
+        return found;
+    }
+
+    private List<Cause> health(Node node) {
+        var health = inventory.options().health();
+        return node.attributes().entrySet().stream()
+                .filter(it -> it.getKey().startsWith(HEALTH))
+                .filter(it -> health.parse(it.getValue()).filter(Score::isNegative).isPresent())
+                .map(it -> attribute(node, it.getKey(), "green"))
+                .toList();
+    }
+
+    private List<Cause> rule(LocationDefinition location, Node node, boolean applies) {
+        if (location.rules().isEmpty()) return List.of();
+        Condition.Rule rule = location.rules().getFirst();
+        var changes = new TreeSet<Instant>();
+        RuleEvaluator.passes(
+                rule, RuleContext.at(inventory.now(), changes::add).onNode(node.attributes()));
+        // Rules about hours and weekdays don't tell when they change.
+        if (changes.isEmpty() && isAboutTime(rule))
+            for (int hours = 1; hours <= 7 * 24; hours++)
+                changes.add(
+                        inventory
+                                .now()
+                                .truncatedTo(ChronoUnit.HOURS)
+                                .plus(hours, ChronoUnit.HOURS));
+        var until =
+                changes.tailSet(inventory.now(), false).stream()
+                        .filter(time ->
+                                applies
+                                        != RuleEvaluator.passes(
+                                                rule,
+                                                RuleContext.at(time, _ -> {})
+                                                        .onNode(node.attributes())))
+                        .findFirst();
+        return List.of(
+                new Reason.Rule(location.id(), node.name(), applies, RuleText.of(rule), until)
+                        .from(attributes(rule, node)));
+    }
+
+    private static boolean isAboutTime(Condition condition) {
+        return condition instanceof Condition.Date
+                || (condition instanceof Condition.Rule rule
+                        && rule.conditions().stream().anyMatch(LocationOrigins::isAboutTime));
+    }
+
+    /// Without the built-in ones, which nobody can change.
+    private List<Cause> attributes(Condition condition, Node node) {
+        var found = new ArrayList<Cause>();
+        if (condition instanceof Condition.Rule rule) {
+            String scoring = rule.attributes().get("score-attribute");
+            if (scoring != null) found.add(attribute(node, scoring, "1"));
+            for (Condition part : rule.conditions()) found.addAll(attributes(part, node));
+        } else if (condition instanceof Condition.NodeAttribute(_, var test)) {
+            String name = test.getOrDefault("attribute", "#");
+            if (!name.startsWith("#") || name.startsWith(HEALTH))
+                found.add(attribute(node, name, test.getOrDefault("value", "1")));
+        }
+        return found;
+    }
+
+    private Cause attribute(Node node, String name, String named) {
+        var others = new LinkedHashSet<String>();
+        for (Node other : inventory.nodes()) other.attribute(name).ifPresent(others::add);
+        others.add(named);
+        LenientParser.integer(named).ifPresent(number -> others.add(Long.toString(number + 1)));
+        node.attribute(name).ifPresent(others::remove);
+        return new Reason.Attribute(node.name(), name, node.attribute(name), List.copyOf(others))
+                .end();
+    }
+}

@@ -1,0 +1,365 @@
+package io.systole.scheduler.explain;
+
+import io.systole.model.NodeName;
+import io.systole.model.Role;
+import io.systole.model.Score;
+import io.systole.model.Task;
+import io.systole.scheduler.constraint.Colocation;
+import io.systole.scheduler.inventory.Clone;
+import io.systole.scheduler.inventory.Group;
+import io.systole.scheduler.inventory.Node;
+import io.systole.scheduler.inventory.OnDrain;
+import io.systole.scheduler.inventory.Primitive;
+import io.systole.scheduler.inventory.Resource;
+import io.systole.scheduler.placement.Assignment;
+import io.systole.scheduler.placement.Holds;
+import io.systole.scheduler.placement.Utilization;
+import io.systole.scheduler.placement.UtilizationLine;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/// The part of a [CauseSearch] that reads scores: what keeps a resource from a node where placement did not put it.
+final class NodeObstacles {
+    private final CauseSearch search;
+    private final DecidedPlan decided;
+    private final Assignment assignment;
+    private final OwnCauses own;
+    private final LocationOrigins origins;
+
+    NodeObstacles(CauseSearch search, DecidedPlan decided) {
+        this.search = search;
+        this.decided = decided;
+        this.assignment = decided.assignment;
+        this.own = new OwnCauses(decided);
+        this.origins = new LocationOrigins(decided);
+    }
+
+    static boolean isPreference(Reason reason) {
+        return reason instanceof Reason.Outweighed
+                || reason instanceof Reason.Tied
+                || reason instanceof Reason.PlacedEarlier;
+    }
+
+    /// All that would have to go.
+    List<Cause> of(Primitive primitive, Node node) {
+        var found = new ArrayList<>(own.of(primitive));
+        if (decided.isLeftAlone(primitive) || primitive.isRemoved()) return found;
+        found.addAll(search.unfit(node));
+        if (assignment.holds().of(primitive).isPresent())
+            return found.isEmpty() ? search.kept(primitive) : found;
+        var bans = bans(primitive, node);
+        found.addAll(bans);
+        if (bans.stream().noneMatch(it -> it.reason() instanceof Reason.PartnerElsewhere))
+            compare(primitive, node, !found.isEmpty()).ifPresent(found::add);
+        if (found.isEmpty())
+            for (Colocation colocation : decided.index.primaries(primitive))
+                if (colocation.score().isMandatory())
+                    found.addAll(primary(primitive, node, colocation));
+        return found;
+    }
+
+    /// What keeps all copies away, or the first member of a group that isn't there.
+    List<Cause> of(NamedInstances named, Node node) {
+        var away = named.all().stream().filter(it -> !decided.isPlaced(it, node)).toList();
+        if (away.isEmpty()) return List.of();
+        if (!named.isMany()) return search.against(away.getFirst(), node);
+        var homeless =
+                away.stream()
+                        .filter(it -> !it.isRemoved() && assignment.node(it).isEmpty())
+                        .findFirst();
+        if (homeless.isPresent()) return search.against(homeless.get(), node);
+        var found = new ArrayList<>(search.unfit(node));
+        found.addAll(bans(named.collective(), node));
+        if (found.isEmpty())
+            found.add(new Reason.AllInstancesPlaced(named.name(), named.most()).end());
+        return found;
+    }
+
+    /// What made the score negative. On a node that can't run anything, what others say of it is no news.
+    List<Cause> bans(Resource resource, Node node) {
+        var scores = assignment.scores(resource);
+        if (!assignment.initialNodes(resource).contains(node))
+            return List.of(notThoughtOf(resource, node));
+        Score score = scores.of(node);
+        return ScorePart.of(scores, node).stream()
+                .filter(it ->
+                        score.isMinusInfinity()
+                                ? it.points().isMinusInfinity()
+                                : score.isNegative() && it.points().isNegative())
+                .flatMap(part -> bans(resource, node, part).stream())
+                .distinct()
+                .toList();
+    }
+
+    private List<Cause> bans(Resource resource, Node node, ScorePart part) {
+        String name = resource.plainName();
+        var banned = new Reason.Banned(name, node.name(), part);
+        boolean isFit = assignment.of(node).isUsable();
+        return switch (part.kind()) {
+            case LOCATION -> List.of(new Cause(banned, origins.of(part, node)));
+            case HISTORY -> List.of(new Cause(banned, failures(resource, node)));
+            case MIGRATION ->
+                    List.of(new Cause(banned, own.failedMigrations(resource, node::equals)));
+            case FAILURES -> tooManyFailures(part.by(), node);
+            case ROLE -> shallStop(resource, node);
+            case TICKET -> List.of(); // The same on all nodes, and among its own causes.
+            case SHUTDOWN_LOCK ->
+                    List.of(new Reason.LockedElsewhere(name, new NodeName(part.by())).end());
+            case NOT_NAMED -> List.of(new Reason.NotNamed(name, node.name()).end());
+            case CAPACITY ->
+                    List.of(new Reason.NoRoom(name, node.name(), shortages(resource, node)).end());
+            case COLOCATION, PARTNER -> isFit ? partners(resource, node, banned) : List.of();
+            case INSTANCE -> isFit ? instances(resource, node) : List.of();
+            case NOT_FOR_REMOTE_NODES, BUNDLE ->
+                    List.of(new Reason.NoNodeForIt(name, node.name(), node.isInsideBundle()).end());
+            case NODE, STICKINESS, KEPT, PROMOTION -> isFit ? List.of(banned.end()) : List.of();
+        };
+    }
+
+    private Cause notThoughtOf(Resource resource, Node node) {
+        if (node.isInsideBundle() || decided.inventory.options().symmetric())
+            return new Reason.NoNodeForIt(resource.plainName(), node.name(), node.isInsideBundle())
+                    .end();
+        var why = new ArrayList<>(origins.unmet(resource, node));
+        why.add(OwnCauses.option("symmetric-cluster", "false"));
+        return new Reason.NotNamed(resource.plainName(), node.name()).from(why);
+    }
+
+    /// Those on the node; else a failure elsewhere was so bad that it counts everywhere.
+    private List<Cause> failures(Resource resource, Node node) {
+        var there = own.failures(resource, node);
+        return there.isEmpty() ? own.failures(resource) : there;
+    }
+
+    private List<Cause> shallStop(Resource resource, Node node) {
+        if (resource.targetRole() == Role.STOPPED) return List.of();
+        boolean hasFailed = decided.situation.of(resource).requestedRole() == Role.STOPPED;
+        boolean stopsOnDrain = resource instanceof Primitive it && it.onDrain() == OnDrain.STOP;
+        List<Cause> why =
+                hasFailed
+                        ? failures(resource, node)
+                        : stopsOnDrain ? OwnCauses.setting(resource, "on-drain") : List.of();
+        return why.isEmpty() ? why : List.of(new Reason.Disabled(resource.plainName()).from(why));
+    }
+
+    private List<Cause> tooManyFailures(String id, Node node) {
+        if (!(decided.inventory.resource(id).orElse(null) instanceof Primitive failed))
+            return List.of();
+        var why = new ArrayList<>(own.failures(failed, node));
+        boolean startFailed =
+                why.stream()
+                        .anyMatch(it ->
+                                it.reason() instanceof Reason.Failure failure
+                                        && failure.operation().equals(Task.START));
+        if (startFailed && decided.inventory.options().startFailureIsFatal())
+            why.add(OwnCauses.option("start-failure-is-fatal", "true"));
+        int count = decided.situation.failCount(failed, node);
+        return List.of(
+                new Reason.TooManyFailures(
+                                failed.plainName(),
+                                node.name(),
+                                count,
+                                failed.options().migrationThreshold())
+                        .from(why));
+    }
+
+    private List<Reason.Shortage> shortages(Resource resource, Node node) {
+        var found = new ArrayList<Reason.Shortage>();
+        for (UtilizationLine line : assignment.utilizationLines())
+            if (line instanceof UtilizationLine.Remaining(var where, var free)
+                    && where == node
+                    && resource instanceof Primitive primitive)
+                Utilization.read(primitive.utilization())
+                        .byName()
+                        .forEach((what, need) ->
+                                found.add(new Reason.Shortage(what, need, free.of(what))));
+        return found.stream().filter(it -> it.free() < it.needed()).toList();
+    }
+
+    private List<Cause> instances(Resource instance, Node node) {
+        Resource whole =
+                instance.top() instanceof Clone ? instance.top() : instance.topIncludingBundle();
+        var copies = NamedInstances.of(whole);
+        int there = (int) copies.all().stream().filter(it -> decided.isPlaced(it, node)).count();
+        if (there > 0)
+            return List.of(new Reason.NodeIsFull(copies.name(), node.name(), there).end());
+        List<Cause> ofAll = whole == instance ? List.of() : bans(whole, node);
+        boolean areAllPlaced =
+                copies.all().stream().filter(it -> assignment.node(it).isPresent()).count()
+                        >= copies.most();
+        return ofAll.isEmpty() && areAllPlaced
+                ? List.of(new Reason.AllInstancesPlaced(copies.name(), copies.most()).end())
+                : ofAll;
+    }
+
+    // ---- Colocations.
+
+    private List<Cause> partners(Resource resource, Node node, Reason.Banned banned) {
+        String id = banned.by().by();
+        boolean isDependent = banned.by().kind() == ScorePart.Kind.COLOCATION;
+        var found = new ArrayList<Cause>();
+        boolean leadsBack = false;
+        for (Colocation colocation :
+                isDependent
+                        ? decided.index.primaries(resource)
+                        : decided.index.dependents(resource)) {
+            if (!colocation.id().equals(id)) continue;
+            if (search.isAsking(isDependent ? colocation.primary() : colocation.dependent(), node))
+                leadsBack = true;
+            else
+                found.addAll(
+                        isDependent
+                                ? primary(resource, node, colocation)
+                                : dependent(resource, node, colocation));
+        }
+        for (Holds.Ban ban : assignment.holds().bans())
+            if (ban.resource() == resource && ban.node() == node)
+                found.addAll(search.kept(ban.because()));
+        return found.isEmpty() && !leadsBack ? List.of(banned.end()) : found;
+    }
+
+    /// Empty if the colocation is met on the node.
+    List<Cause> primary(Resource resource, Node node, Colocation colocation) {
+        Resource partner = colocation.primary();
+        var role = Optional.of(colocation.primaryRole()).filter(it -> it.above(Role.STARTED));
+        var bond = ResourceLink.of(colocation);
+        boolean apart = colocation.score().isNegative();
+        var where = new LinkedHashSet<Node>();
+        var parts = partner.primitives();
+        boolean needsAll = partner instanceof Group && !apart && !parts.isEmpty();
+        for (Primitive part : needsAll ? List.of(parts.getLast()) : parts)
+            if (role.isEmpty() || role.get() == assignment.nextRole(part))
+                assignment.node(part).map(this::host).ifPresent(where::add);
+        if (apart != where.contains(node)) return List.of();
+        if (apart)
+            return List.of(
+                    new Reason.PartnerThere(
+                                    resource.plainName(), node.name(), partner.plainName(), bond)
+                            .end());
+        var unpromoted =
+                parts.stream()
+                        .filter(it ->
+                                it.top().options().promotable()
+                                        && assignment
+                                                .node(it)
+                                                .map(this::host)
+                                                .equals(Optional.of(node)))
+                        .findFirst();
+        return List.of(
+                new Reason.PartnerElsewhere(
+                                resource.plainName(),
+                                node.name(),
+                                partner.plainName(),
+                                bond,
+                                role,
+                                DecidedPlan.names(where))
+                        .from(
+                                unpromoted
+                                        .map(search::role)
+                                        .orElseGet(() -> of(NamedInstances.of(partner), node))));
+    }
+
+    /// What runs in a bundle counts as running where its container does.
+    private Node host(Node node) {
+        return node.launcher()
+                .filter(_ -> node.isInsideBundle())
+                .flatMap(assignment::node)
+                .orElse(node);
+    }
+
+    /// Empty unless the dependent has reasons of its own to keep away from the node.
+    List<Cause> dependent(Resource resource, Node node, Colocation colocation) {
+        Resource partner = colocation.dependent();
+        if (colocation.score().isNegative()) return List.of();
+        var why = new ArrayList<Cause>();
+        for (Primitive part : partner.primitives())
+            if (why.isEmpty() && !decided.isPlaced(part, node)) {
+                why.addAll(search.against(part, node));
+                why.removeIf(it -> isPreference(it.reason()));
+            }
+        var barred =
+                new Reason.PartnerBarred(
+                        resource.plainName(),
+                        node.name(),
+                        partner.plainName(),
+                        ResourceLink.of(colocation));
+        return why.isEmpty() ? why : List.of(new Cause(barred, why));
+    }
+
+    // ---- Preferences.
+
+    /// The node it went to, against this one; where this one is barred, as it would be without the bars.
+    private Optional<Cause> compare(Primitive primitive, Node node, boolean barred) {
+        var scores = assignment.scores(primitive);
+        Node other = assignment.node(primitive).orElse(node);
+        if (other == node || !scores.has(node)) return Optional.empty();
+        String name = primitive.plainName();
+        var pro =
+                ScorePart.of(scores, node).stream()
+                        .filter(it -> !it.points().isMinusInfinity())
+                        .toList();
+        Score here =
+                scores.of(node).isMinusInfinity()
+                        ? pro.stream().map(ScorePart::points).reduce(Score.ZERO, Score::plus)
+                        : scores.of(node);
+        Score there = scores.of(other);
+        if (here.compareTo(there) < 0) {
+            var contra = ScorePart.of(scores, other);
+            var why = new ArrayList<>(pull(primitive, contra, other));
+            why.addAll(
+                    origins.of(pro, node).stream()
+                            .filter(it ->
+                                    it.reason() instanceof Reason.Rule
+                                            || it.reason() instanceof Reason.Attribute)
+                            .toList());
+            return Optional.of(
+                    new Reason.Outweighed(name, node.name(), other.name(), here, there, pro, contra)
+                            .from(why));
+        }
+        if (barred || scores.of(node).isMinusInfinity()) return Optional.empty();
+        if (!here.equals(there))
+            return Optional.of(new Reason.PlacedEarlier(name, other.name()).end());
+        var by = tieBreak(primitive, other);
+        return Optional.of(new Reason.Tied(name, node.name(), other.name(), there, by).end());
+    }
+
+    /// Where the points for a node come from, also those that dependents have handed on.
+    List<Cause> pull(Resource resource, List<ScorePart> parts, Node node) {
+        var found = new ArrayList<>(origins.of(parts, node));
+        var handedOn =
+                parts.stream()
+                        .filter(it -> it.kind() == ScorePart.Kind.PARTNER)
+                        .map(ScorePart::by)
+                        .collect(Collectors.toSet());
+        if (handedOn.isEmpty() || resource.top() instanceof Clone) return found;
+        for (Colocation colocation : decided.index.dependents(resource)) {
+            if (!handedOn.contains(colocation.id())) continue;
+            for (Primitive partner : colocation.dependent().top().primitives())
+                for (ScorePart part : ScorePart.of(assignment.scores(partner), node))
+                    if (partner != resource
+                            && part.kind() == ScorePart.Kind.LOCATION
+                            && part.points().points() > 0)
+                        found.add(
+                                new Reason.Stays(
+                                                partner.plainName(),
+                                                node.name(),
+                                                List.of(part),
+                                                true)
+                                        .from(origins.of(part, node)));
+        }
+        return found;
+    }
+
+    private Reason.TieBreak tieBreak(Primitive primitive, Node other) {
+        if (decided.situation.currentNode(primitive).equals(Optional.of(other)))
+            return Reason.TieBreak.STAYS;
+        return switch (decided.inventory.options().placement()) {
+            case MINIMAL -> Reason.TieBreak.NAME;
+            case BALANCED -> Reason.TieBreak.ROOM_LOAD_NAME;
+            case DEFAULT, UTILIZATION -> Reason.TieBreak.LOAD_NAME;
+        };
+    }
+}

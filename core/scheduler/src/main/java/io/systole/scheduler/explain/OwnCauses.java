@@ -1,0 +1,278 @@
+package io.systole.scheduler.explain;
+
+import io.systole.model.ExecutionStatus;
+import io.systole.model.ExitCode;
+import io.systole.model.Role;
+import io.systole.model.Task;
+import io.systole.model.TaskName;
+import io.systole.scheduler.explain.Reason.NodeState;
+import io.systole.scheduler.inventory.ClusterOptions;
+import io.systole.scheduler.inventory.Inventory;
+import io.systole.scheduler.inventory.Node;
+import io.systole.scheduler.inventory.Primitive;
+import io.systole.scheduler.inventory.Resource;
+import io.systole.scheduler.outage.ConstraintIndex;
+import io.systole.scheduler.placement.Assignment;
+import io.systole.scheduler.situation.FailedOperation;
+import io.systole.scheduler.situation.NodeCondition;
+import io.systole.scheduler.situation.Situation;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+
+/// The causes that lie in one resource or node: its settings, its failures, its state.
+final class OwnCauses {
+    private final Situation situation;
+    private final Inventory inventory;
+    private final Assignment assignment;
+    private final ConstraintIndex index;
+    private final UnaryOperator<String> withoutSecrets;
+
+    OwnCauses(DecidedPlan decided) {
+        this.situation = decided.situation;
+        this.inventory = decided.inventory;
+        this.assignment = decided.assignment;
+        this.index = decided.index;
+        this.withoutSecrets = decided::withoutSecrets;
+    }
+
+    /// What keeps it from every node, or the cluster from acting on it.
+    List<Cause> of(Primitive primitive) {
+        String name = primitive.plainName();
+        var activity = situation.of(primitive);
+        if (activity.isLocationUncertain()) return List.of(new Reason.InDoubt(name).end());
+        var found = new ArrayList<Cause>();
+        if (primitive.isRemoved()) found.add(new Reason.Removed(name).end());
+        if (activity.blocked()) found.add(new Reason.Blocked(name).from(blockade(primitive)));
+        if (!assignment.isManaged(primitive)) found.addAll(unmanaged(primitive));
+        if (inventory.options().stopAll()) found.add(new Reason.EverythingStopped().end());
+        if (primitive.targetRole() == Role.STOPPED)
+            found.add(new Reason.Disabled(name).from(setting(primitive, "target-role")));
+        found.addAll(tickets(primitive));
+        return found;
+    }
+
+    private List<Cause> blockade(Primitive primitive) {
+        var found = new ArrayList<>(trouble(primitive));
+        if (found.isEmpty())
+            primitive.topIncludingBundle().forEachPrimitive(other -> found.addAll(trouble(other)));
+        boolean stopFailed =
+                found.stream()
+                        .anyMatch(it ->
+                                it.reason() instanceof Reason.Failure failure
+                                        && failure.operation().equals(Task.STOP));
+        if (stopFailed && !inventory.options().fencingEnabled())
+            found.add(option("stonith-enabled", "false"));
+        return found;
+    }
+
+    /// Why the cluster leaves it alone, or its group or clone.
+    List<Cause> unmanaged(Primitive primitive) {
+        var options = inventory.options();
+        var why = new ArrayList<Cause>();
+        if (options.maintenanceMode()) why.add(option("maintenance-mode", "true"));
+        for (Node node : situation.of(primitive).active())
+            if (situation.of(node).maintenance())
+                why.add(unfit(node, NodeState.MAINTENANCE, List.of()));
+        Resource owner =
+                primitive.lineage().stream()
+                        .filter(it -> it.options().unmanaged())
+                        .findFirst()
+                        .orElse(primitive);
+        boolean maintenance = !why.isEmpty() || owner.metaIsTrue("maintenance");
+        String name = owner.metaIsTrue("maintenance") ? "maintenance" : "is-managed";
+        if (owner.metaIsTrue("maintenance") || !owner.metaIsTrue("is-managed"))
+            why.addAll(setting(owner, name));
+        if (owner != primitive)
+            primitive
+                    .meta(name)
+                    .ifPresent(value ->
+                            why.add(
+                                    new Reason.Leftover(
+                                                    primitive.baseId(), name, value, owner.baseId())
+                                            .end()));
+        if (primitive.isRemoved() && !options.stopRemoved())
+            why.add(option("stop-orphan-resources", "false"));
+        var found = new ArrayList<Cause>();
+        var node = situation.currentNode(primitive).map(Node::name);
+        if (!why.isEmpty())
+            found.add(new Reason.Unmanaged(primitive.plainName(), maintenance, node).from(why));
+        if (options.fencingEnabled() && !inventory.hasFenceDevice())
+            found.add(new Reason.NoFenceDevice().end());
+        return found;
+    }
+
+    /// Where a meta-attribute is set; empty if nowhere.
+    static List<Cause> setting(Resource resource, String name) {
+        var owner =
+                resource.lineage().stream()
+                        .filter(it -> sets(it, name))
+                        .findFirst()
+                        .map(Resource::baseId);
+        return resource.meta(name).stream()
+                .map(value -> new Reason.Setting(owner, name, value).end())
+                .toList();
+    }
+
+    private static boolean sets(Resource resource, String name) {
+        return resource.definition().attribute(name).isPresent()
+                || resource.definition().metaAttributes().stream()
+                        .flatMap(block -> block.pairs().stream())
+                        .anyMatch(pair -> pair.name().equals(name));
+    }
+
+    static Cause option(String name, String value) {
+        return new Reason.Option(name, value).end();
+    }
+
+    /// What has to be recovered.
+    List<Cause> trouble(Primitive primitive) {
+        var activity = situation.of(primitive);
+        var found = new ArrayList<Cause>();
+        if (activity.failed())
+            for (Node node : activity.active()) found.addAll(failures(primitive, node));
+        if (activity.failed() && found.isEmpty()) found.addAll(failures(primitive));
+        if (activity.active().size() > 1
+                && activity.partialMigration().isEmpty()
+                && activity.requiredNode().isEmpty())
+            found.add(
+                    new Reason.ActiveTwice(
+                                    primitive.plainName(), DecidedPlan.names(activity.active()))
+                            .end());
+        return found;
+    }
+
+    List<Cause> failures(Resource resource) {
+        return failures(failed -> concerns(failed.resource(), resource));
+    }
+
+    List<Cause> failures(Resource resource, Node node) {
+        return failures(failed -> failed.node() == node && concerns(failed.resource(), resource));
+    }
+
+    /// Anonymous instances share their failures, and a container has those of its contents.
+    private static boolean concerns(Primitive failed, Resource resource) {
+        return failed.lineage().contains(resource.uniqueOwner())
+                || failed.launcher().filter(resource::equals).isPresent();
+    }
+
+    private List<Cause> failures(Predicate<FailedOperation> wanted) {
+        return situation.failedOperations().stream().filter(wanted).map(this::failure).toList();
+    }
+
+    private Cause failure(FailedOperation failed) {
+        var entry = failed.entry();
+        String result =
+                ExecutionStatus.of(entry.status())
+                        .filter(it -> it != ExecutionStatus.DONE)
+                        .map(Object::toString)
+                        .orElse(ExitCode.text(entry.exitCode()))
+                        .toLowerCase(Locale.ROOT);
+        if (entry.exitCode() == ExitCode.NOT_INSTALLED)
+            result =
+                    "the agent "
+                            + failed.resource().agent()
+                            + ", or what it needs, is not installed";
+        if (entry.exitCode() == ExitCode.NOT_CONFIGURED)
+            result = "its parameters are wrong, which counts for all nodes";
+        var words = entry.attribute("exit-reason").filter(it -> !it.isBlank()).map(withoutSecrets);
+        return new Reason.Failure(
+                        failed.resource().plainName(),
+                        failed.node().name(),
+                        entry.isProbe() ? TaskName.of("probe") : entry.task(),
+                        result,
+                        words)
+                .end();
+    }
+
+    List<Cause> failedMigrations(Resource resource, Predicate<Node> target) {
+        var found = new ArrayList<Cause>();
+        for (var failed : situation.of(resource).failedTargets()) {
+            var until = Optional.of(failed.until()).filter(_ -> !failed.isOver());
+            if (target.test(failed.target()))
+                found.add(
+                        new Reason.MigrationFailed(
+                                        resource.plainName(),
+                                        failed.target().name(),
+                                        failed.failures(),
+                                        until)
+                                .from(
+                                        failures(it ->
+                                                it.resource() == resource
+                                                        && failed.target()
+                                                                .name()
+                                                                .isSame(
+                                                                        it.entry()
+                                                                                .attribute(
+                                                                                        "migrate_target",
+                                                                                        "")))));
+        }
+        return found;
+    }
+
+    private List<Cause> tickets(Primitive primitive) {
+        return index.all().ticketEffects().stream()
+                .filter(effect -> effect.resource() == primitive)
+                .map(effect -> ticket(primitive, effect.ticket()))
+                .toList();
+    }
+
+    Cause ticket(Resource resource, String ticket) {
+        var state = situation.tickets().get(ticket);
+        return new Reason.TicketMissing(
+                        resource.plainName(), ticket, state != null && state.isGranted())
+                .end();
+    }
+
+    /// Empty if there is a quorum, or none is needed.
+    List<Cause> quorum() {
+        var policy = inventory.options().noQuorum();
+        if (situation.quorate() || policy == ClusterOptions.NoQuorum.IGNORE) return List.of();
+        var missing =
+                inventory.nodes().stream()
+                        .filter(node -> node.isClusterNode() && !situation.of(node).online())
+                        .toList();
+        return List.of(
+                new Reason.NoQuorum(
+                                DecidedPlan.names(missing), policy.name().toLowerCase(Locale.ROOT))
+                        .end());
+    }
+
+    /// Why the node can't run anything; empty if it can.
+    List<Cause> unfit(Node node, List<Cause> known) {
+        var condition = assignment.of(node);
+        if (condition.isUsable()) return List.of();
+        var why = new ArrayList<>(known);
+        if (condition.online() && (condition.unclean() || condition.standbyOnFail()))
+            for (Primitive there : situation.runningOn(node)) {
+                why.addAll(trouble(there));
+                why.addAll(tickets(there));
+            }
+        if (condition.standbyOnFail() && why.isEmpty())
+            why.addAll(failures(failed -> failed.node() == node));
+        if (condition.unclean() && !situation.canFence(node)) why.addAll(quorum());
+        return List.of(unfit(node, state(condition), why));
+    }
+
+    private Cause unfit(Node node, NodeState state, List<Cause> why) {
+        var condition = assignment.of(node);
+        var detail =
+                condition
+                        .fencing()
+                        .filter(_ -> state == NodeState.UNCLEAN)
+                        .map(NodeCondition.FencingDemand::reason);
+        return new Reason.NodeUnfit(node.name(), state, detail, condition.online()).from(why);
+    }
+
+    private static NodeState state(NodeCondition condition) {
+        if (condition.unclean()) return NodeState.UNCLEAN;
+        if (condition.pending()) return NodeState.JOINING;
+        if (!condition.online()) return NodeState.OFFLINE;
+        if (condition.shuttingDown()) return NodeState.SHUTTING_DOWN;
+        if (condition.standbyOnFail()) return NodeState.STANDBY_AFTER_FAILURE;
+        return condition.standby() ? NodeState.STANDBY : NodeState.MAINTENANCE;
+    }
+}

@@ -1,0 +1,260 @@
+package io.systole.scheduler.explain;
+
+import io.systole.cib.config.RequestedLocation;
+import io.systole.model.NodeName;
+import io.systole.model.Role;
+import io.systole.model.Score;
+import io.systole.model.TaskName;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/// One fact that explains a decision. The names of the records and of their components are those of the JSON form.
+///
+/// A new reason is a record here, and a line where [CauseSearch] or one of its parts finds it. The compiler then asks for its
+/// sentence and for its remedies.
+public sealed interface Reason {
+    /// Without its full stop.
+    default String sentence() {
+        return ReasonText.of(this);
+    }
+
+    /// As a cause that has these causes.
+    default Cause from(List<Cause> causes) {
+        return new Cause(this, causes);
+    }
+
+    /// As a cause that has none.
+    default Cause end() {
+        return from(List.of());
+    }
+
+    // ---- The node.
+
+    /// @param detail why it must be fenced, in Pacemaker's words
+    record NodeUnfit(NodeName node, NodeState state, Optional<String> detail, boolean answers)
+            implements Reason {}
+
+    record Banned(String resource, NodeName node, ScorePart by) implements Reason {}
+
+    /// It may only run where a location names the node, and none names this one.
+    record NotNamed(String resource, NodeName node) implements Reason {}
+
+    record NoNodeForIt(String resource, NodeName node, boolean insideBundle) implements Reason {}
+
+    record TooManyFailures(String resource, NodeName node, int failCount, int migrationThreshold)
+            implements Reason {}
+
+    /// @param shortages empty: it alone would find room, but not with all that must be with it
+    record NoRoom(String resource, NodeName node, List<Shortage> shortages) implements Reason {}
+
+    // ---- Other resources.
+
+    /// @param partnerNodes where the partner is going to be, in that role
+    record PartnerElsewhere(
+            String resource,
+            NodeName node,
+            String partner,
+            ResourceLink bond,
+            Optional<Role> role,
+            List<NodeName> partnerNodes)
+            implements Reason {}
+
+    record PartnerThere(String resource, NodeName node, String partner, ResourceLink bond)
+            implements Reason {}
+
+    /// What must run with it could not run there.
+    record PartnerBarred(String resource, NodeName node, String partner, ResourceLink bond)
+            implements Reason {}
+
+    record AllInstancesPlaced(String resource, int most) implements Reason {}
+
+    record NodeIsFull(String resource, NodeName node, int most) implements Reason {}
+
+    /// What happens to the partner, or can't, passes on to the resource.
+    record Follows(String resource, Tie tie, Optional<ResourceLink> bond, Outcome partnerOutcome)
+            implements Reason {}
+
+    record NotInterleaved(String resource, String partner) implements Reason {}
+
+    /// One link of a chain of resources that wait without end.
+    record WaitsInVain(String resource, String partner, Optional<ResourceLink> bond)
+            implements Reason {}
+
+    /// The controller asks for the next plan only when all running operations have ended.
+    record WaitsForOperation(String resource, String partner, TaskName operation, NodeName node)
+            implements Reason {}
+
+    record WaitsForFencing(String resource, NodeName node) implements Reason {}
+
+    // ---- The resource itself, on whatever node.
+
+    record ShallRun(String resource) implements Reason {}
+
+    record Starting(String resource) implements Reason {}
+
+    /// It must not run while its node is unfenced, or can't before.
+    record Unfencing(String resource) implements Reason {}
+
+    record Removed(String resource) implements Reason {}
+
+    record Disabled(String resource) implements Reason {}
+
+    record Unmanaged(String resource, boolean maintenance, Optional<NodeName> otherNode)
+            implements Reason {}
+
+    record Blocked(String resource) implements Reason {}
+
+    record InDoubt(String resource) implements Reason {}
+
+    record ActiveTwice(String resource, List<NodeName> nodes) implements Reason {}
+
+    record DefinitionChanged(String resource) implements Reason {}
+
+    /// @param unset only `allow-migrate` is missing
+    record NotLive(String resource, String detail, boolean unset) implements Reason {}
+
+    /// It is held on a node, or sent there, lest something be interrupted.
+    record Kept(String resource, NodeName otherNode, List<String> because) implements Reason {}
+
+    /// What a hold prevents.
+    record Spared(Outcome partnerOutcome) implements Reason {}
+
+    /// Its `on-drain` allows a stop and a start.
+    record MayRelocate(String resource) implements Reason {}
+
+    record TicketMissing(String resource, String ticket, boolean standby) implements Reason {}
+
+    record LockedElsewhere(String resource, NodeName otherNode) implements Reason {}
+
+    record EverythingStopped() implements Reason {}
+
+    record NoFenceDevice() implements Reason {}
+
+    /// @param nodes those that are missing
+    record NoQuorum(List<NodeName> nodes, String value) implements Reason {}
+
+    // ---- Preferences.
+
+    /// @param score on the node, bans put aside
+    record Outweighed(
+            String resource,
+            NodeName node,
+            NodeName otherNode,
+            Score score,
+            Score otherScore,
+            List<ScorePart> contributions,
+            List<ScorePart> otherContributions)
+            implements Reason {}
+
+    record Tied(String resource, NodeName node, NodeName otherNode, Score score, TieBreak decidedBy)
+            implements Reason {}
+
+    /// The scores alone don't tell: it was placed while others, since changed, were in force.
+    record PlacedEarlier(String resource, NodeName otherNode) implements Reason {}
+
+    /// It has its place there, but can't go there, or stay.
+    record Prevented(String resource, NodeName node, List<String> because) implements Reason {}
+
+    /// @param contributions what in the configuration speaks for the node
+    record Stays(String resource, NodeName node, List<ScorePart> contributions, boolean hasChoice)
+            implements Reason {}
+
+    // ---- Promotion.
+
+    /// A location for the promoted role.
+    record PromotionLocation(String resource, NodeName node, ScorePart by) implements Reason {}
+
+    /// @param name of the node attribute
+    record PromotionScore(String resource, NodeName node, String name, Optional<Score> score)
+            implements Reason {}
+
+    record Outranked(
+            String resource,
+            NodeName node,
+            NodeName otherNode,
+            Score score,
+            Score otherScore,
+            int most)
+            implements Reason {}
+
+    /// A live migration needs the partner promoted on two nodes at once.
+    record PromotedOnce(String resource, String partner, ResourceLink bond) implements Reason {}
+
+    // ---- Where causes end.
+
+    /// @param resource whose meta-attribute it is; none for the defaults of all resources
+    record Setting(Optional<String> resource, String name, String value) implements Reason {}
+
+    /// A setting of a member that contradicts that of its group or clone.
+    record Leftover(String resource, String name, String value, String partner) implements Reason {}
+
+    record Option(String name, String value) implements Reason {}
+
+    /// @param value the result
+    /// @param detail the agent's own words
+    record Failure(
+            String resource,
+            NodeName node,
+            TaskName operation,
+            String value,
+            Optional<String> detail)
+            implements Reason {}
+
+    /// @param until when the target may be tried again; none if it may be now
+    record MigrationFailed(String resource, NodeName node, int failCount, Optional<Instant> until)
+            implements Reason {}
+
+    /// A constraint that a command made.
+    record Requested(String resource, RequestedLocation request, Optional<String> detail)
+            implements Reason {}
+
+    /// The reason that an operator gave for the latest request about the resource.
+    record Note(String resource, String detail) implements Reason {}
+
+    /// A constraint that DRBD's fence handler made.
+    record DrbdFence(String constraint, NodeName node) implements Reason {}
+
+    /// @param value the rule as pcs and crmsh write it
+    /// @param until when time alone may change its result
+    record Rule(
+            String constraint,
+            NodeName node,
+            boolean applies,
+            String value,
+            Optional<Instant> until)
+            implements Reason {}
+
+    /// @param otherValues those of other nodes, and those that the rule names
+    record Attribute(NodeName node, String name, Optional<String> value, List<String> otherValues)
+            implements Reason {}
+
+    enum NodeState {
+        UNCLEAN,
+        OFFLINE,
+        JOINING,
+        SHUTTING_DOWN,
+        STANDBY_AFTER_FAILURE,
+        STANDBY,
+        MAINTENANCE
+    }
+
+    record Shortage(String what, int needed, int free) {}
+
+    /// How a resource stands to its partner.
+    enum Tie {
+        AFTER,
+        AFTER_AND_WITH,
+        BEFORE,
+        WITH,
+        OTHER
+    }
+
+    /// What decides between nodes with equal scores.
+    enum TieBreak {
+        STAYS,
+        ROOM_LOAD_NAME,
+        LOAD_NAME,
+        NAME
+    }
+}

@@ -1,0 +1,272 @@
+package io.systole.scheduler.explain;
+
+import static java.util.stream.Collectors.joining;
+
+import io.systole.model.NodeName;
+import io.systole.model.Score;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/// Reasons as sentences, without their full stop.
+final class ReasonText {
+    private ReasonText() {}
+
+    static String of(Reason reason) {
+        return switch (reason) {
+            case Reason.NodeUnfit it ->
+                    it.node() + state(it) + it.detail().map(": "::concat).orElse("");
+            case Reason.Banned(var name, var node, var by) ->
+                    by.kind() == ScorePart.Kind.HISTORY
+                            ? "%s may not run on %s until it is cleaned up".formatted(name, node)
+                            : "%s may not run on %s: %s".formatted(name, node, by.tell());
+            case Reason.NotNamed(var name, var node) ->
+                    "%s may only run where a location constraint names the node, and none names %s"
+                            .formatted(name, node);
+            case Reason.NoNodeForIt(var name, var node, var isInside) ->
+                    isInside
+                            ? node
+                                    + " is inside a bundle, and only what the bundle holds runs there"
+                            : "%s is not the kind of node on which %s can run"
+                                    .formatted(node, name);
+            case Reason.TooManyFailures(var name, var node, var count, var most) ->
+                    "%s has failed too often on %s (fail count %s, migration-threshold %s)"
+                            .formatted(name, node, Score.of(count), Score.of(most));
+            case Reason.NoRoom it -> it.node() + " has no room for " + it.resource() + needs(it);
+            case Reason.PartnerElsewhere it -> elsewhere(it);
+            case Reason.PartnerThere(var name, var node, var partner, var bond) ->
+                    "%s must not run where %s does (%s), and that has %s"
+                            .formatted(name, partner, bond.tell(), node);
+            case Reason.PartnerBarred(var name, var node, var partner, var bond) ->
+                    "%s must run with %s (%s), and can't run on %s"
+                            .formatted(partner, name, bond.tell(), node);
+            case Reason.AllInstancesPlaced(var name, var most) ->
+                    "all instances of %s have their places elsewhere: there may be %d"
+                            .formatted(name, most);
+            case Reason.NodeIsFull(var name, var node, var most) ->
+                    "%s has as many instances of %s as it may have: %d".formatted(node, name, most);
+            case Reason.Follows(var name, var tie, var bond, var other) ->
+                    name + tie(tie) + other.name() + bracket(bond) + ", and " + other.clause();
+            case Reason.NotInterleaved(var name, var partner) ->
+                    "each instance of %s depends on all instances of %s, for %1$s lacks interleave=true"
+                            .formatted(name, partner);
+            case Reason.WaitsInVain(var name, var partner, var bond) ->
+                    name + " waits for " + partner + bracket(bond);
+            case Reason.WaitsForOperation(var name, var partner, var task, var node) ->
+                    "%s waits for the %s of %s on %s: Pacemaker takes up a new plan only when what it has begun is over"
+                            .formatted(
+                                    name, task.isMigration() ? "migration" : task, partner, node);
+            case Reason.WaitsForFencing it ->
+                    it.resource() + " waits until " + it.node() + " is fenced";
+            case Reason.ShallRun(var name) -> name + " shall run, and nothing stands in the way";
+            case Reason.Starting(var name) -> "the start of " + name + " has not finished";
+            case Reason.Unfencing(var name) ->
+                    name
+                            + " requires unfencing, and its node has to be unfenced: a fence device is new there, or has changed";
+            case Reason.Removed(var name) ->
+                    name + " was removed from the configuration, or is one instance too many";
+            case Reason.Disabled(var name) -> name + " shall not run";
+            case Reason.Unmanaged(var name, var maintenance, var node) ->
+                    name
+                            + (maintenance ? " is in maintenance" : " is unmanaged")
+                            + node.map(it -> ", and is left on " + it)
+                                    .orElse(", and is left alone");
+            case Reason.Blocked(var name) ->
+                    name
+                            + " is blocked: it may still be active, so nothing is done to it until it is cleaned up";
+            case Reason.InDoubt(var name) ->
+                    "a migration of %s has failed, and where it runs is still being found out"
+                            .formatted(name);
+            case Reason.ActiveTwice it ->
+                    it.resource() + " is active in more than one place: " + list(it.nodes());
+            case Reason.DefinitionChanged(var name) -> "the definition of " + name + " was changed";
+            case Reason.NotLive it -> it.resource() + " can't migrate live: " + it.detail();
+            case Reason.Kept(var name, var node, var because) ->
+                    "%s is kept on %s: %s".formatted(name, node, String.join("; ", because));
+            case Reason.Spared(var other) -> "otherwise " + other.clause();
+            case Reason.MayRelocate(var name) ->
+                    name + " may be stopped and started: on-drain=relocate applies to it";
+            case Reason.TicketMissing(var name, var ticket, var standby) ->
+                    "%s needs the ticket '%s', which is %s"
+                            .formatted(name, ticket, standby ? "on standby" : "not granted");
+            case Reason.LockedElsewhere(var name, var node) ->
+                    "%s waits for %s, with which it was shut down (shutdown-lock)"
+                            .formatted(name, node);
+            case Reason.EverythingStopped() -> "stop-all-resources is set";
+            case Reason.NoFenceDevice() ->
+                    "fencing is enabled, and there is no fence device: nothing can be managed";
+            case Reason.NoQuorum(var nodes, var policy) ->
+                    "the cluster has no quorum%s (no-quorum-policy=%s)"
+                            .formatted(nodes.isEmpty() ? "" : " without " + list(nodes), policy);
+            case Reason.Outweighed it -> outweighed(it);
+            case Reason.Tied(var name, var node, var other, var score, var by) ->
+                    "%s is as good for %s as %s (score %s), and %s"
+                            .formatted(other, name, node, score, tieBreak(by));
+            case Reason.PlacedEarlier(var name, var node) ->
+                    "%s got its place on %s before those that decided the final scores got theirs"
+                            .formatted(name, node);
+            case Reason.Prevented it ->
+                    it.resource() + " has its place on " + it.node() + ", but can't run there";
+            case Reason.Stays it -> stays(it);
+            case Reason.PromotionLocation(var name, var node, var by) ->
+                    "%s %s be promoted on %s: %s"
+                            .formatted(
+                                    name,
+                                    by.points().isNegative() ? "shall not" : "shall",
+                                    node,
+                                    by.tell());
+            case Reason.PromotionScore(var name, var node, var attribute, var score) ->
+                    "the agent of %s has set %s on %s (the node attribute %s)"
+                            .formatted(
+                                    name,
+                                    score.map(it -> "the promotion score " + it)
+                                            .orElse("no promotion score"),
+                                    node,
+                                    attribute);
+            case Reason.Outranked(var name, var node, var other, var score, var better, var most) ->
+                    "%s is promoted on %s (%s points in all) rather than on %s (%s), and promoted-max is %d"
+                            .formatted(name, other, better, node, score, most);
+            case Reason.PromotedOnce(var name, var partner, var bond) ->
+                    "a live migration of %s needs %s promoted on both hosts (%s), and only one instance may be promoted (promoted-max=1)"
+                            .formatted(name, partner, bond.tell());
+            case Reason.Setting(var owner, var name, var value) ->
+                    name
+                            + "="
+                            + value
+                            + owner.map(" is set on "::concat)
+                                    .orElse(" is the default of all resources");
+            case Reason.Leftover(var owner, var name, var value, var parent) ->
+                    "%s has %s=%s of its own, probably left over; but once stopped, it could not start while %s is left alone"
+                            .formatted(owner, name, value, parent);
+            case Reason.Option(var name, var value) -> "the cluster has " + name + "=" + value;
+            case Reason.Failure(var name, var node, var task, var result, var words) ->
+                    "the %s of %s on %s failed: %s".formatted(task, name, node, result)
+                            + words.map(it -> " (\"" + it + "\")").orElse("");
+            case Reason.MigrationFailed(var name, var node, var count, var until) ->
+                    "the migration of %s to %s has failed %s"
+                                    .formatted(name, node, count == 1 ? "once" : count + " times")
+                            + until.map(it -> "; the next attempt may be made at " + it).orElse("");
+            case Reason.Requested it -> requested(it);
+            case Reason.Note(var name, var text) ->
+                    "the latest request for " + name + " had the reason: " + text;
+            case Reason.DrbdFence(var id, var node) ->
+                    "DRBD's fence handler set '%s' when replication broke, and removes it after a resync: the data on %s may be old"
+                            .formatted(id, node);
+            case Reason.Rule(var id, var node, var applies, var rule, var until) ->
+                    "the rule of '%s' (%s) %s to %s"
+                                    .formatted(
+                                            id, rule, applies ? "applies" : "does not apply", node)
+                            + until.map(it -> " until " + it).orElse("");
+            case Reason.Attribute(var node, var name, var value, _) ->
+                    "the attribute %s of %s is %s".formatted(name, node, value.orElse("not set"));
+        };
+    }
+
+    private static String state(Reason.NodeUnfit unfit) {
+        return switch (unfit.state()) {
+            case UNCLEAN -> unfit.answers() ? " must be fenced" : " is lost";
+            case OFFLINE -> " is offline";
+            case JOINING -> " has not joined the cluster yet";
+            case SHUTTING_DOWN -> " is shutting down";
+            case STANDBY_AFTER_FAILURE -> " is on standby because of a failure there";
+            case STANDBY -> " is on standby";
+            case MAINTENANCE -> " is in maintenance";
+        };
+    }
+
+    private static String needs(Reason.NoRoom room) {
+        if (room.shortages().isEmpty()) return " and all that must run with it";
+        return room.shortages().stream()
+                .map(it ->
+                        "%d of %s, and %d %s free"
+                                .formatted(
+                                        it.needed(),
+                                        it.what(),
+                                        it.free(),
+                                        it.free() == 1 ? "is" : "are"))
+                .collect(joining("; ", ": it needs ", ""));
+    }
+
+    private static String elsewhere(Reason.PartnerElsewhere it) {
+        String role =
+                it.role()
+                        .map(wanted -> wanted.toString().toLowerCase(Locale.ROOT) + " ")
+                        .orElse("");
+        String partner = role.isEmpty() ? it.partner() : "the " + role + it.partner();
+        String where = it.partnerNodes().isEmpty() ? "nowhere" : "on " + list(it.partnerNodes());
+        return "%s must run with %s (%s), which is %s"
+                .formatted(it.resource(), partner, it.bond().tell(), role + where);
+    }
+
+    private static String tie(Reason.Tie tie) {
+        return switch (tie) {
+            case AFTER, AFTER_AND_WITH -> " is ordered after ";
+            case BEFORE -> " is ordered before ";
+            case WITH -> " is colocated with ";
+            case OTHER -> " depends on ";
+        };
+    }
+
+    private static String outweighed(Reason.Outweighed it) {
+        var sums = new ArrayList<String>();
+        if (!it.otherContributions().isEmpty())
+            sums.add(sum(it.otherNode(), it.otherContributions()));
+        if (!it.contributions().isEmpty()) sums.add(sum(it.node(), it.contributions()));
+        return "%s prefers %s (score %s) to %s (score %s)"
+                        .formatted(
+                                it.resource(),
+                                it.otherNode(),
+                                it.otherScore(),
+                                it.node(),
+                                it.score())
+                + (sums.isEmpty() ? "" : ": " + String.join("; ", sums));
+    }
+
+    private static String sum(NodeName node, List<ScorePart> parts) {
+        return node + " has " + parts.stream().map(ScorePart::tell).collect(joining(", "));
+    }
+
+    private static String tieBreak(Reason.TieBreak by) {
+        return switch (by) {
+            case STAYS -> "it is there already";
+            case ROOM_LOAD_NAME -> "had more room or fewer resources, or comes first by name";
+            case LOAD_NAME -> "had fewer resources, or comes first by name";
+            case NAME -> "comes first by name";
+        };
+    }
+
+    private static String stays(Reason.Stays it) {
+        var wanted = it.contributions().stream().map(ScorePart::name).distinct().toList();
+        if (!wanted.isEmpty()) return it.node() + " is preferred: " + list(wanted);
+        return it.hasChoice()
+                ? "it runs there already, and nothing speaks for another host"
+                : "no other host can run it";
+    }
+
+    private static String requested(Reason.Requested it) {
+        var request = it.request();
+        String note = it.detail().map(text -> " (" + text + ")").orElse("");
+        String end =
+                request.until()
+                        .map(time -> " until " + time + note)
+                        .orElse(
+                                note
+                                        + ", without an end: a move, ban or pin has left '"
+                                        + request.id()
+                                        + "' behind");
+        return switch (request.kind()) {
+            case PIN -> it.resource() + " is pinned to " + request.node() + end;
+            case AVOID -> it.resource() + " is banned from " + request.node() + end;
+            case MOVE -> it.resource() + " was asked to move to " + request.node() + note;
+        };
+    }
+
+    private static String bracket(Optional<ResourceLink> bond) {
+        return bond.map(it -> " (" + it.tell() + ")").orElse("");
+    }
+
+    static String list(List<?> names) {
+        return names.stream().map(Object::toString).collect(joining(", "));
+    }
+}

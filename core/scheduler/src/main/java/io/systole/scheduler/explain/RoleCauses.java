@@ -1,0 +1,151 @@
+package io.systole.scheduler.explain;
+
+import io.systole.model.Role;
+import io.systole.model.Score;
+import io.systole.scheduler.constraint.Colocation;
+import io.systole.scheduler.constraint.Location;
+import io.systole.scheduler.inventory.Clone;
+import io.systole.scheduler.inventory.Group;
+import io.systole.scheduler.inventory.Node;
+import io.systole.scheduler.inventory.Primitive;
+import io.systole.scheduler.inventory.Resource;
+import io.systole.scheduler.placement.Assignment;
+import io.systole.scheduler.placement.ScoreLine;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/// The part of a [CauseSearch] that tells why an instance is promoted on its node, or isn't.
+final class RoleCauses {
+    private final CauseSearch search;
+    private final DecidedPlan decided;
+    private final Assignment assignment;
+    private final OwnCauses own;
+
+    RoleCauses(CauseSearch search, DecidedPlan decided) {
+        this.search = search;
+        this.decided = decided;
+        this.assignment = decided.assignment;
+        this.own = new OwnCauses(decided);
+    }
+
+    List<Cause> of(Primitive instance, Clone clone, Node node) {
+        if (decided.isLeftAlone(instance)) return own.of(instance);
+        if (assignment.nextRole(instance) == Role.PROMOTED) return scores(instance, node);
+        if (instance.targetRole() == Role.UNPROMOTED)
+            return OwnCauses.setting(instance, "target-role");
+        if (clone.copies().promotedMax() == 0)
+            return List.of(
+                    new Reason.Setting(Optional.of(clone.configuredId()), "promoted-max", "0")
+                            .end());
+        var found = new ArrayList<>(own.quorum());
+        found.addAll(search.unfit(node));
+        found.addAll(own.trouble(instance));
+        decided.index
+                .all()
+                .missingPromotionTicket(clone)
+                .ifPresent(ticket -> found.add(own.ticket(clone, ticket)));
+        var obstacles = new NodeObstacles(search, decided);
+        for (Colocation colocation : decided.index.primaries(instance))
+            if (colocation.dependentRole() == Role.PROMOTED
+                    && colocation.score().isMandatory()
+                    && !search.isAsking(colocation.primary(), node))
+                found.addAll(obstacles.primary(clone, node, colocation));
+        if (rank(instance).isNegative()) {
+            scores(instance, node).stream()
+                    .filter(it -> speaksAgainst(it.reason()))
+                    .forEach(found::add);
+            if (found.isEmpty()) found.addAll(obstacles.bans(clone, node));
+            if (found.stream().anyMatch(it -> it.reason() instanceof Reason.PromotionLocation)
+                    && assignment.nextRole(clone) != Role.PROMOTED)
+                for (Node other : decided.nodesFor(instance)) found.addAll(search.unfit(other));
+        }
+        if (!found.isEmpty()) return found;
+        var rival =
+                clone.primitives().stream()
+                        .filter(it ->
+                                assignment.nextRole(it) == Role.PROMOTED
+                                        && assignment.node(it).isPresent())
+                        .findFirst();
+        return rival.map(it -> List.of(outranked(instance, clone, node, it)))
+                .orElseGet(() -> scores(instance, node));
+    }
+
+    private static boolean speaksAgainst(Reason reason) {
+        return reason instanceof Reason.PromotionScore it
+                ? it.score().map(Score::isNegative).orElse(true)
+                : reason instanceof Reason.PromotionLocation location
+                        && location.by().points().isNegative();
+    }
+
+    private Cause outranked(Primitive instance, Clone clone, Node node, Primitive rival) {
+        Node other = assignment.node(rival).orElseThrow();
+        var why = new ArrayList<>(search.kept(rival));
+        why.addAll(scores(rival, other));
+        why.addAll(scores(instance, node));
+        var wanted =
+                ScorePart.of(assignment.scores(clone), other).stream()
+                        .filter(it -> it.isConstraint() && it.points().points() > 0)
+                        .toList();
+        if (!wanted.isEmpty())
+            why.add(
+                    new Reason.Stays(clone.baseId(), other.name(), wanted, true)
+                            .from(new LocationOrigins(decided).of(wanted, other)));
+        return new Reason.Outranked(
+                        clone.configuredId(),
+                        node.name(),
+                        other.name(),
+                        rank(instance),
+                        rank(rival),
+                        clone.copies().promotedMax())
+                .from(why);
+    }
+
+    /// What the agent and the locations for the role say.
+    private List<Cause> scores(Primitive instance, Node node) {
+        var found = new ArrayList<Cause>();
+        Resource whole = instance.parent().orElse(null) instanceof Group group ? group : instance;
+        var told =
+                whole.primitives().stream()
+                        .map(it -> score(it, node))
+                        .filter(it -> it.score().isPresent())
+                        .toList();
+        for (var score : told.isEmpty() ? List.of(score(instance, node)) : told)
+            found.add(score.end());
+        for (Location location : decided.index.locations(instance))
+            for (Location.Wish wish : location.wishes()) {
+                if (location.role() != Role.PROMOTED || wish.node() != node) continue;
+                var part = new ScorePart(ScorePart.Kind.LOCATION, location.id(), wish.score());
+                found.add(
+                        new Reason.PromotionLocation(
+                                        instance.top().configuredId(), node.name(), part)
+                                .from(new LocationOrigins(decided).of(part, node)));
+            }
+        return found;
+    }
+
+    private Reason.PromotionScore score(Primitive instance, Node node) {
+        boolean isOfHost =
+                instance.meta("container-attribute-target")
+                        .filter("host"::equalsIgnoreCase)
+                        .isPresent();
+        Node where = node.launcher().filter(_ -> isOfHost).flatMap(assignment::node).orElse(node);
+        String numbered =
+                "master-" + decided.situation.of(instance).historyId().orElse(instance.id());
+        String name =
+                where.attribute(numbered).isPresent() ? numbered : "master-" + instance.plainName();
+        return new Reason.PromotionScore(
+                instance.plainName(),
+                where.name(),
+                name,
+                where.attribute(name).flatMap(Score::parse));
+    }
+
+    /// The sum by which the instances were sorted.
+    private Score rank(Primitive instance) {
+        for (ScoreLine line : assignment.scoreLines().reversed())
+            if (line instanceof ScoreLine.Promotion it
+                    && instance.lineage().contains(it.instance())) return it.score();
+        return Score.ZERO;
+    }
+}

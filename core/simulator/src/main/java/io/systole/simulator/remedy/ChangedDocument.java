@@ -1,0 +1,187 @@
+package io.systole.simulator.remedy;
+
+import io.systole.cib.config.RequestedLocation;
+import io.systole.cib.document.Edit;
+import io.systole.cib.document.Element;
+import io.systole.cib.status.HistoryEntry;
+import io.systole.model.ExitCode;
+import io.systole.model.NodeName;
+import io.systole.model.Role;
+import io.systole.model.Score;
+import java.util.Comparator;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+
+/// Applies a [Change] to a document, as its commands would.
+final class ChangedDocument {
+    private ChangedDocument() {}
+
+    static Element of(Element root, Change change) {
+        return switch (change) {
+            case Change.Meta(var resource, var name, var value) ->
+                    within(
+                            root,
+                            "resources",
+                            it -> it.id().equals(resource),
+                            it -> pair(it, "meta_attributes", name, value));
+            case Change.ResourceDefault(var name, var value) ->
+                    section(root, "rsc_defaults", it -> pair(it, "meta_attributes", name, value));
+            case Change.Option(var name, var value) ->
+                    section(
+                            root,
+                            "crm_config",
+                            it -> pair(it, "cluster_property_set", name, value));
+            case Change.WithoutConstraints(var ids) ->
+                    section(
+                            root,
+                            "constraints",
+                            all -> Edit.without(all, it -> ids.contains(it.id())));
+            case Change.OptionalOrder(var id) ->
+                    within(
+                            root,
+                            "constraints",
+                            it -> it.id().equals(id),
+                            it -> it.with("kind", "Optional"));
+            case Change.Location it ->
+                    section(
+                            root,
+                            "constraints",
+                            all -> Edit.childWithId(all, location(it), _ -> location(it)));
+            case Change.Move move -> moved(root, move);
+            case Change.CleanUp(var resource, var node) ->
+                    state(
+                            within(root, "nodes", isNode(node), it -> cleaned(it, resource)),
+                            node,
+                            it -> cleaned(it, resource));
+            case Change.Attribute(var node, var name, var value) ->
+                    attribute(root, node, name, value);
+            case Change.Capacity(var node, var name, var amount) ->
+                    within(
+                            root,
+                            "nodes",
+                            isNode(node),
+                            it -> pair(it, "utilization", name, Long.toString(amount)));
+            case Change.FenceDevice() ->
+                    section(
+                            root,
+                            "resources",
+                            it ->
+                                    it.adding(
+                                            Element.of(
+                                                    "primitive",
+                                                    "id",
+                                                    Change.FenceDevice.ID,
+                                                    "class",
+                                                    "stonith",
+                                                    "type",
+                                                    "fence_ipmilan")));
+            case Change.Events _, Change.Later _, Change.Continuity _ -> root;
+        };
+    }
+
+    /// A pin has the same id, and stays.
+    private static Element moved(Element root, Change.Move move) {
+        Score score = Score.parse(RequestedLocation.MOVE_SCORE).orElseThrow();
+        Element rule =
+                location(
+                        new Change.Location(
+                                RequestedLocation.PREFER + move.resource(),
+                                move.resource(),
+                                move.node(),
+                                score,
+                                Role.STARTED));
+        return section(root, "constraints", all -> Edit.childWithId(all, rule, it -> it));
+    }
+
+    private static Element location(Change.Location it) {
+        return Element.of("rsc_location", "id", it.id(), "rsc", it.resource())
+                .with("node", it.node().value())
+                .with("score", it.score().toString())
+                .with("role", it.role().toString());
+    }
+
+    /// A transient value would hide the permanent one, and only configured nodes have permanent ones.
+    private static Element attribute(Element root, NodeName node, String name, String value) {
+        UnaryOperator<Element> set = it -> pair(it, "instance_attributes", name, value);
+        return state(
+                within(root, "nodes", isNode(node), set),
+                node,
+                it -> it.changingChild("transient_attributes", set));
+    }
+
+    private static Element cleaned(Element element, String resource) {
+        if (element.is("lrm_resource"))
+            return isOf(element.id(), resource)
+                    ? Edit.without(element, it -> new HistoryEntry(it.attributes()).isLastFailure())
+                    : element;
+        return element.withChildren(
+                element.children().stream()
+                        .filter(it -> !isForgotten(it, resource))
+                        .map(it -> cleaned(it, resource))
+                        .toList());
+    }
+
+    private static boolean isForgotten(Element element, String resource) {
+        if (element.is("lrm_resource"))
+            return isOf(element.id(), resource)
+                    && element.children().stream()
+                            .map(it -> new HistoryEntry(it.attributes()))
+                            .max(Comparator.comparingLong(HistoryEntry::callId))
+                            .filter(it ->
+                                    it.exitCode() == ExitCode.OK
+                                            || it.exitCode() == ExitCode.PROMOTED)
+                            .isEmpty();
+        String name = element.attribute("name", "");
+        return isOf(name, "fail-count-" + resource) || isOf(name, "last-failure-" + resource);
+    }
+
+    private static boolean isOf(String name, String resource) {
+        return name.equals(resource)
+                || name.startsWith(resource + ":")
+                || name.startsWith(resource + "#");
+    }
+
+    /// Sets the value in the first block without a rule, unless another one has it.
+    private static Element pair(Element owner, String kind, String name, String value) {
+        Predicate<Element> isPlain =
+                block ->
+                        block.is(kind)
+                                && block.child("rule").isEmpty()
+                                && block.attribute("id-ref").isEmpty();
+        Predicate<Element> hasIt =
+                isPlain.and(block ->
+                        block.children("nvpair")
+                                .anyMatch(it -> it.attribute("name", "").equals(name)));
+        return Edit.child(
+                owner,
+                owner.children().stream().anyMatch(hasIt) ? hasIt : isPlain,
+                Element.of(kind, "id", owner.name() + "-" + owner.id() + "-" + kind),
+                block -> Edit.pair(block, name, value));
+    }
+
+    static Predicate<Element> isNode(NodeName node) {
+        return it ->
+                (it.is("node") || it.is("node_state"))
+                        && node.isSame(it.attribute("uname", it.id()));
+    }
+
+    private static Element state(Element root, NodeName node, UnaryOperator<Element> change) {
+        return root.changingChild("status", it -> Edit.existingChild(it, isNode(node), change));
+    }
+
+    private static Element section(Element root, String name, UnaryOperator<Element> change) {
+        return root.changingChild("configuration", it -> it.changingChild(name, change));
+    }
+
+    private static Element within(
+            Element root, String section, Predicate<Element> which, UnaryOperator<Element> change) {
+        return section(root, section, it -> below(it, which, change));
+    }
+
+    private static Element below(
+            Element element, Predicate<Element> which, UnaryOperator<Element> change) {
+        if (which.test(element)) return change.apply(element);
+        var children = element.children().stream().map(it -> below(it, which, change)).toList();
+        return children.equals(element.children()) ? element : element.withChildren(children);
+    }
+}

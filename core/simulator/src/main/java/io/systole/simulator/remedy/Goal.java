@@ -1,0 +1,107 @@
+package io.systole.simulator.remedy;
+
+import io.systole.model.NodeName;
+import io.systole.model.Role;
+import io.systole.scheduler.explain.Cause;
+import io.systole.scheduler.explain.Explanation;
+import io.systole.scheduler.explain.Outcome;
+import io.systole.scheduler.explain.Reason;
+import io.systole.scheduler.explain.WhyNot;
+import java.util.List;
+
+/// What a remedy has to bring about. Instances of a clone may swap their numbers from plan to plan, so goals go by plain names.
+public sealed interface Goal {
+    /// @param copies how many instances at least
+    record Runs(String resource, int copies) implements Goal {}
+
+    /// It runs without having to wait for a fencing.
+    record RunsUnfenced(String resource) implements Goal {}
+
+    record RunsOn(String resource, NodeName node) implements Goal {}
+
+    record Promoted(String resource) implements Goal {}
+
+    /// What runs on that node now is neither stopped nor demoted.
+    record Spared(String resource, NodeName node) implements Goal {}
+
+    /// It is gone from that node, and runs on another.
+    record Leaves(String resource, NodeName node) implements Goal {}
+
+    record Stopped(String resource) implements Goal {}
+
+    record All(List<Goal> goals) implements Goal {}
+
+    /// How advice begins.
+    default String purpose() {
+        return switch (this) {
+            case Runs _, RunsUnfenced _ -> "To have it run";
+            case RunsOn it -> "To have it on " + it.node();
+            case Promoted _ -> "To have it promoted";
+            case Spared _, All _ -> "To avoid it";
+            case Leaves _ -> "To let it go";
+            case Stopped _ -> "To be rid of it";
+        };
+    }
+
+    default boolean isToSpare() {
+        return this instanceof Spared
+                || (this instanceof All(var goals) && goals.stream().anyMatch(Goal::isToSpare));
+    }
+
+    default boolean isMet(Explanation plan) {
+        var outcomes = outcomes(plan);
+        return switch (this) {
+            case Runs it -> outcomes.stream().filter(Outcome::well).count() >= it.copies();
+            case RunsUnfenced _ ->
+                    outcomes.stream().anyMatch(Outcome::well)
+                            && Cause.reasons(causes(plan)).stream()
+                                    .noneMatch(Reason.WaitsForFencing.class::isInstance);
+            case RunsOn(var name, var node) ->
+                    plan.whyNot(name, node).filter(it -> it.verdict().isThere()).isPresent()
+                            && outcomes.stream().allMatch(Outcome::well);
+            case Promoted _ ->
+                    outcomes.stream().anyMatch(it -> it.well() && it.role() == Role.PROMOTED);
+            case Spared _ ->
+                    !outcomes.isEmpty()
+                            && outcomes.stream().allMatch(it -> it.well() && !it.disturbed());
+            case Leaves(_, var node) ->
+                    outcomes.stream().anyMatch(Outcome::well)
+                            && outcomes.stream().noneMatch(it -> it.after().contains(node));
+            case Stopped _ -> outcomes.stream().allMatch(it -> it.after().isEmpty());
+            case All(var goals) -> goals.stream().allMatch(it -> it.isMet(plan));
+        };
+    }
+
+    /// The outcomes that it is about.
+    default List<Outcome> outcomes(Explanation plan) {
+        return switch (this) {
+            case Runs it -> plan.outcomes(it.resource());
+            case RunsUnfenced it -> plan.outcomes(it.resource());
+            case Promoted it -> plan.outcomes(it.resource());
+            case Leaves it -> plan.outcomes(it.resource());
+            case Stopped it -> plan.outcomes(it.resource());
+            case RunsOn(var name, var node) ->
+                    plan.outcomes(name).stream().filter(it -> it.after().contains(node)).toList();
+            case Spared(var name, var node) ->
+                    plan.outcomes(name).stream().filter(it -> it.before().contains(node)).toList();
+            case All(var goals) ->
+                    goals.stream().flatMap(it -> it.outcomes(plan).stream()).distinct().toList();
+        };
+    }
+
+    /// What stands in its way.
+    default List<Cause> causes(Explanation plan) {
+        if (this instanceof RunsOn(var name, var node))
+            return plan.whyNot(name, node).map(WhyNot::obstacles).orElse(List.of());
+        if (this instanceof All(var goals))
+            return goals.stream()
+                    .filter(it -> !it.isMet(plan))
+                    .flatMap(it -> it.causes(plan).stream())
+                    .toList();
+        return outcomes(plan).stream()
+                .filter(it -> !(this instanceof Runs && it.well()))
+                .flatMap(it -> plan.why(it.resource()).stream())
+                .flatMap(it -> it.causes().stream())
+                .toList();
+    }
+}

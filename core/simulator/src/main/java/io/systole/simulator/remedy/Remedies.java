@@ -1,0 +1,349 @@
+package io.systole.simulator.remedy;
+
+import static java.util.stream.Collectors.joining;
+
+import io.systole.cib.config.RequestedLocation;
+import io.systole.cib.document.Edit;
+import io.systole.cib.document.Element;
+import io.systole.model.LenientParser;
+import io.systole.model.NodeName;
+import io.systole.model.Role;
+import io.systole.model.Score;
+import io.systole.model.XmlText;
+import io.systole.simulator.Modification;
+import io.systole.simulator.remedy.Remedy.Harm;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// Each kind of remedy, with its words and its commands. A stream is empty where no command would take the name.
+final class Remedies {
+    private final Configured configured;
+
+    Remedies(Configured configured) {
+        this.configured = configured;
+    }
+
+    private static Stream<Remedy> of(String deed, Harm harm, Commands commands, Change change) {
+        return Stream.of(new Remedy(deed, harm, "", commands, change));
+    }
+
+    /// What no command does.
+    static Stream<Remedy> byHand(String deed, Harm harm, Change change) {
+        return of(deed, harm, Commands.NONE, change);
+    }
+
+    // ---- Settings.
+
+    Stream<Remedy> meta(String resource, String name, String value, Harm harm) {
+        String own =
+                switch (name + "=" + value) {
+                    case "target-role=Started" -> "systole start {0}";
+                    case "is-managed=true" -> "systole maintenance off {0}";
+                    default -> "";
+                };
+        return configured.resource(resource).stream()
+                .flatMap(it ->
+                        of(
+                                "set %s=%s on %s".formatted(name, value, it.id()),
+                                harm,
+                                new Commands(
+                                                configured.isOperable(it.id()) ? own : "",
+                                                it.is("bundle")
+                                                        ? "pcs resource bundle update {0} meta {1}={2}"
+                                                        : "pcs resource meta {0} {1}={2}",
+                                                "crm resource meta {0} set {1} {2}",
+                                                "crm_resource --resource {0} --meta --set-parameter {1} --parameter-value {2}")
+                                        .with(it.id(), name, value),
+                                new Change.Meta(it.id(), name, value)));
+    }
+
+    static Stream<Remedy> resourceDefault(String name, String value) {
+        return of(
+                "make %s=%s the default of all resources".formatted(name, value),
+                Harm.SETTING,
+                new Commands(
+                                "",
+                                "pcs resource defaults update {0}={1}",
+                                "crm configure rsc_defaults {0}={1}",
+                                "crm_attribute --type rsc_defaults --name {0} --update {1}")
+                        .with(name, value),
+                new Change.ResourceDefault(name, value));
+    }
+
+    static Stream<Remedy> option(String name, String value, Harm harm) {
+        return of(
+                "set the cluster option %s=%s".formatted(name, value),
+                harm,
+                new Commands(
+                                "",
+                                "pcs property set {0}={1}",
+                                "crm configure property {0}={1}",
+                                "crm_attribute --name {0} --update {1}")
+                        .with(name, value),
+                new Change.Option(name, value));
+    }
+
+    static Stream<Remedy> continuity() {
+        return of(
+                "let Systole schedule, by the policy continuity",
+                Harm.SETTING,
+                new Commands("systole scheduler policy continuity", "", "", ""),
+                new Change.Continuity());
+    }
+
+    // ---- Constraints.
+
+    Stream<Remedy> delete(String id, Harm harm) {
+        return configured.constraint(id).stream()
+                .flatMap(it ->
+                        of(
+                                "delete the constraint '" + id + "'",
+                                harm,
+                                new Commands(
+                                                "",
+                                                "pcs constraint delete {0}",
+                                                "crm configure delete {0}",
+                                                "cibadmin --delete --xml-text {1}")
+                                        .with(id, xml(it, "")),
+                                new Change.WithoutConstraints(List.of(id))));
+    }
+
+    /// An ordering with a score can't have a kind as well.
+    Stream<Remedy> optional(String id) {
+        return configured
+                .constraint(id)
+                .filter(it -> it.is("rsc_order") && it.attribute("score").isEmpty())
+                .stream()
+                .flatMap(it ->
+                        of(
+                                "make the ordering '" + id + "' optional",
+                                Harm.LAST_RESORT,
+                                new Commands("", "", "", "cibadmin --modify --xml-text {0}")
+                                        .with(xml(it, " kind=\"Optional\"")),
+                                new Change.OptionalOrder(id)));
+    }
+
+    private static String xml(Element constraint, String more) {
+        return "<%s id=\"%s\"%s/>"
+                .formatted(constraint.name(), XmlText.escaped(constraint.id()), more);
+    }
+
+    Stream<Remedy> unpin(String resource) {
+        String own =
+                configured.movable(resource).equals(Optional.of(resource))
+                        ? "systole unpin {0}"
+                        : "";
+        return of(
+                "end the pins and bans of " + resource,
+                Harm.NONE,
+                new Commands(
+                                own,
+                                "pcs resource clear {0}",
+                                "crm resource clear {0}",
+                                "crm_resource --resource {0} --clear")
+                        .with(resource),
+                new Change.WithoutConstraints(configured.requests(resource)));
+    }
+
+    Stream<Remedy> move(String resource, NodeName node, boolean isLive) {
+        String verb = isLive ? "migrate" : "relocate";
+        return movable(resource, node)
+                .flatMap(id ->
+                        of(
+                                "%s %s to %s".formatted(verb, id, node),
+                                Harm.NONE,
+                                new Commands("systole {0} {1} {2}", "", "", "")
+                                        .with(verb, id, node),
+                                new Change.Move(id, node, isLive)));
+    }
+
+    Stream<Remedy> pin(String resource, NodeName node) {
+        return movable(resource, node)
+                .flatMap(id ->
+                        of(
+                                "pin %s to %s".formatted(id, node),
+                                Harm.CONCESSION,
+                                new Commands("systole pin {0} {1}", "", "", "").with(id, node),
+                                new Change.Location(
+                                        RequestedLocation.PREFER + id,
+                                        id,
+                                        node,
+                                        Score.INFINITY,
+                                        Role.STARTED)));
+    }
+
+    private Stream<String> movable(String resource, NodeName node) {
+        return configured.movable(resource).filter(_ -> configured.hosts().contains(node)).stream();
+    }
+
+    /// pcs takes locations only for a whole clone, not for what is cloned.
+    Stream<Remedy> location(String resource, NodeName node, Score score, Role role) {
+        return configured.top(resource).map(Element::id).stream()
+                .flatMap(top -> {
+                    boolean promotes = role == Role.PROMOTED;
+                    String id = Edit.id(top + (promotes ? "-promoted-on-" : "-on-") + node);
+                    if (configured.constraint(id).isPresent()) return Stream.empty();
+                    String xml =
+                            "<rsc_location id=\"%s\" rsc=\"%s\" node=\"%s\" score=\"%s\" role=\"%s\"/>"
+                                    .formatted(
+                                            id,
+                                            XmlText.escaped(top),
+                                            XmlText.escaped(node.value()),
+                                            score,
+                                            role);
+                    var commands =
+                            new Commands(
+                                    "",
+                                    promotes
+                                            ? "pcs constraint location {1} rule role=Promoted score={3} #uname eq {2}"
+                                            : "pcs constraint location add {0} {1} {2} {3}",
+                                    promotes
+                                            ? "crm configure location {0} {1} role=Promoted {3}: {2}"
+                                            : "crm configure location {0} {1} {3}: {2}",
+                                    "cibadmin --create --scope constraints --xml-text {4}");
+                    return of(
+                            promotes
+                                    ? "give %s %s more points for the promotion of %s"
+                                            .formatted(node, score, top)
+                                    : "allow %s on %s".formatted(top, node),
+                            Harm.SETTING,
+                            commands.with(id, top, node, score, xml),
+                            new Change.Location(id, top, node, score, role));
+                });
+    }
+
+    // ---- Failures, tickets and nodes.
+
+    Stream<Remedy> cleanUp(String resource, NodeName node, String first) {
+        return of(
+                "%s, then clean up %s there".formatted(first, resource),
+                Harm.NONE,
+                new Commands(
+                                configured.hosts().contains(node) ? "systole cleanup {0} {1}" : "",
+                                "pcs resource cleanup {0} node={1}",
+                                "crm resource cleanup {0} {1}",
+                                "crm_resource --cleanup --resource {0} --node {1}")
+                        .with(resource, node),
+                new Change.CleanUp(resource, node));
+    }
+
+    static Stream<Remedy> ticket(String ticket, boolean isStandby) {
+        var event =
+                new Modification.Ticket(
+                        ticket,
+                        isStandby
+                                ? Modification.TicketEvent.ACTIVATE
+                                : Modification.TicketEvent.GRANT);
+        var commands =
+                new Commands(
+                        "",
+                        "",
+                        "",
+                        "crm_ticket --ticket {0} "
+                                + (isStandby ? "--activate" : "--grant --force"));
+        return Stream.of(
+                new Remedy(
+                        (isStandby ? "activate" : "grant") + " the ticket '" + ticket + "'",
+                        Harm.RISK,
+                        isStandby
+                                ? ""
+                                : "if no other site holds it (where booth runs, ask booth for it instead)",
+                        commands.with(ticket),
+                        new Change.Events(List.of(event))));
+    }
+
+    /// @param state `standby` or `maintenance`
+    Stream<Remedy> end(String state, NodeName node) {
+        var value = configured.attribute(node, state).filter(LenientParser::isTrue);
+        boolean isStandby = state.equals("standby");
+        boolean isDrain =
+                isStandby && value.equals(Optional.of("on")) && configured.hosts().contains(node);
+        String stay = configured.attribute(node, "systole-drain").isPresent() ? " --stay" : "";
+        String delete = "crm_attribute --node {0} --name {1} --delete";
+        var commands =
+                value.isEmpty()
+                        ? new Commands("", "", "", delete + " --lifetime reboot")
+                        : new Commands(
+                                isDrain ? "systole undrain {0}" + stay : "",
+                                "pcs node un{1} {0}",
+                                isStandby ? "crm node online {0}" : "crm node ready {0}",
+                                delete);
+        return of(
+                "end the %s of %s".formatted(state, node),
+                Harm.NONE,
+                commands.with(node, state),
+                new Change.Attribute(node, state, "off"));
+    }
+
+    /// @param isQuorum whether these are all hosts that are missing
+    Stream<Remedy> start(List<NodeName> hosts, boolean isQuorum) {
+        if (!configured.hosts().containsAll(hosts)) return Stream.empty();
+        var events = new ArrayList<Modification>();
+        for (NodeName host : hosts) {
+            events.add(new Modification.NodeDown(host.value()));
+            events.add(new Modification.NodeUp(host.value()));
+        }
+        if (isQuorum) events.add(new Modification.Quorum("true"));
+        String names =
+                hosts.isEmpty()
+                        ? "enough hosts"
+                        : hosts.stream().map(NodeName::value).collect(joining(" and "));
+        return byHand(
+                "bring " + names + " back into the cluster" + (isQuorum ? ", for the quorum" : ""),
+                Harm.NONE,
+                new Change.Events(events));
+    }
+
+    static Stream<Remedy> confirmOff(NodeName host) {
+        return of(
+                "see for yourself that " + host + " is off, and only then tell the cluster so",
+                Harm.RISK,
+                new Commands("systole fence confirm {0}", "", "", "").with(host),
+                new Change.Events(List.of(new Modification.NodeDown(host.value()))));
+    }
+
+    Stream<Remedy> capacity(NodeName node, String name, long more) {
+        long amount = configured.capacity(node, name) + more;
+        return Stream.of(
+                new Remedy(
+                        "raise the capacity of %s to %s=%d".formatted(node, name, amount),
+                        Harm.CONCESSION,
+                        "if it has that much",
+                        new Commands(
+                                        "",
+                                        "pcs node utilization {0} {1}={2}",
+                                        "crm node utilization {0} set {1} {2}",
+                                        "crm_attribute --node {0} --utilization --name {1} --update {2}")
+                                .with(node, name, amount),
+                        new Change.Capacity(node, name, amount)));
+    }
+
+    /// Transient attributes belong to the agents that write them.
+    Stream<Remedy> attribute(NodeName node, String name, String value) {
+        var change = new Change.Attribute(node, name, value);
+        if (configured.hosts().stream()
+                .allMatch(host -> configured.attribute(host, name).isEmpty()))
+            return byHand(
+                    "see to what sets %s on %s, so that it becomes %s".formatted(name, node, value),
+                    Harm.NONE,
+                    change);
+        return of(
+                "set the attribute %s of %s to %s".formatted(name, node, value),
+                Harm.SETTING,
+                new Commands(
+                                "",
+                                "pcs node attribute {0} {1}={2}",
+                                "crm node attribute {0} set {1} {2}",
+                                "crm_attribute --node {0} --name {1} --update {2}")
+                        .with(node, name, value),
+                change);
+    }
+
+    static Stream<Remedy> waitUntil(Optional<Instant> time) {
+        return time.stream()
+                .flatMap(it -> byHand("wait until " + it, Harm.SETTING, new Change.Later(it)));
+    }
+}

@@ -1,0 +1,366 @@
+package io.systole.simulator.remedy;
+
+import io.systole.cib.config.RequestedLocation;
+import io.systole.model.NodeName;
+import io.systole.model.Policy;
+import io.systole.model.Role;
+import io.systole.model.Score;
+import io.systole.model.Task;
+import io.systole.model.TaskName;
+import io.systole.scheduler.Schedule;
+import io.systole.scheduler.explain.Cause;
+import io.systole.scheduler.explain.Explanation;
+import io.systole.scheduler.explain.NodeRating;
+import io.systole.scheduler.explain.Outcome;
+import io.systole.scheduler.explain.Reason;
+import io.systole.scheduler.explain.ResourceLink;
+import io.systole.scheduler.explain.ScorePart;
+import io.systole.simulator.remedy.Remedy.Harm;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/// Proposes remedies for causes. It may propose what does not help, for each one is tried.
+final class RemedyFinder {
+    private static final int MOST_ALIKE = 2;
+
+    private final Configured configured;
+    private final Remedies remedies;
+    private final Explanation plan;
+    private final Policy policy;
+    private final Goal goal;
+    private final Set<NodeName> given;
+
+    /// @param given nodes whose drain or loss is the premise of the question: to undo that is no answer
+    RemedyFinder(Configured configured, Schedule schedule, Goal goal, Set<NodeName> given) {
+        this.configured = configured;
+        this.remedies = new Remedies(configured);
+        this.plan = schedule.explanation();
+        this.policy = schedule.input().policy();
+        this.goal = goal;
+        this.given = given;
+    }
+
+    List<Remedy> of(List<Cause> causes) {
+        boolean mayChangePolicy = policy == Policy.PACEMAKER && goal.isToSpare();
+        return Stream.concat(
+                        causes.stream().flatMap(Cause::all).flatMap(this::of),
+                        when(mayChangePolicy, Remedies.continuity()))
+                .distinct()
+                .toList();
+    }
+
+    private Stream<Remedy> of(Cause cause) {
+        return switch (cause.reason()) {
+            case Reason.NodeUnfit it -> ofNode(it);
+            case Reason.Banned it -> delete(it.by(), cause);
+            case Reason.PromotionLocation it -> delete(it.by(), cause);
+            case Reason.NotNamed(var name, var node) ->
+                    remedies.location(name, node, Score.ZERO, Role.STARTED);
+            case Reason.TooManyFailures it ->
+                    when(cause.because().isEmpty(), repair(it.resource(), it.node(), Task.MONITOR));
+            case Reason.Failure it ->
+                    when(
+                            !it.operation().isMigration() || policy == Policy.PACEMAKER,
+                            repair(it.resource(), it.node(), it.operation()));
+            case Reason.NoRoom it -> it.shortages().stream().flatMap(lack -> room(it.node(), lack));
+            case Reason.PartnerElsewhere it -> untie(it.bond(), it.resource(), it.partner());
+            case Reason.PartnerBarred it -> untie(it.bond(), it.partner(), it.resource());
+            case Reason.PartnerThere it ->
+                    Stream.concat(
+                            away(it.partner(), it.node()),
+                            provided(
+                                    "if the two may share a host",
+                                    remedies.delete(it.bond().id(), Harm.CONCESSION)));
+            case Reason.AllInstancesPlaced(var name, var most) ->
+                    configured.top(name).stream()
+                            .flatMap(top ->
+                                    remedies.meta(
+                                            top.id(),
+                                            "clone-max",
+                                            Integer.toString(most + 1),
+                                            Harm.CONCESSION));
+            case Reason.Follows it -> ofOrder(it);
+            case Reason.WaitsInVain it ->
+                    it.bond().stream().flatMap(bond -> untie(bond, it.resource(), it.partner()));
+            case Reason.NotInterleaved it ->
+                    remedies.meta(it.resource(), "interleave", "true", Harm.NONE);
+            case Reason.NotLive it -> when(it.unset(), ofColdMove(it.resource()));
+            case Reason.Spared(var other) ->
+                    when(
+                            other.well()
+                                    && other.disturbed()
+                                    && Cause.reasons(cause.because()).stream()
+                                            .noneMatch(it ->
+                                                    it instanceof Reason.Starting
+                                                            || it instanceof Reason.InDoubt),
+                            remedies.meta(other.name(), "on-drain", "relocate", Harm.SETTING));
+            case Reason.PromotedOnce it ->
+                    provided(
+                            "if %s is set up for two primaries, with fencing"
+                                    .formatted(it.partner()),
+                            remedies.meta(it.partner(), "promoted-max", "2", Harm.RISK));
+            case Reason.TicketMissing it -> Remedies.ticket(it.ticket(), it.standby());
+            case Reason.LockedElsewhere _ ->
+                    Remedies.option("shutdown-lock", "false", Harm.CONCESSION);
+            case Reason.EverythingStopped() ->
+                    Remedies.option("stop-all-resources", "false", Harm.NONE);
+            case Reason.NoFenceDevice() ->
+                    Stream.concat(
+                            Remedies.byHand(
+                                    "configure a fence device",
+                                    Harm.SETTING,
+                                    new Change.FenceDevice()),
+                            provided(
+                                    "only in a test cluster without data of value",
+                                    Remedies.option("stonith-enabled", "false", Harm.RISK)));
+            case Reason.NoQuorum it ->
+                    remedies.start(it.nodes(), true)
+                            .filter(_ -> Collections.disjoint(it.nodes(), given));
+            case Reason.Outweighed it ->
+                    Stream.concat(
+                            prefer(it.resource(), it.node(), it.otherScore()),
+                            preferences(it.otherContributions(), cause));
+            case Reason.Tied it -> prefer(it.resource(), it.node(), it.score());
+            case Reason.Stays it -> preferences(it.contributions(), cause);
+            case Reason.PromotionScore it ->
+                    when(
+                            it.score().map(Score::isNegative).orElse(true),
+                            Remedies.byHand(
+                                    "see that the agent of %s sets a promotion score on %s (its log tells what it waits for)"
+                                            .formatted(it.resource(), it.node()),
+                                    Harm.NONE,
+                                    new Change.Attribute(it.node(), it.name(), "1")));
+            case Reason.Outranked it ->
+                    provided(
+                            "if the data there is as good",
+                            remedies.location(
+                                    it.resource(),
+                                    it.node(),
+                                    it.otherScore().plus(it.score().negated()).plus(Score.ONE),
+                                    Role.PROMOTED));
+            case Reason.Setting it -> ofSetting(it);
+            case Reason.Option(var name, _) ->
+                    when(
+                            name.equals("maintenance-mode"),
+                            Remedies.option(name, "false", Harm.NONE));
+            case Reason.MigrationFailed it -> Remedies.waitUntil(it.until());
+            case Reason.Requested it ->
+                    when(
+                            it.request().kind() != RequestedLocation.Kind.MOVE,
+                            remedies.unpin(it.resource()));
+            case Reason.DrbdFence(var id, var node) ->
+                    provided(
+                            "only if the newer data is lost for good and you accept that on "
+                                    + node,
+                            remedies.delete(id, Harm.RISK));
+            case Reason.Rule it -> Remedies.waitUntil(it.until());
+            case Reason.Attribute it ->
+                    it.otherValues().stream()
+                            .limit(MOST_ALIKE + 1)
+                            .flatMap(value -> remedies.attribute(it.node(), it.name(), value));
+            case Reason.NoNodeForIt _,
+                    Reason.NodeIsFull _,
+                    Reason.WaitsForOperation _,
+                    Reason.WaitsForFencing _,
+                    Reason.ShallRun _,
+                    Reason.Starting _,
+                    Reason.Removed _,
+                    Reason.Disabled _,
+                    Reason.Unmanaged _,
+                    Reason.Blocked _,
+                    Reason.InDoubt _,
+                    Reason.ActiveTwice _,
+                    Reason.DefinitionChanged _,
+                    Reason.Kept _,
+                    Reason.MayRelocate _,
+                    Reason.PlacedEarlier _,
+                    Reason.Prevented _,
+                    Reason.Leftover _,
+                    Reason.Note _,
+                    Reason.Unfencing _ ->
+                    Stream.empty();
+        };
+    }
+
+    private static Stream<Remedy> when(boolean applies, Stream<Remedy> remedies) {
+        return applies ? remedies : Stream.empty();
+    }
+
+    private static Stream<Remedy> provided(String condition, Stream<Remedy> remedies) {
+        return remedies.map(it -> it.provided(condition));
+    }
+
+    private Stream<Remedy> ofNode(Reason.NodeUnfit unfit) {
+        NodeName node = unfit.node();
+        if (given.contains(node)) return Stream.empty();
+        return switch (unfit.state()) {
+            case UNCLEAN ->
+                    when(
+                            !unfit.answers() && configured.hosts().contains(node),
+                            Remedies.confirmOff(node));
+            case OFFLINE, JOINING, SHUTTING_DOWN -> remedies.start(List.of(node), false);
+            case STANDBY -> remedies.end("standby", node);
+            case MAINTENANCE -> remedies.end("maintenance", node);
+            case STANDBY_AFTER_FAILURE -> Stream.empty();
+        };
+    }
+
+    private Stream<Remedy> repair(String resource, NodeName node, TaskName failed) {
+        String more =
+                failed.equals(Task.STOP) ? " and see that " + resource + " is really stopped" : "";
+        return remedies.cleanUp(resource, node, "repair what failed on " + node + more);
+    }
+
+    private Stream<Remedy> ofSetting(Reason.Setting setting) {
+        String name = setting.name();
+        Stream<String> value =
+                switch (name) {
+                    case "target-role" ->
+                            Stream.of(
+                                    Role.parse(setting.value()) == Role.STOPPED
+                                            ? "Started"
+                                            : "Promoted");
+                    case "is-managed" -> Stream.of("true");
+                    case "maintenance" -> Stream.of("false");
+                    case "on-drain" -> Stream.of("live", "relocate");
+                    case "promoted-max" -> Stream.of("1");
+                    default -> Stream.empty();
+                };
+        return value.flatMap(it ->
+                setting.resource()
+                        .map(owner -> remedies.meta(owner, name, it, Harm.NONE))
+                        .orElseGet(() -> Remedies.resourceDefault(name, it)));
+    }
+
+    /// What a command or DRBD has made has a remedy of its own.
+    private Stream<Remedy> delete(ScorePart part, Cause cause) {
+        boolean hasOwn =
+                cause.because().stream()
+                        .map(Cause::reason)
+                        .anyMatch(it ->
+                                it instanceof Reason.DrbdFence
+                                        || (it instanceof Reason.Requested made
+                                                && made.request().id().equals(part.by())));
+        Harm harm = part.kind() == ScorePart.Kind.LOCATION ? Harm.CONCESSION : Harm.LAST_RESORT;
+        return when(
+                part.isConstraint() && !hasOwn,
+                provided(
+                        "if that constraint is no longer needed",
+                        remedies.delete(part.by(), harm)));
+    }
+
+    private Stream<Remedy> preferences(List<ScorePart> parts, Cause cause) {
+        return parts.stream()
+                .filter(it -> it.kind() == ScorePart.Kind.LOCATION && it.points().points() > 0)
+                .flatMap(it -> delete(it, cause));
+    }
+
+    private Stream<Remedy> untie(ResourceLink bond, String resource, String partner) {
+        return provided(
+                "only if %s does not need %s".formatted(resource, partner),
+                remedies.delete(bond.id(), Harm.LAST_RESORT));
+    }
+
+    private Stream<Remedy> ofOrder(Reason.Follows follows) {
+        Outcome other = follows.partnerOutcome();
+        if (follows.tie() != Reason.Tie.AFTER) return Stream.empty();
+        return follows.bond().flatMap(it -> configured.constraint(it.id())).stream()
+                .flatMap(order -> {
+                    String then =
+                            order.attribute("then")
+                                    .filter(it -> configured.resource(it).isPresent())
+                                    .orElse(follows.resource());
+                    var keep =
+                            when(
+                                    policy == Policy.CONTINUITY && other.well(),
+                                    remedies.meta(then, "on-move", "keep", Harm.SETTING));
+                    return provided(
+                            "if %s can do without %s%s"
+                                    .formatted(
+                                            then,
+                                            order.attribute("first", other.name()),
+                                            other.well() ? " for a while" : ""),
+                            Stream.concat(keep, remedies.optional(order.id())));
+                });
+    }
+
+    private Stream<Remedy> ofColdMove(String resource) {
+        var live =
+                provided(
+                        "if its hosts can migrate it live",
+                        remedies.meta(resource, "allow-migrate", "true", Harm.SETTING));
+        var stay = remedies.meta(resource, "on-drain", "stay", Harm.RISK);
+        return Stream.concat(
+                when(configured.isMachine(resource), live),
+                when(policy == Policy.CONTINUITY && goal.isToSpare(), stay));
+    }
+
+    /// What lets a node win against one with that score.
+    private Stream<Remedy> prefer(String resource, NodeName node, Score other) {
+        var now = plan.outcomes(resource).stream().flatMap(it -> it.before().stream()).toList();
+        if (now.contains(node))
+            return Stream.concat(
+                    when(
+                            goal instanceof Goal.RunsOn,
+                            remedies.pin(resource, node).map(it -> it.as(Harm.SETTING))),
+                    remedies.meta(
+                            resource,
+                            "resource-stickiness",
+                            Score.of(Math.max(0, other.points()) + 100L).toString(),
+                            Harm.SETTING));
+        return Stream.concat(
+                when(!now.isEmpty(), move(resource, node)), remedies.pin(resource, node));
+    }
+
+    private Stream<Remedy> move(String resource, NodeName node) {
+        return remedies.move(resource, node, canMigrate(resource));
+    }
+
+    private boolean canMigrate(String resource) {
+        return plan.outcomes(configured.movable(resource).orElse(resource)).stream()
+                .allMatch(Outcome::canMigrate);
+    }
+
+    private Stream<Remedy> away(String resource, NodeName from) {
+        return targets(resource, from).limit(MOST_ALIKE).flatMap(node -> move(resource, node));
+    }
+
+    private Stream<NodeName> targets(String resource, NodeName from) {
+        return plan.choices(resource).stream()
+                .limit(1)
+                .flatMap(it -> it.standings().stream())
+                .filter(it -> it.isPossible() && !it.node().equals(from))
+                .map(NodeRating::node);
+    }
+
+    /// The smallest VMs that free enough go to the hosts with the most room; or the node gets more.
+    private Stream<Remedy> room(NodeName node, Reason.Shortage lack) {
+        long missing = (long) lack.needed() - lack.free();
+        var used = new HashMap<NodeName, Long>();
+        var residents = new ArrayList<String>();
+        for (Outcome it : plan.outcomes()) {
+            long need = configured.need(it.name(), lack.what());
+            for (NodeName host : it.after()) used.merge(host, need, Long::sum);
+            if (need >= missing
+                    && it.canMigrate()
+                    && it.before().contains(node)
+                    && it.after().contains(node)) residents.add(it.name());
+        }
+        Comparator<NodeName> byRoom =
+                Comparator.comparingLong(host ->
+                        configured.capacity(host, lack.what()) - used.getOrDefault(host, 0L));
+        var moves =
+                residents.stream()
+                        .sorted(Comparator.comparingLong(it -> configured.need(it, lack.what())))
+                        .limit(MOST_ALIKE)
+                        .flatMap(it ->
+                                targets(it, node).max(byRoom).stream()
+                                        .flatMap(target -> move(it, target)));
+        return Stream.concat(moves, remedies.capacity(node, lack.what(), missing));
+    }
+}

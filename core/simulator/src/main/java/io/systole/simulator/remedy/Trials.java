@@ -1,0 +1,122 @@
+package io.systole.simulator.remedy;
+
+import io.systole.cib.Cib;
+import io.systole.cib.config.RequestedLocation;
+import io.systole.cib.document.Element;
+import io.systole.cib.xml.CibReader;
+import io.systole.model.Policy;
+import io.systole.scheduler.Schedule;
+import io.systole.scheduler.explain.Outcome;
+import io.systole.scheduler.explain.ResourceChange;
+import io.systole.simulator.Simulation;
+import io.systole.simulator.SmallerDocument;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/// Plans copies of one document with remedies applied, each combination once.
+final class Trials {
+    /// From this many resources on, the results of probes are most of a document, and are left out.
+    private static final int LARGE = 200;
+
+    private final Schedule.Input input;
+    private final Map<List<Change>, Attempt> known = new HashMap<>();
+    private final boolean isLarge;
+    private @Nullable Cib document;
+    private int plans;
+
+    /// @param lasts whether each move that was asked for happens as asked, and is not undone afterwards
+    /// @param earlier what a transition before that of the schedule does
+    record Attempt(Schedule schedule, boolean lasts, List<Outcome> earlier) {}
+
+    Trials(Schedule.Input input, int resources) {
+        this.input = input;
+        this.isLarge = resources >= LARGE;
+    }
+
+    /// How many plans have been made.
+    int plans() {
+        return plans;
+    }
+
+    /// The cluster after these changes.
+    static Schedule.Input changed(Schedule.Input input, List<Change> changes) {
+        Element root = input.cib().root();
+        Instant now = input.now();
+        Policy policy = input.policy();
+        for (Change change : changes) {
+            if (change instanceof Change.Later(var time) && time.isAfter(now)) now = time;
+            if (change instanceof Change.Continuity) policy = Policy.CONTINUITY;
+            root =
+                    change instanceof Change.Events(var events)
+                            ? Simulation.modified(read(root, input), events, now).root()
+                            : ChangedDocument.of(root, change);
+        }
+        return new Schedule.Input(read(root, input), now, policy, input.isLive());
+    }
+
+    private static Cib read(Element root, Schedule.Input input) {
+        return CibReader.understand(root, input.cib().pacemaker());
+    }
+
+    Attempt of(List<Remedy> remedies) {
+        return known.computeIfAbsent(remedies.stream().map(Remedy::change).toList(), this::attempt);
+    }
+
+    private Attempt attempt(List<Change> changes) {
+        if (document == null) document = isLarge ? SmallerDocument.of(input.cib()) : input.cib();
+        Schedule schedule = plan(changed(input.with(document), changes));
+        var moves =
+                changes.stream()
+                        .filter(Change.Move.class::isInstance)
+                        .map(Change.Move.class::cast)
+                        .toList();
+        if (moves.isEmpty()) return continued(schedule);
+        if (!moves.stream().allMatch(move -> arrives(move, schedule)))
+            return new Attempt(schedule, false, List.of());
+        var rules =
+                new Change.WithoutConstraints(
+                        moves.stream()
+                                .map(it -> RequestedLocation.PREFER + it.resource())
+                                .toList());
+        Schedule next =
+                plan(changed(schedule.input().with(Simulation.after(schedule)), List.of(rules)));
+        return new Attempt(
+                schedule, moves.stream().allMatch(move -> arrives(move, next)), List.of());
+    }
+
+    /// What is held may go in the next transition, when this one has prepared its target.
+    private Attempt continued(Schedule schedule) {
+        var changes =
+                schedule.explanation().outcomes().stream()
+                        .filter(it -> it.change().isPresent())
+                        .toList();
+        boolean prepares =
+                changes.stream()
+                        .anyMatch(it ->
+                                it.is(ResourceChange.Verb.START)
+                                        || it.is(ResourceChange.Verb.PROMOTE));
+        if (schedule.stays().isEmpty()
+                || !prepares
+                || changes.stream().anyMatch(it -> it.disturbed() && it.well()))
+            return new Attempt(schedule, true, List.of());
+        Schedule next = plan(schedule.input().with(Simulation.after(schedule)));
+        return next.stays().size() < schedule.stays().size()
+                ? new Attempt(next, true, changes)
+                : new Attempt(schedule, true, List.of());
+    }
+
+    private static boolean arrives(Change.Move move, Schedule schedule) {
+        return schedule.explanation().outcomes(move.resource()).stream()
+                .allMatch(it ->
+                        it.after().equals(List.of(move.node()))
+                                && !(move.isLive() && it.disturbed()));
+    }
+
+    private Schedule plan(Schedule.Input changed) {
+        plans++;
+        return changed.schedule();
+    }
+}

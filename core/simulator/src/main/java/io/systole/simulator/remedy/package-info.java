@@ -1,0 +1,6 @@
+/// Finds what would change a decision. Remedies come from the causes; each is applied to a copy of the document and planned, and
+/// only those are advised that bring about what was asked. `Advisor` is the way in.
+@NullMarked
+package io.systole.simulator.remedy;
+
+import org.jspecify.annotations.NullMarked;
