@@ -3,8 +3,10 @@ package io.systole.hosts;
 import static io.systole.hosts.cluster.Await.until;
 import static io.systole.hosts.cluster.ConfigurationPart.guest;
 import static io.systole.hosts.cluster.ConfigurationPart.order;
+import static io.systole.hosts.cluster.ConfigurationPart.service;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.hosts.cluster.Cluster;
@@ -12,6 +14,8 @@ import io.systole.hosts.cluster.ClusterSetup;
 import io.systole.hosts.cluster.Packages;
 import io.systole.hosts.cluster.RealHosts;
 import io.systole.hosts.cluster.Scheduler;
+import io.systole.hosts.cluster.ServiceWatch;
+import io.systole.hosts.machine.Command;
 import io.systole.hosts.machine.Host;
 import io.systole.hosts.operator.Api;
 import java.nio.file.Path;
@@ -23,17 +27,20 @@ import org.junit.jupiter.api.io.TempDir;
 @RealHosts
 class PackageTest {
     private static final String PROGRAM = "/usr/lib/pacemaker/pacemaker-schedulerd";
+    private static final String DAEMON = "pgrep -f '[s]ystole-schedulerd.jar'";
+    private static final String MODE = "crm_attribute --type crm_config --name maintenance-mode";
+    private static final String OPTIONS = "cibadmin --query --scope crm_config";
 
     @TempDir Path folder = Path.of("");
 
     @Test
-    void installingAndRemovingSystoleInterruptsNoGuest() throws Exception {
+    void fromInstallationToRemovalAgentsOnlyMonitor() throws Exception {
         Path systole = Packages.systole();
-        try (var cluster = stockCluster()) {
-            cluster.add(guest("vm1"), guest("vm2"), order("vm1", "vm2"));
+        try (var cluster = guests(textbook().scheduler(Scheduler.STOCK, "xen1", "xen2"))) {
             cluster.coordinator()
                     .run("crm_attribute --type crm_config --name scheduling-policy --delete");
             var watch = cluster.watch();
+            int earlier = cluster.operations().size();
             for (Host host : cluster.hosts()) Packages.install(host, systole);
             assertEquals(List.of("stock", "stock"), schedulers(cluster));
 
@@ -41,8 +48,11 @@ class PackageTest {
             // As systemd does; these hosts have none.
             dc.run(
                     "install -d -o hacluster -g haclient -m 0750 /var/lib/systole /run/systole; setsid runuser -u hacluster /usr/lib/systole/systoled </dev/null >/var/log/systoled.log 2>&1 &");
-            assertEquals(12, dc.attempt("systole scheduler use systole").exitCode());
-            other(cluster, dc).run("systole scheduler use systole");
+            assertAnswer(12, "comes last", dc.attempt("systole scheduler use systole"));
+            assertAnswer(
+                    0,
+                    "decides the same",
+                    other(cluster, dc).attempt("systole scheduler use systole"));
             assertEquals(12, dc.attempt("systole scheduler policy continuity").exitCode());
             dc.run("systole scheduler use systole");
             dc.run("systole scheduler policy continuity");
@@ -54,20 +64,158 @@ class PackageTest {
             String history = dc.run("systole history");
             assertTrue(history.startsWith("Nothing was moved"), history);
 
-            // An upgrade.
-            for (Host host : cluster.hosts()) Packages.install(host, systole);
-            assertEquals(List.of("systole", "systole"), schedulers(cluster));
+            killExchanges(cluster);
+            upgradeAndRemove(cluster, systole);
+            assertUndisturbed(cluster, watch, earlier);
+        }
+    }
 
-            assertEquals(12, dc.attempt("systole scheduler use stock").exitCode());
-            for (Host host : cluster.hosts()) host.run("systole scheduler use stock --yes");
-            assertEquals(List.of("stock", "stock"), schedulers(cluster));
-            for (Host host : cluster.hosts()) host.run("dpkg --purge systole");
+    /// The earlier version decides from the first boot on, for its own exchange may not have been harmless.
+    @Test
+    void inAnUpgradeFromAnEarlierVersionAgentsOnlyMonitor() throws Exception {
+        Path systole = Packages.systole();
+        try (var cluster = guests(textbook().withPackage(Packages.former()))) {
+            var watch = cluster.watch();
+            int earlier = cluster.operations().size();
+            upgradeAndRemove(cluster, systole);
+            assertUndisturbed(cluster, watch, earlier);
+        }
+    }
+
+    private static void killExchanges(Cluster cluster) {
+        Host dc = cluster.coordinator();
+        killExchange(dc, "maintenance-mode --update TRUE");
+        dc.run(MODE + " --update true; systole scheduler finish");
+        assertEquals("true", dc.run(MODE + " --query --quiet"), "an administrator's mode stays");
+        dc.run(MODE + " --update false");
+
+        killExchange(dc, "transient_attributes");
+        dc.run("systole scheduler finish");
+        assertEquals("false", dc.run(MODE + " --query --quiet"));
+        dc.run(MODE + " --delete");
+
+        String odd = "crm_attribute --lifetime reboot --name odd";
+        dc.run(odd + " --update \"it's <a> & b\"");
+        killExchange(dc, "attrd_updater --refresh");
+        // As if the attribute daemon had forgotten it, too.
+        dc.run("attrd_updater --name odd --delete");
+        assertAnswer(
+                11,
+                "ssh %s systole scheduler finish".formatted(dc),
+                other(cluster, dc).attempt("systole doctor"));
+        assertAnswer(0, "is not finished", dc.attempt("systole scheduler use systole"));
+        assertEquals("it's <a> & b", dc.run(odd + " --query --quiet"));
+
+        // The upgrade finds this one.
+        killExchange(cluster.coordinator(), "systole-exchange --delete");
+    }
+
+    /// Kills the command with all its children when it is about to call a tool with these words.
+    private static void killExchange(Host dc, String words) {
+        dc.run("mkdir -p /opt/killing");
+        dc.write(
+                "/opt/killing/timeout",
+                """
+                #!/bin/sh
+                case "$*" in *"%s"*) kill -KILL 0 ;; esac
+                exec /usr/bin/timeout "$@"
+                """
+                        .formatted(words));
+        var killed =
+                dc.attempt(
+                        "chmod +x /opt/killing/timeout; PATH=/opt/killing:$PATH setsid --wait systole scheduler restart");
+        assertTrue(dc.run(OPTIONS).contains("systole-exchange"), killed.output());
+    }
+
+    /// Upgrade and removal each meet the DC once.
+    private static void upgradeAndRemove(Cluster cluster, Path systole) {
+        cluster.untilIdle();
+        Host dc = cluster.coordinator();
+        for (Host host : List.of(other(cluster, dc), dc)) {
+            String old = host.run(DAEMON);
+            Packages.install(host, systole);
+            assertNotEquals(old, host.run(DAEMON), "the new version runs");
+        }
+        until("both report", () -> schedulers(cluster).equals(List.of("systole", "systole")));
+
+        dc = cluster.coordinator();
+        assertEquals(12, dc.attempt("systole scheduler use stock").exitCode());
+        dc.run("systole scheduler use stock --yes");
+        other(cluster, dc).run("dpkg --no-triggers --purge systole");
+        assertAnswer(
+                0, "Pacemaker's own scheduler decides", dc.attempt("systole scheduler status"));
+        dc.run("dpkg --no-triggers --purge systole");
+    }
+
+    private static void assertUndisturbed(Cluster cluster, ServiceWatch watch, int earlier) {
+        cluster.untilIdle();
+        assertEquals(
+                List.of(),
+                cluster.operations().stream()
+                        .skip(earlier)
+                        .filter(it -> !List.of("monitor", "probe").contains(it.action()))
+                        .toList());
+        assertEquals(List.of(), watch.interruptions());
+        assertEquals(List.of(), watch.fencings());
+        String options = cluster.coordinator().run(OPTIONS);
+        assertFalse(
+                options.contains("maintenance-mode") || options.contains("systole-exchange"),
+                options);
+        for (Host host : cluster.hosts()) {
+            assertEquals("", host.attempt(DAEMON).output());
+            assertEquals(
+                    "",
+                    host.attempt("grep 'started Systole again' /var/log/pacemaker/pacemaker.log")
+                            .output());
+        }
+    }
+
+    private static void assertAnswer(int exitCode, String words, Command answer) {
+        assertEquals(exitCode, answer.exitCode(), answer.output());
+        assertTrue(answer.output().contains(words), answer.output());
+    }
+
+    private static ClusterSetup textbook() {
+        return ClusterSetup.textbook("xen1", "xen2")
+                .withGroupThatCannotMigrate()
+                .withPromotableClone();
+    }
+
+    private static Cluster guests(ClusterSetup setup) {
+        var cluster = setup.start();
+        cluster.add(guest("vm1"), guest("vm2"), order("vm1", "vm2"));
+        assertTrue(cluster.operations().stream().anyMatch(it -> it.action().equals("promote")));
+        return cluster;
+    }
+
+    @Test
+    void nothingIsEndedOrRemovedWhereThatWouldDoHarm() throws Exception {
+        try (var cluster = ClusterSetup.of("xen1").withPackage(Packages.systole()).start()) {
+            Host host = cluster.coordinator();
+            cluster.add(service("web"));
+            String daemon = host.run(DAEMON);
+
+            // A stand-in has the setting: if this test failed, the real one would reset the
+            // machine.
+            assertAnswer(
+                    0,
+                    "PCMK_fail_fast",
+                    host.attempt(
+                            "cp /bin/sleep /opt/pacemakerd; PCMK_fail_fast=yes /opt/pacemakerd 300 & trap \"kill $!\" EXIT; systole scheduler restart"));
+
+            host.run(
+                    "crm_resource --resource web --meta --set-parameter on-drain --parameter-value stay");
+            cluster.standby(host);
             cluster.untilIdle();
+            assertAnswer(
+                    1,
+                    "web would be stopped on xen1",
+                    host.attempt("dpkg --no-triggers --remove systole"));
+            assertAnswer(12, "standby", host.attempt("systole scheduler policy pacemaker"));
 
-            assertEquals(List.of(), watch.interruptions());
-            for (String guest : List.of("vm1", "vm2"))
-                assertEquals(List.of(), watch.operations("start", guest));
-            assertEquals(List.of(), watch.fencings());
+            assertEquals(daemon, host.run(DAEMON));
+            assertTrue(isSystole(host));
+            assertEquals("xen1", cluster.where("web"));
         }
     }
 

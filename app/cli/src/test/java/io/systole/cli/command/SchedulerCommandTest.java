@@ -1,5 +1,6 @@
 package io.systole.cli.command;
 
+import java.util.List;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -52,7 +53,8 @@ class SchedulerCommandTest {
     @Test
     void scriptsGetTheSameAsData() {
         assertEquals(0, run(MIXED, "status", "-o", "json"));
-        assertTrue(out.toString().contains("\"scheduler\": \"stock\""), out.toString());
+for (String field : List.of("'policy': 'pacemaker'", "'dc': 'xen1'", "'hosts': [", "'name': 'xen2'", "'scheduler': 'stock'", "'version': '1.0'"))
+assertTrue(out.toString().contains(field.replace('\'', '"')), out.toString());
     }
 
     @Test

@@ -1,5 +1,7 @@
 package io.systole.pacemaker.handover;
 
+import io.systole.scheduler.Scheduler;
+import java.util.function.Predicate;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -58,6 +60,8 @@ class ClustersAtRestTest {
                     file.getFileName().toString().replace(".xml", ""), text, tree.root());
         }
 
+boolean hasMaskedSecrets() { return !Scheduler.schedule(CibReader.understand(document), now(), Policy.PACEMAKER).explanation().maskedChanges().isEmpty(); }
+
         Instant now() {
             return Instant.ofEpochSecond(Long.parseLong(document.attribute("execution-date", "")));
         }
@@ -77,7 +81,7 @@ class ClustersAtRestTest {
                         .output();
         var version = PacemakerVersion.ofFeatures(features).orElseThrow();
         compare(
-                features,
+features, _ -> false,
                 (cluster, policy) ->
                         GraphXml.write(
                                 LiveScheduler.decide(
@@ -89,17 +93,18 @@ class ClustersAtRestTest {
                                         .graph()));
     }
 
-    /// `systole conformance` plans by the rules of the newest Pacemaker.
+    /// `systole conformance` plans by the rules of the newest Pacemaker, and overlooks secrets that were masked in a file. The
+/// exchange must not: in a live document they are changed secrets, for which the daemon restarts the resource.
     @Test
     void refusedIsWhatTheSavedPlansDisturb() throws Exception {
         compare(
-                "Pacemaker " + PacemakerVersion.NEWEST.release(),
+                "Pacemaker " + PacemakerVersion.NEWEST.release(), Cluster::hasMaskedSecrets,
                 (cluster, policy) ->
                         Files.readString(
                                 FOLDER.resolve("%s/exp/%s.exp".formatted(policy, cluster.name()))));
     }
 
-    private static void compare(String features, Graphs graphs) throws IOException, ToolException {
+    private static void compare(String features, Predicate<Cluster> isExcused, Graphs graphs) throws IOException, ToolException {
         List<Path> files;
         try (var all = Files.list(FOLDER.resolve("xml"))) {
             files = all.sorted().toList();
@@ -112,10 +117,13 @@ class ClustersAtRestTest {
             for (Policy policy : Policy.values()) {
                 String name = policy + " " + cluster.name();
                 if (DISTURBANCE.matcher(graphs.of(cluster, policy)).find()) disturbed.add(name);
-                Forecast forecast =
-                        forecaster(cluster, features)
-                                .forecast(new Planner.Stock(), new Planner.Systole(policy));
-                if (!forecast.needsConsent()) continue;
+var forecaster = forecaster(cluster, features);
+var systole = new Planner.Systole(policy);
+// crm_simulate is slow, and what it plans can only take a refusal away.
+if (!forecaster.forecast(new Planner.Running(), systole).needsConsent()) continue;
+Forecast forecast = forecaster.forecast(new Planner.Stock(), systole);
+if (!forecast.needsConsent()) continue;
+if (!disturbed.contains(name) && isExcused.test(cluster)) { System.out.println(name + ": refused for its masked secrets"); continue; }
                 refused.add(name);
                 System.out.println(name + ": " + forecast.text());
             }
