@@ -4,7 +4,7 @@ import java.util.Optional;
 
 /// How the scheduler decides.
 public enum Policy {
-    /// Exactly as Pacemaker's own scheduler.
+    /// By the rules of Pacemaker's own scheduler.
     PACEMAKER("pacemaker"),
     /// Like Pacemaker, but does not interrupt a running virtual machine if that can be avoided.
     CONTINUITY("continuity");
