@@ -93,7 +93,8 @@ is_fail_fast() {
 
 # Such connections live in the controller, and would end with it.
 remote_connections() {
-    status_part "/lrm_resource[@provider='pacemaker' and @type='remote']/lrm_rsc_op[contains(@id,'_last_0') and @rc-code='0' and @operation!='stop']"
+    ended="../lrm_rsc_op[@operation='stop' or @rc-code='7']"
+    status_part "/lrm_resource[@provider='pacemaker' and @type='remote']/lrm_rsc_op[@rc-code='0' and not($ended/@call-id >= @call-id)]"
 }
 
 end_scheduler() { # ID

@@ -19,6 +19,7 @@ import io.systole.hosts.machine.Command;
 import io.systole.hosts.machine.Host;
 import io.systole.hosts.operator.Api;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -30,6 +31,9 @@ class PackageTest {
     private static final String DAEMON = "pgrep -f '[s]ystole-schedulerd.jar'";
     private static final String MODE = "crm_attribute --type crm_config --name maintenance-mode";
     private static final String OPTIONS = "cibadmin --query --scope crm_config";
+
+    /// Of the DC, on a busy machine.
+    private static final Duration EXCHANGE = Duration.ofMinutes(4);
 
     @TempDir Path folder = Path.of("");
 
@@ -54,7 +58,7 @@ class PackageTest {
                     "decides the same",
                     other(cluster, dc).attempt("systole scheduler use systole"));
             assertEquals(12, dc.attempt("systole scheduler policy continuity").exitCode());
-            dc.run("systole scheduler use systole");
+            dc.attempt("systole scheduler use systole", EXCHANGE).expectSuccess();
             dc.run("systole scheduler policy continuity");
             assertEquals(List.of("systole", "systole"), schedulers(cluster));
             cluster.untilIdle();
@@ -123,7 +127,8 @@ class PackageTest {
                         .formatted(words));
         var killed =
                 dc.attempt(
-                        "chmod +x /opt/killing/timeout; PATH=/opt/killing:$PATH setsid --wait systole scheduler restart");
+                        "chmod +x /opt/killing/timeout; PATH=/opt/killing:$PATH setsid --wait systole scheduler restart",
+                        EXCHANGE);
         assertTrue(dc.run(OPTIONS).contains("systole-exchange"), killed.output());
     }
 
@@ -140,11 +145,11 @@ class PackageTest {
 
         dc = cluster.coordinator();
         assertEquals(12, dc.attempt("systole scheduler use stock").exitCode());
-        dc.run("systole scheduler use stock --yes");
-        other(cluster, dc).run("dpkg --no-triggers --purge systole");
+        dc.attempt("systole scheduler use stock --yes", EXCHANGE).expectSuccess();
+        other(cluster, dc).attempt("dpkg --no-triggers --purge systole", EXCHANGE).expectSuccess();
         assertAnswer(
                 0, "Pacemaker's own scheduler decides", dc.attempt("systole scheduler status"));
-        dc.run("dpkg --no-triggers --purge systole");
+        dc.attempt("dpkg --no-triggers --purge systole", EXCHANGE).expectSuccess();
     }
 
     private static void assertUndisturbed(Cluster cluster, ServiceWatch watch, int earlier) {
@@ -226,7 +231,7 @@ class PackageTest {
         try (var cluster = stockCluster()) {
             Host host = other(cluster, cluster.coordinator());
             Packages.install(host, systole);
-            host.run("systole scheduler use systole");
+            host.attempt("systole scheduler use systole", EXCHANGE).expectSuccess();
 
             Packages.install(host, pacemaker);
             assertTrue(isSystole(host), "an upgrade of Pacemaker keeps Systole as the scheduler");
@@ -237,7 +242,7 @@ class PackageTest {
             cluster.untilComplete();
 
             Packages.install(host, systole);
-            host.run("systole scheduler use systole");
+            host.attempt("systole scheduler use systole", EXCHANGE).expectSuccess();
             host.run("dpkg --remove --force-depends pacemaker");
             Packages.install(host, pacemaker);
             assertTrue(

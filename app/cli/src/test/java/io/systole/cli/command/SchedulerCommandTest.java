@@ -1,6 +1,5 @@
 package io.systole.cli.command;
 
-import java.util.List;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -11,6 +10,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
@@ -53,8 +53,15 @@ class SchedulerCommandTest {
     @Test
     void scriptsGetTheSameAsData() {
         assertEquals(0, run(MIXED, "status", "-o", "json"));
-for (String field : List.of("'policy': 'pacemaker'", "'dc': 'xen1'", "'hosts': [", "'name': 'xen2'", "'scheduler': 'stock'", "'version': '1.0'"))
-assertTrue(out.toString().contains(field.replace('\'', '"')), out.toString());
+        for (String field :
+                List.of(
+                        "'policy': 'pacemaker'",
+                        "'dc': 'xen1'",
+                        "'hosts': [",
+                        "'name': 'xen2'",
+                        "'scheduler': 'stock'",
+                        "'version': '1.0'"))
+            assertTrue(out.toString().contains(field.replace('\'', '"')), out.toString());
     }
 
     @Test

@@ -1,7 +1,5 @@
 package io.systole.pacemaker.handover;
 
-import io.systole.scheduler.Scheduler;
-import java.util.function.Predicate;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -16,6 +14,7 @@ import io.systole.pacemaker.tools.Programs;
 import io.systole.pacemaker.tools.StockScheduler;
 import io.systole.pacemaker.tools.ToolException;
 import io.systole.scheduler.LiveScheduler;
+import io.systole.scheduler.Scheduler;
 import io.systole.transition.xml.GraphXml;
 import java.io.IOException;
 import java.io.StringReader;
@@ -28,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
@@ -60,7 +60,12 @@ class ClustersAtRestTest {
                     file.getFileName().toString().replace(".xml", ""), text, tree.root());
         }
 
-boolean hasMaskedSecrets() { return !Scheduler.schedule(CibReader.understand(document), now(), Policy.PACEMAKER).explanation().maskedChanges().isEmpty(); }
+        boolean hasMaskedSecrets() {
+            return !Scheduler.schedule(CibReader.understand(document), now(), Policy.PACEMAKER)
+                    .explanation()
+                    .maskedChanges()
+                    .isEmpty();
+        }
 
         Instant now() {
             return Instant.ofEpochSecond(Long.parseLong(document.attribute("execution-date", "")));
@@ -81,7 +86,8 @@ boolean hasMaskedSecrets() { return !Scheduler.schedule(CibReader.understand(doc
                         .output();
         var version = PacemakerVersion.ofFeatures(features).orElseThrow();
         compare(
-features, _ -> false,
+                features,
+                _ -> false,
                 (cluster, policy) ->
                         GraphXml.write(
                                 LiveScheduler.decide(
@@ -94,17 +100,19 @@ features, _ -> false,
     }
 
     /// `systole conformance` plans by the rules of the newest Pacemaker, and overlooks secrets that were masked in a file. The
-/// exchange must not: in a live document they are changed secrets, for which the daemon restarts the resource.
+    /// exchange must not: in a live document they are changed secrets, for which the daemon restarts the resource.
     @Test
     void refusedIsWhatTheSavedPlansDisturb() throws Exception {
         compare(
-                "Pacemaker " + PacemakerVersion.NEWEST.release(), Cluster::hasMaskedSecrets,
+                "Pacemaker " + PacemakerVersion.NEWEST.release(),
+                Cluster::hasMaskedSecrets,
                 (cluster, policy) ->
                         Files.readString(
                                 FOLDER.resolve("%s/exp/%s.exp".formatted(policy, cluster.name()))));
     }
 
-    private static void compare(String features, Predicate<Cluster> isExcused, Graphs graphs) throws IOException, ToolException {
+    private static void compare(String features, Predicate<Cluster> isExcused, Graphs graphs)
+            throws IOException, ToolException {
         List<Path> files;
         try (var all = Files.list(FOLDER.resolve("xml"))) {
             files = all.sorted().toList();
@@ -117,13 +125,16 @@ features, _ -> false,
             for (Policy policy : Policy.values()) {
                 String name = policy + " " + cluster.name();
                 if (DISTURBANCE.matcher(graphs.of(cluster, policy)).find()) disturbed.add(name);
-var forecaster = forecaster(cluster, features);
-var systole = new Planner.Systole(policy);
-// crm_simulate is slow, and what it plans can only take a refusal away.
-if (!forecaster.forecast(new Planner.Running(), systole).needsConsent()) continue;
-Forecast forecast = forecaster.forecast(new Planner.Stock(), systole);
-if (!forecast.needsConsent()) continue;
-if (!disturbed.contains(name) && isExcused.test(cluster)) { System.out.println(name + ": refused for its masked secrets"); continue; }
+                var forecaster = forecaster(cluster, features);
+                var systole = new Planner.Systole(policy);
+                // crm_simulate is slow, and what it plans can only take a refusal away.
+                if (!forecaster.forecast(new Planner.Running(), systole).needsConsent()) continue;
+                Forecast forecast = forecaster.forecast(new Planner.Stock(), systole);
+                if (!forecast.needsConsent()) continue;
+                if (!disturbed.contains(name) && isExcused.test(cluster)) {
+                    System.out.println(name + ": refused for its masked secrets");
+                    continue;
+                }
                 refused.add(name);
                 System.out.println(name + ": " + forecast.text());
             }

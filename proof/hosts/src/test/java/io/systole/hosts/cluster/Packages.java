@@ -7,6 +7,7 @@ import io.systole.hosts.machine.Hosts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
@@ -70,7 +71,8 @@ public final class Packages {
     public static void install(Host host, Path file) {
         host.receive(file, "/tmp/package.deb");
         // Nobody reads man pages there, and their index takes a minute.
-        host.run("dpkg --no-triggers --install /tmp/package.deb");
+        host.attempt("dpkg --no-triggers --install /tmp/package.deb", Duration.ofMinutes(4))
+                .expectSuccess();
     }
 
     private static Path skip(String reason) {
