@@ -49,6 +49,7 @@ final class ReplanningLoop {
         for (CandidatePlan round : rounds.reversed()) {
             var penalty = holdPlanner.penaltyOf(round.analysis());
             if (penalty.compareTo(lowest) >= 0) continue;
+            if (!holdPlanner.keepsNeeds(round.analysis(), round.assignment())) continue;
             best = round;
             lowest = penalty;
         }

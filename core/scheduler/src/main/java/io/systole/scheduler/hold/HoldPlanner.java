@@ -83,6 +83,13 @@ public final class HoldPlanner {
         return shutdowns.releaseStuck(assignment.holds(), analysis);
     }
 
+    /// Whether each resource that goes on keeps what it needs.
+    public boolean keepsNeeds(ImpactAnalysis analysis, Assignment assignment) {
+        var review =
+                new PlanReview(situation, constraints, running, shutdowns, assignment, analysis);
+        return new NeededResources(review, needs).holds().isEmpty();
+    }
+
     /// The disadvantages of a plan.
     public PlanPenalty penaltyOf(ImpactAnalysis analysis) {
         long unasked =

@@ -1,5 +1,8 @@
 package io.systole.scheduler.hold;
 
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.toList;
+
 import io.systole.model.Role;
 import io.systole.model.Task;
 import io.systole.scheduler.constraint.Ordering;
@@ -25,6 +28,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /// Holds what a plan would take away from a resource that goes on.
 ///
@@ -97,14 +101,31 @@ final class NeededResources {
                     case ORDERING -> {
                         if (!(need.resource() instanceof Clone
                                 || need.resource() instanceof Bundle)) yield up;
-                        boolean noneLasts =
-                                up.stream().allMatch(it -> goesDown(it, need.promoted()));
-                        yield beside.isEmpty() && noneLasts
-                                ? up.reversed().stream().limit(1).toList()
-                                : beside;
+                        var byMember =
+                                up.stream()
+                                        .collect(
+                                                groupingBy(
+                                                        Primitive::baseId,
+                                                        LinkedHashMap::new,
+                                                        toList()));
+                        var kinds =
+                                need.resource() instanceof Clone ? byMember.values() : List.of(up);
+                        yield kinds.stream()
+                                .flatMap(instances -> inUse(instances, beside, need))
+                                .toList();
                     }
                 };
         return used.stream().filter(it -> goesDown(it, need.promoted())).toList();
+    }
+
+    /// The instance on the node. Without one any is enough, so one is needed only if none would last.
+    private Stream<Primitive> inUse(List<Primitive> instances, List<Primitive> beside, Need need) {
+        if (instances.stream().anyMatch(beside::contains))
+            return instances.stream().filter(beside::contains);
+        boolean noneLasts = instances.stream().allMatch(it -> goesDown(it, need.promoted()));
+        return instances.reversed().stream()
+                .filter(review.running()::isWell)
+                .limit(noneLasts ? 1 : 0);
     }
 
     /// As many as the minimum would lack. If more than the minimum run afterwards, they move one after another.

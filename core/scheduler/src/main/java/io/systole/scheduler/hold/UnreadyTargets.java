@@ -14,6 +14,7 @@ import io.systole.scheduler.plan.PlannedInput;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /// Keeps a resource away from a node on which what it needs would not be ready.
 final class UnreadyTargets {
@@ -33,7 +34,29 @@ final class UnreadyTargets {
                             .or(() -> late(need, target.get(), action, plan))
                             .ifPresent(missing -> bans.add(new Ban(user, target.get(), missing)));
         }
+        bans.addAll(occupied(review));
         return bans;
+    }
+
+    /// An evacuation can't wait for room that is made only after the fencing, as by a clone with notifications.
+    private static List<Ban> occupied(PlanReview review) {
+        var situation = review.situation();
+        Predicate<Node> isEvacuated = node -> situation.of(node).isBeingEvacuated();
+        if (situation.inventory().nodes().stream().noneMatch(isEvacuated)) return List.of();
+        var bans = new ArrayList<Ban>();
+        for (var conflict :
+                new ArrivalConflicts(situation, review.analysis().plan(), review.running())
+                        .find()) {
+            Primitive vm = conflict.arriving();
+            if (situation.of(vm).active().stream().allMatch(isEvacuated)
+                    && conflict.residents().stream().allMatch(it -> it.options().notifies()))
+                conflict.residents().stream()
+                        .findFirst()
+                        .flatMap(it ->
+                                review.assignment().node(vm).map(target -> new Ban(vm, target, it)))
+                        .ifPresent(bans::add);
+        }
+        return List.copyOf(bans);
     }
 
     /// A migration away from a node that is to be fenced can't wait for what starts only after the fencing.

@@ -159,7 +159,8 @@ final class DependencyOrders {
             return;
         }
         switch (servedBy(supplier, runs)) {
-            case NOTHING, OTHER_NODES -> {}
+            case NOTHING -> {}
+            case OTHER_NODES -> awaitLeavingInstances(supplier, runs);
             case ALL -> order(supplier, dependant, flags);
             case SAME_NODE -> {
                 Node to = assignment.node(runs).orElseThrow();
@@ -187,6 +188,18 @@ final class DependencyOrders {
                 }
             }
         }
+    }
+
+    /// It must not begin to use an instance on its target that is about to go.
+    private void awaitLeavingInstances(Event supplier, Primitive runs) {
+        Node to = assignment.node(runs).orElseThrow();
+        if (isOn(runs, to)) return;
+        for (Primitive server : serving.now(supplier.resource(), supplier.task(), List.of(to)))
+            for (Task arrival : List.of(Task.MIGRATE_TO, Task.START))
+                order(
+                        new Event(server, supplier.task().inverse().orElseThrow()),
+                        new Event(runs, arrival),
+                        OrderFlags.of(OrderFlag.PLAIN, OrderFlag.YIELDS));
     }
 
     /// A VM that runs without the first resource keeps running if that stays down, and is not restarted when it comes
@@ -369,11 +382,14 @@ final class DependencyOrders {
     private ServedBy servedBy(Event supplier, Primitive runs) {
         var to = assignment.node(runs);
         if (to.isEmpty()) return ServedBy.NOTHING;
-        if (!serving.then(supplier.resource(), supplier.task(), to.get()).isEmpty())
-            return ServedBy.SAME_NODE;
-        return serving.staysUp(supplier.resource(), supplier.task())
-                ? ServedBy.OTHER_NODES
-                : ServedBy.ALL;
+        var beside = serving.then(supplier.resource(), supplier.task(), to.get());
+        boolean lacksMember =
+                supplier.resource() instanceof Clone clone
+                        && clone.children().stream()
+                                .anyMatch(it -> beside.size() < it.children().size());
+        if (!beside.isEmpty() && !lacksMember) return ServedBy.SAME_NODE;
+        if (!serving.staysUp(supplier.resource(), supplier.task())) return ServedBy.ALL;
+        return beside.isEmpty() ? ServedBy.OTHER_NODES : ServedBy.SAME_NODE;
     }
 
     private ServedBy servedBy(Ordering.AtLeast ordering, Primitive runs) {

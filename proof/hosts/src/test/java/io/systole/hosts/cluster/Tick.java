@@ -21,8 +21,8 @@ record Tick(String guest, String host, int boot, int number) {
     /// The order in which a guest wrote them, whichever host it was on.
     static final Comparator<Tick> ORDER =
             Comparator.comparing(Tick::guest)
-                    .thenComparing(Tick::boot)
-                    .thenComparing(Tick::number)
+                    .thenComparingInt(Tick::boot)
+                    .thenComparingInt(Tick::number)
                     .thenComparing(Tick::host);
 
     /// The bar in the middle of a line, with the half before it or else the one after it.

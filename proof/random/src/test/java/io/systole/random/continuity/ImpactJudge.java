@@ -220,6 +220,10 @@ final class ImpactJudge {
     private boolean isUnavailable(Primitive one) {
         if (isInterrupted(one)) return true;
         if (facts.of(one).blocked() || facts.of(one).failed()) return true;
+        if (!facts.of(one).managed()
+                && facts.home(one)
+                        .filter(it -> facts.situation().of(it).shuttingDown())
+                        .isPresent()) return true;
         return !facts.runs(one)
                 && (isStarting(one) || !facts.of(one).managed() || place(one).isEmpty());
     }

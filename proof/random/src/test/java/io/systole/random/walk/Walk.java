@@ -334,6 +334,9 @@ final class Walk {
             }
             case 12 -> {
                 record(() -> "event: the controller of " + name + " dies");
+                // The end of a stop that is under way is never reported.
+                for (Host.Call call : host.calls())
+                    if (call.call().is(Task.STOP)) faulty.add(call.call().resource());
                 cluster.killController(name);
             }
             case 13, 14 -> {
