@@ -186,12 +186,6 @@ public final class Cluster implements AutoCloseable {
         endFaults();
         migrationsTake(Duration.ZERO);
         hosts.reconnect();
-        // What killed migrations have left would fail each retry where no systoled runs.
-        if (hosts().stream()
-                .noneMatch(host -> host.attempt("pgrep -f 'xl [m]igrate '").succeeded()))
-            for (Host host : hosts())
-                host.attempt(
-                        "xl list | grep -oE '^[^ ]+--(incoming|migratedaway)' | xargs -rn1 xl destroy");
     }
 
     /// The host that coordinates the cluster (DC).
@@ -228,8 +222,9 @@ public final class Cluster implements AutoCloseable {
                         quiet.since = Instant.now();
                     }
                     return quiet.since.plus(QUIET).isBefore(Instant.now())
-                            && anyHost()
-                                    .attempt("timeout 2 crmadmin --status " + now.coordinator())
+                            && !now.coordinator().isEmpty()
+                            && host(now.coordinator())
+                                    .attempt("timeout 5 crmadmin --status " + now.coordinator())
                                     .output()
                                     .contains("S_IDLE");
                 });

@@ -13,8 +13,8 @@ import java.util.function.Consumer;
 
 /// The events of half a minute, which depend only on the seed.
 ///
-/// At any time each VM has a host to go to, and the cluster has a majority. So at most one host is lost, and if one is, either no VM
-/// is banned from a host or no host is in standby.
+/// At most one host is lost, so the cluster keeps its quorum. Each drain must be able to end: so a ban comes together with a standby
+/// only where three hosts stay up.
 final class Round {
     private static final int SECONDS = 25;
 
@@ -28,10 +28,12 @@ final class Round {
     }
 
     private final Random random;
+    private final List<String> hosts;
     private final List<Event> events = new ArrayList<>();
 
     private Round(long seed) {
         random = new Random(seed);
+        hosts = TormentCluster.hosts(seed);
     }
 
     /// The events, sorted by time.
@@ -54,12 +56,13 @@ final class Round {
 
         boolean aHostIsLost = random.nextBoolean();
         if (aHostIsLost) loseHost();
-        if (!aHostIsLost || random.nextBoolean()) {
+        boolean aHostIsSpare = !aHostIsLost && hosts.size() > 2;
+        if (aHostIsSpare || (aHostIsLost ? random.nextBoolean() : random.nextInt(4) > 0)) {
             for (int i = random.nextInt(3); i >= 0; i--) drain();
         } else {
             ban();
         }
-        if (!aHostIsLost) ban();
+        if (aHostIsSpare) ban();
         for (int i = random.nextInt(4); i > 0; i--) move();
         for (int i = random.nextInt(3); i > 0; i--) killDaemon();
     }
@@ -94,7 +97,7 @@ final class Round {
 
     /// Puts one host at a time in standby; the last one remains so.
     private void drain() {
-        String name = any(TormentCluster.HOSTS);
+        String name = any(hosts);
         change(
                 randomTime(),
                 name + " is put in standby, and no other host",
@@ -108,7 +111,7 @@ final class Round {
 
     private void move() {
         String resource = any(TormentCluster.MOVABLE);
-        String host = any(TormentCluster.HOSTS);
+        String host = any(hosts);
         change(
                 randomTime(),
                 "%s is moved to %s".formatted(resource, host),
@@ -117,7 +120,7 @@ final class Round {
 
     private void ban() {
         String resource = any(TormentCluster.MOVABLE);
-        String host = any(TormentCluster.HOSTS);
+        String host = any(hosts);
         change(
                 randomTime(),
                 "%s is banned from %s".formatted(resource, host),
@@ -127,7 +130,7 @@ final class Round {
     /// Never the executor: without it the cluster can't tell what runs on the host, and rightly fences it.
     private void killDaemon() {
         String daemon = any(List.of("controller", "scheduler", "CIB manager"));
-        String name = any(TormentCluster.HOSTS);
+        String name = any(hosts);
         inject(
                 randomTime(),
                 "the %s on %s is killed".formatted(daemon, name),
@@ -143,9 +146,8 @@ final class Round {
     }
 
     private void loseHost() {
-        String name = any(TormentCluster.HOSTS);
-        String other =
-                any(TormentCluster.HOSTS.stream().filter(host -> !host.equals(name)).toList());
+        String name = any(hosts);
+        String other = any(hosts.stream().filter(host -> !host.equals(name)).toList());
         switch (random.nextInt(3)) {
             case 0 ->
                     inject(

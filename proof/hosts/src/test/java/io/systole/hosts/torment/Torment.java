@@ -4,8 +4,8 @@ import static io.systole.hosts.cluster.Await.pause;
 import static io.systole.hosts.cluster.Await.until;
 
 import io.systole.hosts.cluster.Cluster;
-import io.systole.hosts.cluster.ClusterSetup;
 import io.systole.hosts.cluster.GuestStay;
+import io.systole.hosts.cluster.LogLine;
 import io.systole.hosts.cluster.Operation;
 import io.systole.hosts.cluster.Recorder;
 import io.systole.hosts.machine.Host;
@@ -19,47 +19,63 @@ import java.util.List;
 
 /// Plays round after round on one cluster, and checks what was observed from outside against the promises.
 ///
-/// After a broken promise the hosts' logs are saved, and the next round gets a new cluster.
+/// After a broken promise the hosts' logs are saved, and unless it was only an untrue event, the next round gets a new cluster.
 public final class Torment {
+    private static final String LEFT_OUT = "Systole leaves out steps";
+
     private final List<String> findings = new ArrayList<>();
     private final Score score = new Score();
 
-    /// @param seed the one of the first round; each further round has the next number
-    /// @param time after which no new round begins
+    /// @param seed the one of the first round, which also decides on the number of hosts
+    /// @param time after which no new round begins. Its second half is played with the other number of hosts.
     /// @return broken promises, each with its seed and the folder of its logs
     public static List<String> play(long seed, Duration time) throws IOException {
         var torment = new Torment();
-        Instant end = Instant.now().plus(time);
-        long next = seed;
-        do {
-            try (var cluster =
-                    ClusterSetup.of(TormentCluster.HOSTS.toArray(String[]::new))
-                            .withFencing()
-                            .start()) {
-                cluster.add(TormentCluster.PARTS);
-                boolean isUnbroken = true;
-                while (isUnbroken && (next == seed || Instant.now().isBefore(end)))
-                    isUnbroken = torment.round(cluster, next++);
-            }
-        } while (Instant.now().isBefore(end));
+        torment.rounds(seed, time.dividedBy(2));
+        if (time.isPositive()) torment.rounds(seed + 1, time.dividedBy(2));
         System.out.println(torment.score);
         return torment.findings;
     }
 
-    private boolean round(Cluster cluster, long seed) {
-        System.out.printf("%nround -Dseed=%d, from %s%n", seed, Instant.now());
+    private void rounds(long first, Duration time) throws IOException {
+        Instant end = Instant.now().plus(time);
+        long seed = first;
+        do {
+            try (var cluster = TormentCluster.start(seed);
+                    var daemons = new Daemons(cluster)) {
+                boolean isUsable;
+                do {
+                    isUsable = round(cluster, daemons, seed);
+                    seed += 2;
+                } while (isUsable && Instant.now().isBefore(end));
+            }
+        } while (Instant.now().isBefore(end));
+    }
+
+    private boolean round(Cluster cluster, Daemons daemons, long seed) {
+        daemons.startMissing();
+        System.out.printf(
+                "%nround -Dseed=%d, %d hosts, from %s%n",
+                seed, cluster.hosts().size(), Instant.now());
         var problems = new ArrayList<String>();
+        var untruths = new ArrayList<String>();
         int fencings = cluster.power().fencings().size();
         Instant begin = Instant.now();
+        var watch = cluster.watch();
         try (Recorder recorder = cluster.record()) {
             try {
                 for (Event event : Round.draw(seed)) execute(cluster, event, begin);
-                settle(cluster, recorder);
+                settle(cluster, daemons);
+                new StatusTrial(cluster, daemons, recorder, seed).run();
+                restore(cluster, recorder);
+                untruths.addAll(untrueNarration(cluster, daemons, recorder, begin));
                 for (String action : cluster.stockActions())
                     problems.add("Pacemaker's own scheduler, if it took over, would do: " + action);
             } catch (AssertionError | IllegalStateException e) {
                 problems.add(e.getMessage());
             }
+            problems.addAll(watch.storageTaken());
+            problems.addAll(harmfulPlans(cluster, begin));
             problems.addAll(recorder.contradictions());
             problems.addAll(interruptions(cluster, recorder));
             problems.addAll(failedStarts(cluster, begin));
@@ -72,11 +88,13 @@ public final class Torment {
                             .filter(begin::isBefore)
                             .count();
         }
+        boolean isUsable = problems.isEmpty();
+        problems.addAll(untruths);
         if (problems.isEmpty()) return true;
         Path records = cluster.save("torment-" + seed);
         problems.forEach(problem -> System.out.println("  BROKEN: " + problem));
         findings.add("-Dseed=%d (%s): %s".formatted(seed, records, String.join("; ", problems)));
-        return false;
+        return isUsable;
     }
 
     private void execute(Cluster cluster, Event event, Instant begin) {
@@ -87,18 +105,23 @@ public final class Torment {
         retry(event.sentence(), () -> event.action().accept(cluster));
     }
 
-    /// After all repairs, the host in standby must be drained. After its return, all guests must run.
-    private static void settle(Cluster cluster, Recorder recorder) {
+    /// After all repairs, the host in standby must be drained.
+    private static void settle(Cluster cluster, Daemons daemons) {
         retry("all is repaired", cluster::repair);
         cluster.untilComplete();
+        daemons.startMissing();
         for (Host host : cluster.hosts()) if (cluster.isOnStandby(host)) cluster.untilEmpty(host);
         cluster.untilIdle();
+    }
+
+    /// Without standby, moves and bans, all guests must run.
+    private static void restore(Cluster cluster, Recorder recorder) {
         retry("moves and bans are removed", cluster::clearConstraints);
         for (Host host : cluster.hosts())
             retry("no host is on standby", () -> cluster.endStandby(host));
         cluster.untilIdle();
         for (String guest : TormentCluster.GUESTS)
-            until(guest + " runs", () -> isRunning(recorder, guest));
+            until(guest + " runs", () -> !recorder.where(guest).isEmpty());
     }
 
     /// Pacemaker's tools fail while the host they run on is starting, or while the cluster has no coordinator.
@@ -115,9 +138,15 @@ public final class Torment {
                 });
     }
 
-    private static boolean isRunning(Recorder recorder, String guest) {
-        List<GuestStay> stays = recorder.stays().getOrDefault(guest, List.of());
-        return !stays.isEmpty() && stays.getLast().until().plusSeconds(2).isAfter(Instant.now());
+    private List<String> untrueNarration(
+            Cluster cluster, Daemons daemons, Recorder recorder, Instant begin) {
+        Answer history = daemons.history();
+        var news = daemons.news();
+        var judge = new NarrationJudge(cluster, begin);
+        news.forEach(judge::judgeNews);
+        judge.judgeHistory(history, recorder.stays());
+        score.statements += judge.judged();
+        return judge.untrue();
     }
 
     private List<String> interruptions(Cluster cluster, Recorder recorder) {
@@ -134,7 +163,15 @@ public final class Torment {
         return avoidable;
     }
 
-    /// No start is made to fail. If one does, the disk was in use, because the guest ran elsewhere.
+    /// The daemon's check of each plan is a last defence, which must never be needed.
+    private static List<String> harmfulPlans(Cluster cluster, Instant begin) {
+        return cluster.logged(LEFT_OUT).stream()
+                .filter(line -> line.at().isAfter(begin))
+                .map(LogLine::text)
+                .toList();
+    }
+
+    /// No start is made to fail. If one does, the disk was in use, because the guest ran elsewhere, or it was not mounted.
     private static List<String> failedStarts(Cluster cluster, Instant begin) {
         return cluster.operations().stream()
                 .filter(operation -> operation.at().isAfter(begin))
@@ -158,11 +195,19 @@ public final class Torment {
         long hostDeaths;
         int fencings;
         int interruptions;
+        int statements;
 
         @Override
         public String toString() {
-            return "%n%d rounds: %d live migrations, %d failures injected, %d hosts lost power, %d of them fenced; %d guests interrupted"
-                    .formatted(rounds, migrations, failures, hostDeaths, fencings, interruptions);
+            return "%n%d rounds: %d live migrations, %d failures injected, %d hosts lost power, %d of them fenced; %d guests interrupted; %d told events judged"
+                    .formatted(
+                            rounds,
+                            migrations,
+                            failures,
+                            hostDeaths,
+                            fencings,
+                            interruptions,
+                            statements);
         }
     }
 }

@@ -1,20 +1,17 @@
 package io.systole.hosts.torment;
 
-import static io.systole.hosts.cluster.ConfigurationPart.dummy;
-import static io.systole.hosts.cluster.ConfigurationPart.everywhere;
 import static io.systole.hosts.cluster.ConfigurationPart.group;
 import static io.systole.hosts.cluster.ConfigurationPart.guest;
 import static io.systole.hosts.cluster.ConfigurationPart.order;
-import static io.systole.hosts.cluster.ConfigurationPart.together;
 
+import io.systole.hosts.cluster.Cluster;
+import io.systole.hosts.cluster.ClusterSetup;
 import io.systole.hosts.cluster.ConfigurationPart;
 import java.util.List;
 import java.util.Map;
 
-/// The resources of the torment test: storage on each host, four VMs that depend on it or on each other, and a group of two.
+/// The textbook cluster with six VMs: a chain of three, and one that depends on a group of two.
 final class TormentCluster {
-    static final List<String> HOSTS = List.of("xen1", "xen2", "xen3");
-
     /// Resources that can be moved to another host.
     static final List<String> MOVABLE = List.of("vm1", "vm2", "vm3", "vm4", "pair");
 
@@ -32,21 +29,30 @@ final class TormentCluster {
                     "vm6",
                     List.of("vm5"));
 
-    static final ConfigurationPart[] PARTS = {
-        everywhere("storage-clone", dummy("storage")),
+    private static final ConfigurationPart[] PARTS = {
         guest("vm1"),
         guest("vm2"),
         guest("vm3"),
         guest("vm4"),
         group("pair", guest("vm5"), guest("vm6")),
-        order("storage-clone", "vm1"),
-        together("vm1", "storage-clone"),
-        order("storage-clone", "vm4"),
-        together("vm4", "storage-clone"),
         order("vm1", "vm2"),
         order("vm2", "vm3"),
         order("pair", "vm4")
     };
 
     private TormentCluster() {}
+
+    /// Two for an even seed, three for an odd one.
+    static List<String> hosts(long seed) {
+        return seed % 2 == 0 ? List.of("xen1", "xen2") : List.of("xen1", "xen2", "xen3");
+    }
+
+    static Cluster start(long seed) {
+        var cluster =
+                ClusterSetup.textbook(hosts(seed).toArray(String[]::new))
+                        .withGroupThatCannotMigrate()
+                        .start();
+        cluster.add(PARTS);
+        return cluster;
+    }
 }
