@@ -11,9 +11,16 @@ public final class DomainRisk {
 
     /// @param troubles the worst first
     static Protection of(Protection byDocument, List<DomainTrouble> troubles) {
-        if (troubles.isEmpty() || byDocument.level().compareTo(Level.AT_RISK) >= 0)
-            return byDocument;
+        if (troubles.isEmpty()) return byDocument;
         DomainTrouble worst = troubles.getFirst();
+        if (byDocument.level().compareTo(Level.AT_RISK) >= 0)
+            return new Protection(
+                    byDocument.level(),
+                    reason(worst) + "; besides, " + byDocument.reason(),
+                    byDocument.remedy(),
+                    byDocument.command(),
+                    byDocument.mayLose(),
+                    byDocument.unknown());
         return new Protection(
                 Level.AT_RISK,
                 reason(worst),
