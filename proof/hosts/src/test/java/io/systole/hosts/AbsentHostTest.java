@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 class AbsentHostTest {
     @Test
     void aHostThatWasOffTellsWhyAVmHasMigratedMeanwhile() throws Exception {
-        try (var cluster = ClusterSetup.of("xen1", "xen2", "xen3").start()) {
+        try (var cluster = ClusterSetup.textbook("xen1", "xen2", "xen3").start()) {
             cluster.add(guest("vm1"));
             Host from = cluster.host(cluster.where("vm1"));
             Host to = cluster.host(from.name().equals("xen1") ? "xen2" : "xen1");

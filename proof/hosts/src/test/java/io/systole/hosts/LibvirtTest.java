@@ -20,7 +20,7 @@ class LibvirtTest {
 
     @Test
     void eachHostIsDrainedInTurnThoughMigrationsFail() throws Exception {
-        try (var cluster = ClusterSetup.of("xen1", "xen2").start()) {
+        try (var cluster = ClusterSetup.textbook("xen1", "xen2").start()) {
             for (Host host : cluster.hosts()) host.run("start-libvirt");
             cluster.add(domain("vm1"), domain("vm2"), order("vm1", "vm2"));
 
@@ -39,7 +39,7 @@ class LibvirtTest {
 
     @Test
     void eachHostSeesHowFarAMigrationIs() throws Exception {
-        try (var cluster = ClusterSetup.of("xen1", "xen2").start()) {
+        try (var cluster = ClusterSetup.textbook("xen1", "xen2").start()) {
             for (Host host : cluster.hosts()) host.run("start-libvirt");
             cluster.add(domain("vm1"));
             restartWithMuchMemory(cluster, "vm1");

@@ -28,7 +28,7 @@ class LiveMigrationTest {
 
     @BeforeAll
     static void start() {
-        cluster = ClusterSetup.of("xen1", "xen2").start();
+        cluster = ClusterSetup.textbook("xen1", "xen2").start();
         cluster.add(guest("vm1"), guest("vm2"), order("vm1", "vm2"));
     }
 

@@ -32,7 +32,7 @@ class OperatorTest {
 
     @BeforeAll
     static void start() {
-        cluster = ClusterSetup.of("xen1", "xen2").start();
+        cluster = ClusterSetup.textbook("xen1", "xen2").start();
         cluster.add(guest("vm1"), guest("vm2"), order("vm1", "vm2"));
         xen1 = cluster.host("xen1");
         one = Operator.on(xen1);

@@ -31,7 +31,7 @@ class SchedulerFailureTest {
 
     @BeforeAll
     static void start() {
-        cluster = ClusterSetup.of("xen1", "xen2").withFencing().start();
+        cluster = ClusterSetup.textbook("xen1", "xen2").start();
         cluster.add(guest("vm1"), guest("vm2"), order("vm1", "vm2"));
     }
 

@@ -39,7 +39,7 @@ class StoriesTest {
 
     @BeforeAll
     static void start() {
-        cluster = ClusterSetup.of("xen1", "xen2", "xen3").withFencing().start();
+        cluster = ClusterSetup.textbook("xen1", "xen2", "xen3").start();
         cluster.add(guest("vm1"), guest("vm2"), order("vm1", "vm2"));
     }
 
