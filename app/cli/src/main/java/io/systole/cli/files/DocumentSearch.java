@@ -108,12 +108,20 @@ public final class DocumentSearch {
         switch (Format.of(in)) {
             case GZIP -> unpack(new GZIPInputStream(in, LOOKAHEAD), name, depth);
             case BZIP2 -> unpack(new BZip2CompressorInputStream(in, true), name, depth);
-            case XZ -> unpack(new XZInputStream(in, Limits.XZ_MEMORY_KIB), name, depth);
+            case XZ -> unpack(Xz.unpacking(in), name, depth);
             case ZSTD ->
                     throw new IOException("it is compressed by zstd. Unpack it first: zstd -d");
             case TAR, GNU_TAR -> entries(new TarArchiveInputStream(in), name, depth);
             case ZIP -> entries(new ZipArchiveInputStream(in, "UTF-8", true, true), name, depth);
             case PLAIN -> text(in, name);
+        }
+    }
+
+    /// Loads the library only when it is needed, which keeps it out of the AOT cache. Its jar is sealed, and Java does not start with
+    /// classes of such a jar in a cache that was made in another folder.
+    private static final class Xz {
+        static InputStream unpacking(InputStream in) throws IOException {
+            return new XZInputStream(in, Limits.XZ_MEMORY_KIB);
         }
     }
 
