@@ -100,6 +100,7 @@ final class CauseSearch {
                 || !outcome.well()
                 || decided.busy.contains(primitive)) return List.of();
         var found = new ArrayList<Cause>();
+        String name = outcome.name();
         var awaited =
                 decided.analysis.chosen(primitive).stream()
                         .filter(it -> !outcome.is(Verb.MIGRATE) || it.is(Task.MIGRATE_TO))
@@ -108,26 +109,19 @@ final class CauseSearch {
                         .filter(it -> it.is(Task.FENCE) && !it.isUnfencing())
                         .flatMap(it -> it.node().stream());
         for (Node node : awaited.distinct().filter(decided.analysis.fenced()::contains).toList())
-            found.add(new Reason.WaitsForFencing(outcome.name(), node.name()).from(unfit(node)));
+            found.add(new Reason.WaitsForFencing(name, node.name()).from(unfit(node)));
         for (Primitive other : decided.busy) {
             var pending = situation.of(other).pending().orElseThrow();
-            found.add(
-                    new Reason.WaitsForOperation(
-                                    outcome.name(),
-                                    other.plainName(),
-                                    pending.task(),
-                                    pending.node().name())
-                            .end());
+            var node = pending.node().name();
+            var task = pending.task();
+            found.add(new Reason.WaitsForOperation(name, other.plainName(), task, node).end());
         }
         return found;
     }
 
     List<Cause> against(Primitive primitive, Node node) {
-        return ask(
-                Topic.PLACE,
-                primitive,
-                Optional.of(node),
-                () -> new NodeObstacles(this, decided).of(primitive, node));
+        var obstacles = new NodeObstacles(this, decided);
+        return ask(Topic.PLACE, primitive, Optional.of(node), () -> obstacles.of(primitive, node));
     }
 
     /// Empty unless it is a promotable instance that has a node.
@@ -135,11 +129,8 @@ final class CauseSearch {
         var node = assignment.node(instance);
         if (!(instance.top() instanceof Clone clone) || !clone.isPromotable() || node.isEmpty())
             return List.of();
-        return ask(
-                Topic.ROLE,
-                instance,
-                node,
-                () -> new RoleCauses(this, decided).of(instance, clone, node.get()));
+        var roles = new RoleCauses(this, decided);
+        return ask(Topic.ROLE, instance, node, () -> roles.of(instance, clone, node.get()));
     }
 
     /// A remote node is down for the reasons of its connection.
@@ -185,6 +176,9 @@ final class CauseSearch {
         var found = new ArrayList<>(own.of(primitive));
         boolean isSettled = !found.isEmpty() || decided.isLeftAlone(primitive);
         found.addAll(own.trouble(primitive));
+        if (outcome.disturbed())
+            for (Primitive inside : primitive.launched())
+                if (situation.of(inside).failed()) found.addAll(own.failures(inside));
         if (decided.isLeftAlone(primitive) && outcome.before().isEmpty())
             found.addAll(own.failures(primitive));
         if (situation.of(primitive).startPending())
@@ -231,7 +225,12 @@ final class CauseSearch {
             assignment.node(primitive).ifPresent(node -> found.addAll(unfit(node)));
         if (outcome.isStuck() && found.isEmpty())
             for (Node node : decided.inventory.nodes())
-                if (assignment.of(node).unclean()) found.addAll(unfit(node));
+                if (assignment.of(node).unclean() || assignment.of(node).pending())
+                    found.addAll(unfit(node));
+        if (outcome.isStuck()) found.addAll(own.tooFewInstances(primitive));
+        var circle = ResourceLink.order(primitive, primitive, decided.index);
+        if (outcome.isStuck() && found.isEmpty() && circle.isPresent())
+            found.add(new Reason.WaitsInVain(outcome.name(), outcome.name(), circle).end());
         if (outcome.is(Verb.MOVE) && !outcome.isStuck()) found.addAll(notLive(primitive));
         return found;
     }
@@ -275,14 +274,10 @@ final class CauseSearch {
                 .isEmpty()) return List.of();
         String name = primitive.plainName();
         var found = new ArrayList<Cause>();
-        if (decided.plan.moves().get(primitive.index())
-                instanceof MoveKind.Cold(_, _, var hindrance))
-            found.add(
-                    new Reason.NotLive(
-                                    name,
-                                    hindrance.reason(),
-                                    hindrance == MoveKind.Hindrance.NOT_CONFIGURED)
-                            .end());
+        if (decided.plan.moves().get(primitive.index()) instanceof MoveKind.Cold cold) {
+            boolean isUnset = cold.because() == MoveKind.Hindrance.NOT_CONFIGURED;
+            found.add(new Reason.NotLive(name, cold.because().reason(), isUnset).end());
+        }
         if (!primitive.isMigratable() && !primitive.agent().isMachine()) return found;
         for (Colocation colocation : decided.index.primaries(primitive))
             if (colocation.score().isInfinity()
@@ -363,21 +358,12 @@ final class CauseSearch {
 
     private Cause stays(Primitive primitive, Node node) {
         var scores = assignment.scores(primitive);
-        var wanted =
-                ScorePart.of(scores, node).stream()
-                        .filter(it ->
-                                it.isConstraint()
-                                        && it.points().points() > 0
-                                        && primitive.isUnique())
-                        .toList();
-        boolean hasChoice =
-                primitive.parent().isPresent()
-                        || !decided.index.primaries(primitive).isEmpty()
-                        || scores.nodes().stream()
-                                .anyMatch(it ->
-                                        it != node
-                                                && !scores.of(it).isNegative()
-                                                && assignment.of(it).isUsable());
+        List<ScorePart> wanted = primitive.isUnique() ? ScorePart.wishes(scores, node) : List.of();
+        var others =
+                scores.nodes().stream().filter(it -> it != node && assignment.of(it).isUsable());
+        boolean isTied =
+                primitive.parent().isPresent() || !decided.index.primaries(primitive).isEmpty();
+        boolean hasChoice = isTied || others.anyMatch(it -> !scores.of(it).isNegative());
         return new Reason.Stays(primitive.plainName(), node.name(), wanted, hasChoice)
                 .from(new NodeObstacles(this, decided).pull(primitive, wanted, node));
     }

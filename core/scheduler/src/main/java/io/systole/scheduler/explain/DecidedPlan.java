@@ -76,18 +76,13 @@ final class DecidedPlan {
     /// The last plan without this hold, which shows what it prevents. None for a hold that depends on no plan.
     Optional<DecidedPlan> without(Hold hold) {
         return rounds.stream()
-                .takeWhile(round ->
-                        !round.assignment().holds().of(hold.resource()).equals(Optional.of(hold)))
+                .takeWhile(round -> !round.assignment().holds().all().contains(hold))
                 .reduce((_, later) -> later)
-                .map(round ->
-                        earlier.computeIfAbsent(
-                                round,
-                                _ ->
-                                        new DecidedPlan(
-                                                round,
-                                                rounds,
-                                                round.stuckActions(),
-                                                Outcome.Mood.WOULD_HAPPEN)));
+                .map(round -> earlier.computeIfAbsent(round, this::givenUp));
+    }
+
+    private DecidedPlan givenUp(ImpactAnalysis round) {
+        return new DecidedPlan(round, rounds, round.stuckActions(), Outcome.Mood.WOULD_HAPPEN);
     }
 
     /// An agent may quote its parameters when it fails.
@@ -111,15 +106,10 @@ final class DecidedPlan {
     /// The nodes of which one may ask why it isn't there.
     List<Node> nodesFor(Primitive primitive) {
         var own = assignment.initialNodes(primitive);
-        boolean isInside =
-                primitive.isBundled() && primitive.top() instanceof Clone && !own.isEmpty();
-        return isInside
-                ? own
-                : inventory.nodes().stream()
-                        .filter(node ->
-                                node.isClusterNode()
-                                        || (own.contains(node) && !node.isInsideBundle()))
-                        .toList();
+        if (primitive.isBundled() && primitive.top() instanceof Clone && !own.isEmpty()) return own;
+        return inventory.nodes().stream()
+                .filter(it -> it.isClusterNode() || (own.contains(it) && !it.isInsideBundle()))
+                .toList();
     }
 
     Outcome outcome(Primitive primitive) {

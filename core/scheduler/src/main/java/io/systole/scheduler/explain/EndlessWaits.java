@@ -14,16 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /// What was planned and will never begin, because in the end it waits for itself.
-final class EndlessWaits {
-    private final ActionPlan plan;
-    private final Set<PlannedAction> neverBegun;
-    private final ConstraintIndex constraints;
-
-    EndlessWaits(ActionPlan plan, Set<PlannedAction> neverBegun, ConstraintIndex constraints) {
-        this.plan = plan;
-        this.neverBegun = neverBegun;
-        this.constraints = constraints;
-    }
+record EndlessWaits(ActionPlan plan, Set<PlannedAction> neverBegun, ConstraintIndex constraints) {
 
     boolean concern(Primitive resource) {
         return first(resource).isPresent();
@@ -43,6 +34,7 @@ final class EndlessWaits {
     /// Who waits for whom, from the resource on; empty if it waits for nothing in vain.
     List<Cause> causes(Primitive resource) {
         var way = first(resource).map(this::way).orElse(List.of());
+        if (way.size() == 1) way = List.of(resource, resource);
         List<Cause> rest = List.of();
         for (int i = way.size() - 1; i > 0; i--) {
             Resource waiting = way.get(i - 1);
@@ -50,10 +42,8 @@ final class EndlessWaits {
             var bond =
                     ResourceLink.order(other, waiting, constraints)
                             .or(() -> ResourceLink.order(waiting, other, constraints));
-            rest =
-                    List.of(
-                            new Reason.WaitsInVain(waiting.plainName(), other.plainName(), bond)
-                                    .from(rest));
+            var link = new Reason.WaitsInVain(waiting.plainName(), other.plainName(), bond);
+            if (!Cause.reasons(rest).contains(link)) rest = List.of(link.from(rest));
         }
         return rest;
     }
@@ -76,7 +66,7 @@ final class EndlessWaits {
                     plan.inputs(action).stream()
                             .filter(PlannedInput::isTaken)
                             .map(PlannedInput::action)
-                            .filter(neverBegun::contains)
+                            .filter(it -> neverBegun.contains(it) || !plan.chosen().contains(it))
                             .findFirst();
         }
         return way;

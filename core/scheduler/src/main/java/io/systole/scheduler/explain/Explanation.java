@@ -22,6 +22,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -225,28 +226,15 @@ public final class Explanation {
     private static String tell(ScoreLine line) {
         return switch (line) {
             case ScoreLine.Allocation(var stage, var resource, var node, var score) ->
-                    stageWord(stage)
-                            + ": "
-                            + resource.id()
-                            + " allocation score on "
-                            + node.name()
-                            + ": "
-                            + score;
+                    "pcmk__%s_assign: %s allocation score on %s: %s"
+                            .formatted(
+                                    stage.name().toLowerCase(Locale.ROOT), resource, node, score);
             case ScoreLine.Promotion(var instance, var node, var score) ->
                     instance.id()
                             + " promotion score "
                             + node.map(where -> "on " + where.name()).orElse("(inactive)")
                             + ": "
                             + score;
-        };
-    }
-
-    private static String stageWord(ScoreLine.Stage stage) {
-        return switch (stage) {
-            case PRIMITIVE -> "pcmk__primitive_assign";
-            case GROUP -> "pcmk__group_assign";
-            case CLONE -> "pcmk__clone_assign";
-            case BUNDLE -> "pcmk__bundle_assign";
         };
     }
 
@@ -260,12 +248,8 @@ public final class Explanation {
             case UtilizationLine.Original(var node, var capacity) ->
                     "Original: " + node.name() + " capacity:" + amounts(capacity);
             case UtilizationLine.Taken(var resource, var node, var need) ->
-                    "pcmk__assign_resource: "
-                            + resource.id()
-                            + " utilization on "
-                            + node.name()
-                            + ":"
-                            + amounts(need);
+                    "pcmk__assign_resource: %s utilization on %s:%s"
+                            .formatted(resource, node, amounts(need));
             case UtilizationLine.Remaining(var node, var capacity) ->
                     "Remaining: " + node.name() + " capacity:" + amounts(capacity);
         };

@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.TreeSet;
+import java.util.function.Function;
 
 /// Where the score of a location comes from: a command, DRBD's fence handler, or a rule with the attributes that it tests.
 final class LocationOrigins {
@@ -77,25 +78,17 @@ final class LocationOrigins {
         if (location.rules().isEmpty()) return List.of();
         Condition.Rule rule = location.rules().getFirst();
         var changes = new TreeSet<Instant>();
-        RuleEvaluator.passes(
-                rule, RuleContext.at(inventory.now(), changes::add).onNode(node.attributes()));
+        Instant now = inventory.now();
+        Function<Instant, RuleContext> at =
+                time -> RuleContext.at(time, changes::add).onNode(node.attributes());
+        RuleEvaluator.passes(rule, at.apply(now));
         // Rules about hours and weekdays don't tell when they change.
         if (changes.isEmpty() && isAboutTime(rule))
             for (int hours = 1; hours <= 7 * 24; hours++)
-                changes.add(
-                        inventory
-                                .now()
-                                .truncatedTo(ChronoUnit.HOURS)
-                                .plus(hours, ChronoUnit.HOURS));
+                changes.add(now.truncatedTo(ChronoUnit.HOURS).plus(hours, ChronoUnit.HOURS));
+        var later = List.copyOf(changes.tailSet(now, false)).stream();
         var until =
-                changes.tailSet(inventory.now(), false).stream()
-                        .filter(time ->
-                                applies
-                                        != RuleEvaluator.passes(
-                                                rule,
-                                                RuleContext.at(time, _ -> {})
-                                                        .onNode(node.attributes())))
-                        .findFirst();
+                later.filter(it -> applies != RuleEvaluator.passes(rule, at.apply(it))).findFirst();
         return List.of(
                 new Reason.Rule(location.id(), node.name(), applies, RuleText.of(rule), until)
                         .from(attributes(rule, node)));

@@ -16,16 +16,10 @@ import java.util.function.Predicate;
 /// @param all        one primitive for each copy; of a group its members
 /// @param most       how many copies there may be
 record NamedInstances(Resource collective, String name, List<Primitive> all, int most) {
-    NamedInstances {
-        all = List.copyOf(all);
-    }
 
     /// Whether these are copies of one thing, any of which will do.
     boolean isMany() {
-        return switch (collective) {
-            case Clone _, Bundle _ -> true;
-            case Primitive _, Group _ -> false;
-        };
+        return collective instanceof Clone || collective instanceof Bundle;
     }
 
     static NamedInstances of(Resource resource) {
@@ -45,22 +39,17 @@ record NamedInstances(Resource collective, String name, List<Primitive> all, int
     static NamedInstances of(Resource instance, String bareName) {
         if (instance.isBundled()) return of(instance.topIncludingBundle());
         return instance.top() instanceof Clone clone
-                ? of(clone, bareName, primitive -> belongsTo(primitive, bareName))
+                ? of(
+                        clone,
+                        bareName,
+                        it -> it.baseId().equals(bareName) || instance instanceof Group)
                 : of(instance);
-    }
-
-    private static boolean belongsTo(Primitive primitive, String name) {
-        return primitive.baseId().equals(name)
-                || primitive.parent().filter(parent -> parent.baseId().equals(name)).isPresent();
     }
 
     private static NamedInstances of(Clone clone, String name, Predicate<Primitive> meant) {
         var found = new ArrayList<Primitive>();
-        for (Resource instance : clone.children()) {
-            var members = new ArrayList<Primitive>();
-            instance.forEachPrimitive(members::add);
-            members.stream().filter(meant).findFirst().ifPresent(found::add);
-        }
+        for (Resource instance : clone.children())
+            instance.primitives().stream().filter(meant).findFirst().ifPresent(found::add);
         return new NamedInstances(clone, name, found, clone.copies().max());
     }
 }

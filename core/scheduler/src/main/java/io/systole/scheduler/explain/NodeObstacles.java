@@ -84,11 +84,10 @@ final class NodeObstacles {
         if (!assignment.initialNodes(resource).contains(node))
             return List.of(notThoughtOf(resource, node));
         Score score = scores.of(node);
+        if (!score.isNegative()) return List.of();
         return ScorePart.of(scores, node).stream()
-                .filter(it ->
-                        score.isMinusInfinity()
-                                ? it.points().isMinusInfinity()
-                                : score.isNegative() && it.points().isNegative())
+                .filter(it -> it.points().isNegative())
+                .filter(it -> it.points().isMinusInfinity() || !score.isMinusInfinity())
                 .flatMap(part -> bans(resource, node, part).stream())
                 .distinct()
                 .toList();
@@ -157,13 +156,9 @@ final class NodeObstacles {
         if (startFailed && decided.inventory.options().startFailureIsFatal())
             why.add(OwnCauses.option("start-failure-is-fatal", "true"));
         int count = decided.situation.failCount(failed, node);
+        int most = failed.options().migrationThreshold();
         return List.of(
-                new Reason.TooManyFailures(
-                                failed.plainName(),
-                                node.name(),
-                                count,
-                                failed.options().migrationThreshold())
-                        .from(why));
+                new Reason.TooManyFailures(failed.plainName(), node.name(), count, most).from(why));
     }
 
     private List<Reason.Shortage> shortages(Resource resource, Node node) {
@@ -224,6 +219,8 @@ final class NodeObstacles {
     /// Empty if the colocation is met on the node.
     List<Cause> primary(Resource resource, Node node, Colocation colocation) {
         Resource partner = colocation.primary();
+        String name = resource.plainName();
+        String other = partner.plainName();
         var role = Optional.of(colocation.primaryRole()).filter(it -> it.above(Role.STARTED));
         var bond = ResourceLink.of(colocation);
         boolean apart = colocation.score().isNegative();
@@ -232,42 +229,22 @@ final class NodeObstacles {
         boolean needsAll = partner instanceof Group && !apart && !parts.isEmpty();
         for (Primitive part : needsAll ? List.of(parts.getLast()) : parts)
             if (role.isEmpty() || role.get() == assignment.nextRole(part))
-                assignment.node(part).map(this::host).ifPresent(where::add);
+                host(part).ifPresent(where::add);
         if (apart != where.contains(node)) return List.of();
-        if (apart)
-            return List.of(
-                    new Reason.PartnerThere(
-                                    resource.plainName(), node.name(), partner.plainName(), bond)
-                            .end());
-        var unpromoted =
-                parts.stream()
-                        .filter(it ->
-                                it.top().options().promotable()
-                                        && assignment
-                                                .node(it)
-                                                .map(this::host)
-                                                .equals(Optional.of(node)))
-                        .findFirst();
+        if (apart) return List.of(new Reason.PartnerThere(name, node.name(), other, bond).end());
+        var there = parts.stream().filter(it -> host(it).equals(Optional.of(node)));
+        var instance = there.filter(it -> it.top().options().promotable()).findFirst();
+        var why = instance.map(search::role).orElseGet(() -> of(NamedInstances.of(partner), node));
+        var nodes = DecidedPlan.names(where);
         return List.of(
-                new Reason.PartnerElsewhere(
-                                resource.plainName(),
-                                node.name(),
-                                partner.plainName(),
-                                bond,
-                                role,
-                                DecidedPlan.names(where))
-                        .from(
-                                unpromoted
-                                        .map(search::role)
-                                        .orElseGet(() -> of(NamedInstances.of(partner), node))));
+                new Reason.PartnerElsewhere(name, node.name(), other, bond, role, nodes).from(why));
     }
 
     /// What runs in a bundle counts as running where its container does.
-    private Node host(Node node) {
-        return node.launcher()
-                .filter(_ -> node.isInsideBundle())
-                .flatMap(assignment::node)
-                .orElse(node);
+    private Optional<Node> host(Primitive part) {
+        var node = assignment.node(part);
+        var container = node.filter(Node::isInsideBundle).flatMap(Node::launcher);
+        return container.flatMap(assignment::node).or(() -> node);
     }
 
     /// Empty unless the dependent has reasons of its own to keep away from the node.
@@ -337,18 +314,12 @@ final class NodeObstacles {
         if (handedOn.isEmpty() || resource.top() instanceof Clone) return found;
         for (Colocation colocation : decided.index.dependents(resource)) {
             if (!handedOn.contains(colocation.id())) continue;
-            for (Primitive partner : colocation.dependent().top().primitives())
-                for (ScorePart part : ScorePart.of(assignment.scores(partner), node))
-                    if (partner != resource
-                            && part.kind() == ScorePart.Kind.LOCATION
-                            && part.points().points() > 0)
-                        found.add(
-                                new Reason.Stays(
-                                                partner.plainName(),
-                                                node.name(),
-                                                List.of(part),
-                                                true)
-                                        .from(origins.of(part, node)));
+            for (Primitive partner : colocation.dependent().top().primitives()) {
+                var wanted = ScorePart.wishes(assignment.scores(partner), node);
+                var stays = new Reason.Stays(partner.plainName(), node.name(), wanted, true);
+                if (partner != resource && !wanted.isEmpty())
+                    found.add(stays.from(origins.of(wanted, node)));
+            }
         }
         return found;
     }

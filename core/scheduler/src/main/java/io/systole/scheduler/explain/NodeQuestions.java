@@ -9,12 +9,7 @@ import java.util.List;
 import java.util.Optional;
 
 /// Answers "why there?" and "why not there?".
-final class NodeQuestions {
-    private final DecidedPlan decided;
-
-    NodeQuestions(DecidedPlan decided) {
-        this.decided = decided;
-    }
+record NodeQuestions(DecidedPlan decided) {
 
     /// How every node stood when the resource was placed. Partners are named, and not followed.
     NodeChoice choice(Primitive primitive) {
@@ -26,13 +21,8 @@ final class NodeQuestions {
             boolean chosen = place.filter(node::equals).isPresent();
             List<Cause> obstacles =
                     chosen ? List.of() : obstacles(primitive, node, new CauseSearch(decided, 1));
-            standings.add(
-                    new NodeRating(
-                            node.name(),
-                            chosen,
-                            scores.of(node),
-                            ScorePart.of(scores, node),
-                            obstacles));
+            var parts = ScorePart.of(scores, node);
+            standings.add(new NodeRating(node.name(), chosen, scores.of(node), parts, obstacles));
         }
         standings.sort(
                 Comparator.comparing(NodeRating::chosen)
@@ -51,14 +41,9 @@ final class NodeQuestions {
 
     /// About the resource of that very id; else about the copies that share the bare id.
     Optional<WhyNot> whyNot(String name, Node node) {
-        return decided.inventory
-                .resource(name)
-                .map(NamedInstances::of)
-                .or(() ->
-                        decided.inventory.all().stream()
-                                .filter(it -> it.baseId().equals(name))
-                                .findFirst()
-                                .map(it -> NamedInstances.of(it, name)))
+        var copy = decided.inventory.all().stream().filter(it -> it.baseId().equals(name));
+        var exact = decided.inventory.resource(name).map(NamedInstances::of);
+        return exact.or(() -> copy.findFirst().map(it -> NamedInstances.of(it, name)))
                 .filter(named -> !named.all().isEmpty())
                 .map(named -> named.isMany() ? ofCopies(named, node) : ofMembers(named, node));
     }

@@ -2,10 +2,12 @@ package io.systole.scheduler.explain;
 
 import io.systole.model.ExecutionStatus;
 import io.systole.model.ExitCode;
+import io.systole.model.LenientParser;
 import io.systole.model.Role;
 import io.systole.model.Task;
 import io.systole.model.TaskName;
 import io.systole.scheduler.explain.Reason.NodeState;
+import io.systole.scheduler.inventory.Clone;
 import io.systole.scheduler.inventory.ClusterOptions;
 import io.systole.scheduler.inventory.Inventory;
 import io.systole.scheduler.inventory.Node;
@@ -86,14 +88,9 @@ final class OwnCauses {
         String name = owner.metaIsTrue("maintenance") ? "maintenance" : "is-managed";
         if (owner.metaIsTrue("maintenance") || !owner.metaIsTrue("is-managed"))
             why.addAll(setting(owner, name));
-        if (owner != primitive)
-            primitive
-                    .meta(name)
-                    .ifPresent(value ->
-                            why.add(
-                                    new Reason.Leftover(
-                                                    primitive.baseId(), name, value, owner.baseId())
-                                            .end()));
+        String value = primitive.meta(name).orElse("");
+        if (owner != primitive && !value.isEmpty())
+            why.add(new Reason.Leftover(primitive.baseId(), name, value, owner.baseId()).end());
         if (primitive.isRemoved() && !options.stopRemoved())
             why.add(option("stop-orphan-resources", "false"));
         var found = new ArrayList<Cause>();
@@ -124,6 +121,24 @@ final class OwnCauses {
                         .anyMatch(pair -> pair.name().equals(name));
     }
 
+    /// The settings of the clones that it is ordered after, if fewer of their instances have a node than it waits for.
+    List<Cause> tooFewInstances(Primitive then) {
+        var found = new ArrayList<Cause>();
+        for (Resource first :
+                index.dependencies(then).stream().map(Resource::top).distinct().toList()) {
+            if (!(first instanceof Clone clone)) continue;
+            int least = LenientParser.atLeast(clone.meta("clone-min").orElse(""), 0);
+            long placed =
+                    clone.children().stream()
+                            .flatMap(it -> assignment.location(it).stream())
+                            .count();
+            if (placed < least) found.addAll(setting(clone, "clone-min"));
+            if (clone.copies().max() < Math.max(1, least))
+                found.addAll(setting(clone, "clone-max"));
+        }
+        return found;
+    }
+
     static Cause option(String name, String value) {
         return new Reason.Option(name, value).end();
     }
@@ -135,13 +150,11 @@ final class OwnCauses {
         if (activity.failed())
             for (Node node : activity.active()) found.addAll(failures(primitive, node));
         if (activity.failed() && found.isEmpty()) found.addAll(failures(primitive));
-        if (activity.active().size() > 1
-                && activity.partialMigration().isEmpty()
-                && activity.requiredNode().isEmpty())
-            found.add(
-                    new Reason.ActiveTwice(
-                                    primitive.plainName(), DecidedPlan.names(activity.active()))
-                            .end());
+        var nodes = DecidedPlan.names(activity.active());
+        boolean migrates =
+                activity.partialMigration().isPresent() || activity.requiredNode().isPresent();
+        if (nodes.size() > 1 && !migrates)
+            found.add(new Reason.ActiveTwice(primitive.plainName(), nodes).end());
         return found;
     }
 
@@ -179,36 +192,21 @@ final class OwnCauses {
         if (entry.exitCode() == ExitCode.NOT_CONFIGURED)
             result = "its parameters are wrong, which counts for all nodes";
         var words = entry.attribute("exit-reason").filter(it -> !it.isBlank()).map(withoutSecrets);
-        return new Reason.Failure(
-                        failed.resource().plainName(),
-                        failed.node().name(),
-                        entry.isProbe() ? TaskName.of("probe") : entry.task(),
-                        result,
-                        words)
-                .end();
+        String name = failed.resource().plainName();
+        var task = entry.isProbe() ? TaskName.of("probe") : entry.task();
+        return new Reason.Failure(name, failed.node().name(), task, result, words).end();
     }
 
     List<Cause> failedMigrations(Resource resource, Predicate<Node> target) {
         var found = new ArrayList<Cause>();
         for (var failed : situation.of(resource).failedTargets()) {
             var until = Optional.of(failed.until()).filter(_ -> !failed.isOver());
-            if (target.test(failed.target()))
-                found.add(
-                        new Reason.MigrationFailed(
-                                        resource.plainName(),
-                                        failed.target().name(),
-                                        failed.failures(),
-                                        until)
-                                .from(
-                                        failures(it ->
-                                                it.resource() == resource
-                                                        && failed.target()
-                                                                .name()
-                                                                .isSame(
-                                                                        it.entry()
-                                                                                .attribute(
-                                                                                        "migrate_target",
-                                                                                        "")))));
+            var to = failed.target().name();
+            Predicate<FailedOperation> goesThere =
+                    it -> to.isSame(it.entry().attribute("migrate_target", ""));
+            var why = failures(goesThere.and(it -> it.resource() == resource));
+            var reason = new Reason.MigrationFailed(resource.id(), to, failed.failures(), until);
+            if (target.test(failed.target())) found.add(reason.from(why));
         }
         return found;
     }

@@ -52,7 +52,10 @@ final class ReasonText {
                     "each instance of %s depends on all instances of %s, for %1$s lacks interleave=true"
                             .formatted(name, partner);
             case Reason.WaitsInVain(var name, var partner, var bond) ->
-                    name + " waits for " + partner + bracket(bond);
+                    name
+                            + " waits for "
+                            + (partner.equals(name) ? "itself" : partner)
+                            + bracket(bond);
             case Reason.WaitsForOperation(var name, var partner, var task, var node) ->
                     "%s waits for the %s of %s on %s: Pacemaker takes up a new plan only when what it has begun is over"
                             .formatted(
@@ -110,12 +113,9 @@ final class ReasonText {
                     it.resource() + " has its place on " + it.node() + ", but can't run there";
             case Reason.Stays it -> stays(it);
             case Reason.PromotionLocation(var name, var node, var by) ->
-                    "%s %s be promoted on %s: %s"
-                            .formatted(
-                                    name,
-                                    by.points().isNegative() ? "shall not" : "shall",
-                                    node,
-                                    by.tell());
+                    name
+                            + (by.points().isNegative() ? " shall not" : " shall")
+                            + " be promoted on %s: %s".formatted(node, by.tell());
             case Reason.PromotionScore(var name, var node, var attribute, var score) ->
                     "the agent of %s has set %s on %s (the node attribute %s)"
                             .formatted(
@@ -179,12 +179,8 @@ final class ReasonText {
         if (room.shortages().isEmpty()) return " and all that must run with it";
         return room.shortages().stream()
                 .map(it ->
-                        "%d of %s, and %d %s free"
-                                .formatted(
-                                        it.needed(),
-                                        it.what(),
-                                        it.free(),
-                                        it.free() == 1 ? "is" : "are"))
+                        "%d of %s, and %d".formatted(it.needed(), it.what(), it.free())
+                                + (it.free() == 1 ? " is free" : " are free"))
                 .collect(joining("; ", ": it needs ", ""));
     }
 
@@ -213,13 +209,8 @@ final class ReasonText {
         if (!it.otherContributions().isEmpty())
             sums.add(sum(it.otherNode(), it.otherContributions()));
         if (!it.contributions().isEmpty()) sums.add(sum(it.node(), it.contributions()));
-        return "%s prefers %s (score %s) to %s (score %s)"
-                        .formatted(
-                                it.resource(),
-                                it.otherNode(),
-                                it.otherScore(),
-                                it.node(),
-                                it.score())
+        return "%s prefers %s (score %s)".formatted(it.resource(), it.otherNode(), it.otherScore())
+                + " to %s (score %s)".formatted(it.node(), it.score())
                 + (sums.isEmpty() ? "" : ": " + String.join("; ", sums));
     }
 
@@ -247,14 +238,8 @@ final class ReasonText {
     private static String requested(Reason.Requested it) {
         var request = it.request();
         String note = it.detail().map(text -> " (" + text + ")").orElse("");
-        String end =
-                request.until()
-                        .map(time -> " until " + time + note)
-                        .orElse(
-                                note
-                                        + ", without an end: a move, ban or pin has left '"
-                                        + request.id()
-                                        + "' behind");
+        String left = ", without an end: a move, ban or pin has left '" + request.id() + "' behind";
+        String end = request.until().map(time -> " until " + time + note).orElse(note + left);
         return switch (request.kind()) {
             case PIN -> it.resource() + " is pinned to " + request.node() + end;
             case AVOID -> it.resource() + " is banned from " + request.node() + end;

@@ -83,21 +83,15 @@ final class RoleCauses {
         var why = new ArrayList<>(search.kept(rival));
         why.addAll(scores(rival, other));
         why.addAll(scores(instance, node));
-        var wanted =
-                ScorePart.of(assignment.scores(clone), other).stream()
-                        .filter(it -> it.isConstraint() && it.points().points() > 0)
-                        .toList();
+        var wanted = ScorePart.wishes(assignment.scores(clone), other);
         if (!wanted.isEmpty())
             why.add(
                     new Reason.Stays(clone.baseId(), other.name(), wanted, true)
                             .from(new LocationOrigins(decided).of(wanted, other)));
-        return new Reason.Outranked(
-                        clone.configuredId(),
-                        node.name(),
-                        other.name(),
-                        rank(instance),
-                        rank(rival),
-                        clone.copies().promotedMax())
+        String name = clone.configuredId();
+        int most = clone.copies().promotedMax();
+        Score best = rank(rival);
+        return new Reason.Outranked(name, node.name(), other.name(), rank(instance), best, most)
                 .from(why);
     }
 

@@ -83,4 +83,10 @@ public record ScorePart(Kind kind, String by, Score points) {
         boolean isNamed = kind == Kind.LOCATION || kind == Kind.COLOCATION || kind == Kind.PARTNER;
         return isNamed && !isHealth() && !by.startsWith("#");
     }
+
+    /// What constraints say for the node.
+    static List<ScorePart> wishes(NodeScores scores, Node node) {
+        var parts = of(scores, node).stream();
+        return parts.filter(it -> it.isConstraint() && it.points.points() > 0).toList();
+    }
 }

@@ -115,16 +115,13 @@ final class CauseFinder {
                                 it == InterruptionCause.DISABLED
                                         || it == InterruptionCause.TICKET_LOST);
         if (own.isPresent()) return Optional.of(new Cause(own.get(), chain));
+        var here = situation.of(last).active();
         return constraintIndex.primaries(last).stream()
                 .filter(it -> it.score().isInfinity() && it.dependentRole() != Role.PROMOTED)
                 .flatMap(it -> it.primary().primitives().stream())
-                .filter(it ->
-                        !Collections.disjoint(
-                                situation.of(it).active(), situation.of(last).active()))
-                .flatMap(it ->
-                        stoppedWithPrimary(
-                                Stream.concat(chain.stream(), Stream.of(it)).toList(), seen)
-                                .stream())
+                .filter(it -> !Collections.disjoint(situation.of(it).active(), here))
+                .map(it -> Stream.concat(chain.stream(), Stream.of(it)).toList())
+                .flatMap(longer -> stoppedWithPrimary(longer, seen).stream())
                 .findFirst();
     }
 
@@ -135,12 +132,10 @@ final class CauseFinder {
         if (here.isEmpty() || !(next.top() instanceof Clone clone))
             return situation.of(next).isActive() || !resource.isMigratable();
         boolean stays = assignment.node(resource).equals(here);
-        var used = new boolean[] {stays && !resource.isMigratable()};
-        clone.forEachPrimitive(instance -> {
-            var activity = situation.of(instance);
-            used[0] |= activity.active().contains(here.get()) && (stays || activity.failed());
-        });
-        return used[0];
+        if (stays && !resource.isMigratable()) return true;
+        return clone.primitives().stream()
+                .map(situation::of)
+                .anyMatch(it -> it.active().contains(here.get()) && (stays || it.failed()));
     }
 
     /// Whether another instance of the same clone serves the resource: one on its node that runs well and stays or may

@@ -12,16 +12,7 @@ import io.systole.scheduler.situation.Situation;
 /// it couldn't start, or for lack of something that it has been running without.
 ///
 /// Shutting down a node is consent to the outage of everything that can't leave it live.
-final class Consent {
-    private final ConstraintIndex constraintIndex;
-    private final PlanEffects effects;
-    private final Situation situation;
-
-    Consent(ConstraintIndex constraintIndex, PlanEffects effects, Situation situation) {
-        this.situation = situation;
-        this.constraintIndex = constraintIndex;
-        this.effects = effects;
-    }
+record Consent(ConstraintIndex constraintIndex, PlanEffects effects, Situation situation) {
 
     Justification justification(Primitive resource, Cause cause) {
         if (cause.kind().isForced()) return Justification.FORCED;

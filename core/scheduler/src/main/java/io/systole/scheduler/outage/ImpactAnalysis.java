@@ -49,15 +49,11 @@ public final class ImpactAnalysis {
             var effect = effects.interruption(primitive);
             if (effect.isEmpty()) continue;
             var cause = causeFinder.of(primitive);
-            interruptions.add(
-                    new Interruption(
-                            primitive,
-                            effect.get().from(),
-                            effect.get().to(),
-                            cause,
-                            consent.justification(primitive, cause)));
+            var allowed = consent.justification(primitive, cause);
+            var it = effect.get();
+            interruptions.add(new Interruption(primitive, it.from(), it.to(), cause, allowed));
         }
-        this.leaving = LeavingInstances.of(situation, assignment, effects, interruptions);
+        this.leaving = new LeavingInstances(situation, assignment, effects).among(interruptions);
     }
 
     /// Interruptions that don't matter: of a fence device, because the cluster can use it from any node, and of the

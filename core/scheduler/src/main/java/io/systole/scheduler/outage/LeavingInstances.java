@@ -14,26 +14,12 @@ import java.util.Set;
 /// Clone instances that leave a drained node, while other instances keep running.
 ///
 /// Only those that interrupt no other resource, and a promoted one only if another is promoted already.
-final class LeavingInstances {
-    private final Situation situation;
-    private final Assignment assignment;
-    private final PlanEffects effects;
+record LeavingInstances(Situation situation, Assignment assignment, PlanEffects effects) {
 
-    private LeavingInstances(Situation situation, Assignment assignment, PlanEffects effects) {
-        this.situation = situation;
-        this.assignment = assignment;
-        this.effects = effects;
-    }
-
-    static Set<Primitive> of(
-            Situation situation,
-            Assignment assignment,
-            PlanEffects effects,
-            List<Interruption> interruptions) {
-        var leaving = new LeavingInstances(situation, assignment, effects);
+    Set<Primitive> among(List<Interruption> interruptions) {
         Map<Primitive, Interruption> found = new LinkedHashMap<>();
         for (Interruption interruption : interruptions)
-            if (leaving.leaves(interruption)) found.put(interruption.resource(), interruption);
+            if (leaves(interruption)) found.put(interruption.resource(), interruption);
         while (found.keySet().removeAll(needed(found, interruptions))) {}
         return new LinkedHashSet<>(found.keySet());
     }
@@ -64,19 +50,11 @@ final class LeavingInstances {
 
     private boolean othersKeepRunning(Primitive resource, Clone clone) {
         boolean needsPromoted = assignment.currentRole(resource) == Role.PROMOTED;
-        var any = new boolean[1];
-        clone.forEachPrimitive(other -> {
-            var activity = situation.of(other);
-            any[0] |=
-                    other != resource
-                            && other.baseId().equals(resource.baseId())
-                            && activity.isActive()
-                            && !activity.failed()
-                            && effects.interruption(other).isEmpty()
-                            && (!needsPromoted
-                                    || (assignment.currentRole(other) == Role.PROMOTED
-                                            && assignment.nextRole(other) == Role.PROMOTED));
-        });
-        return any[0];
+        return clone.primitives().stream()
+                .filter(it -> it != resource && it.baseId().equals(resource.baseId()))
+                .filter(it -> situation.of(it).isActive() && !situation.of(it).failed())
+                .filter(it -> !needsPromoted || assignment.currentRole(it) == Role.PROMOTED)
+                .filter(it -> !needsPromoted || assignment.nextRole(it) == Role.PROMOTED)
+                .anyMatch(it -> effects.interruption(it).isEmpty());
     }
 }

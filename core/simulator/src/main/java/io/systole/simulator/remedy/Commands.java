@@ -19,10 +19,12 @@ public record Commands(String systole, String pcs, String crmsh, String pacemake
 
     /// Puts the values in place of `{0}`, `{1}` …, and quotes each word that needs it.
     Commands with(Object... values) {
+        // crmsh splits its arguments once more, and stumbles over the quotes in them.
+        String crm = fill(crmsh, values);
         return new Commands(
                 fill(systole, values),
                 fill(pcs, values),
-                fill(crmsh, values),
+                crm.contains("\\") || crm.contains("\"") ? "" : crm,
                 fill(pacemaker, values));
     }
 

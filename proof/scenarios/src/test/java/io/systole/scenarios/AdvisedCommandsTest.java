@@ -1,0 +1,96 @@
+package io.systole.scenarios;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+import static org.junit.jupiter.api.DynamicTest.dynamicTest;
+
+import io.systole.control.text.Answers;
+import io.systole.simulator.remedy.Advice;
+import io.systole.simulator.remedy.Advised;
+import io.systole.simulator.remedy.Change;
+import io.systole.simulator.remedy.Goal;
+import io.systole.simulator.remedy.Way;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Gives one advised command of each kind to the shell, with pcs, crmsh and Pacemaker's tools on a saved document. The tool
+/// has to accept it, and the document that it leaves has to bring about what was promised.
+class AdvisedCommandsTest {
+    @TempDir Path folder = Path.of("");
+
+    @TestFactory
+    Stream<DynamicTest> theToolsAcceptEachKindOfCommand() throws IOException {
+        for (String tool : List.of("pcs", "crm", "cibadmin"))
+            assumeTrue(Files.isExecutable(Path.of("/usr/sbin", tool)), tool + " is not installed");
+        var byKind = new TreeMap<String, DynamicTest>();
+        for (Question question : Question.all()) {
+            Answers answers = question.answers();
+            for (Advice advice :
+                    Stream.concat(answers.whys().stream(), answers.whyNots().stream())
+                            .map(Advised::advice)
+                            .toList())
+                for (Way way : advice.ways()) {
+                    if (way.remedies().size() > 1) continue;
+                    Change change = way.remedies().getFirst().change();
+                    for (String line :
+                            Stream.concat(way.commands().stream(), Stream.of(way.command()))
+                                    .toList())
+                        if (!line.isEmpty() && !line.startsWith("systole"))
+                            byKind.putIfAbsent(
+                                    kind(line) + change.getClass(),
+                                    dynamicTest(
+                                            line,
+                                            () -> check(question, advice.goal(), change, line)));
+                }
+        }
+        assertTrue(byKind.size() > 20, byKind.keySet()::toString);
+        return byKind.values().stream();
+    }
+
+    private static String kind(String line) {
+        return Stream.of(line.split(" ")).limit(line.matches("(pcs|crm) .*") ? 3 : 2).toList()
+                + (line.contains("Promoted") ? " with a role" : "");
+    }
+
+    private void check(Question question, Goal goal, Change change, String line)
+            throws IOException, InterruptedException {
+        assumeTrue(
+                !(change instanceof Change.CleanUp),
+                "a clean-up needs a running cluster: on a file crm_resource 2.1.5 crashes");
+        assumeTrue(
+                !line.startsWith("crm node online"),
+                "it needs a running cluster: crmsh pings the node");
+        Path file = folder.resolve("cib.xml");
+        Path said = folder.resolve("said");
+        Files.writeString(
+                file,
+                question.cluster()
+                        .document()
+                        .replaceFirst(
+                                "validate-with=\\S+ crm_feature_set=\\S+",
+                                "validate-with='pacemaker-3.9' crm_feature_set='3.14.0' admin_epoch='0' epoch='1' num_updates='0'"));
+        var shell =
+                new ProcessBuilder("sh", "-c", line.replaceFirst("^pcs ", "pcs -f cib.xml "))
+                        .directory(folder.toFile())
+                        .redirectErrorStream(true)
+                        .redirectOutput(said.toFile());
+        shell.environment().put("CIB_file", file.toString());
+        shell.environment().put("PATH", "/usr/sbin:/usr/bin:/bin");
+        Process process = shell.start();
+        process.getOutputStream().close();
+        int exitCode = process.waitFor();
+        assertEquals(0, exitCode, Files.readString(said));
+
+        assertTrue(
+                goal.isMet(question.snapshot(Files.readString(file)).schedule().explanation()),
+                goal + " is not met. " + Files.readString(said));
+    }
+}
