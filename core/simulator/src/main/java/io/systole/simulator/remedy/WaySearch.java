@@ -41,6 +41,7 @@ final class WaySearch {
     private final Goal goal;
     private final Function<Schedule, RemedyFinder> finder;
     private final int lastPlan;
+    private final int wanted;
     private final List<Candidate> open = new ArrayList<>();
     private final Set<Set<Remedy>> seen = new HashSet<>();
     private final List<Way> ways = new ArrayList<>();
@@ -59,12 +60,14 @@ final class WaySearch {
         this.goal = goal;
         this.finder = finder;
         this.lastPlan = trials.plans() + budget;
+        // Where plans are scarce they are slow, and a second way is not worth the wait.
+        this.wanted = Math.clamp(budget / MOST_STEPS, 1, MOST_WAYS);
     }
 
     Advice run() {
         List<Cause> causes = goal.causes(schedule.explanation());
         extend(new Candidate(List.of(), List.of(), 0, 0), finder.apply(schedule).of(causes));
-        while (!open.isEmpty() && ways.size() < MOST_WAYS && trials.plans() < lastPlan) {
+        while (!open.isEmpty() && ways.size() < wanted && trials.plans() < lastPlan) {
             Candidate next =
                     Collections.min(
                             open,
