@@ -57,7 +57,7 @@ class XenLeftoverTest {
         var watch = cluster.watch();
         cluster.migrationsTake(Duration.ofMinutes(5));
         systole("drain --no-wait " + source);
-        until("memory is copied", () -> target.run("ss -Htnp state established").contains("qemu"));
+        until("the receiver waits for the memory", () -> target.run("ss -Htlnp").contains("qemu"));
         cluster.migrationsTake(Duration.ZERO);
         target.run("pkill -KILL -f 'xl [m]igrate-receive'");
 
