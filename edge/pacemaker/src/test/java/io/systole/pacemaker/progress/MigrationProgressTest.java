@@ -47,7 +47,7 @@ class MigrationProgressTest {
                     }
                     return new Result(
                             0,
-                            "<pacemaker-result><attribute name='systole-migrations' host='xen1' value='%s'/></pacemaker-result>"
+                            "name=\"systole-migrations\" host=\"xen1\" value=\"%s\"\n"
                                     .formatted(told),
                             "");
                 }

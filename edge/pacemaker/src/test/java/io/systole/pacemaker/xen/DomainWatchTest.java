@@ -62,10 +62,12 @@ class DomainWatchTest {
 
         Result attrdUpdater(List<String> command) {
             if (command.contains("--update")) attribute.put(name, command.getLast());
-            var answer = new StringBuilder("<pacemaker-result>");
+            var answer = new StringBuilder();
             attribute.forEach((host, value) ->
-                    answer.append("<attribute host='%s' value='%s'/>".formatted(host, value)));
-            return new Result(0, answer + "</pacemaker-result>", "");
+                    answer.append(
+                            "name=\"systole-xen\" host=\"%s\" value=\"%s\"\n"
+                                    .formatted(host, value)));
+            return new Result(0, answer.toString(), "");
         }
 
         String script(String request) {
