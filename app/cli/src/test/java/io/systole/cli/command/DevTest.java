@@ -141,9 +141,9 @@ class DevTest {
                         "drain xen1",
                         "status");
         assertEquals(0, code);
-        assertTold("domU2 could not migrate from xen2 to xen1: error occurred.");
+        assertTold("domU2 could not migrate from xen2 to xen1: simulated failure.");
         assertTold("domU2 has arrived on xen1.");
-        assertTold("domU1 could not migrate from xen1 to xen2: error occurred.");
+        assertTold("domU1 could not migrate from xen1 to xen2: simulated failure.");
         assertTold("domU1 has arrived on xen2.");
         assertTold(", 0 stops.");
     }

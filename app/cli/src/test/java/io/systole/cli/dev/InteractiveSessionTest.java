@@ -74,7 +74,7 @@ class InteractiveSessionTest {
     @Test
     void aSecondMigrationAfterAFailedOneIsCarriedOut() throws InterruptedException {
         var result = type("fail-migration domU2 xen1", "migrate domU2 xen1", "migrate domU2 xen1");
-        assertSaid("domU2 could not migrate from xen2 to xen1: error occurred.");
+        assertSaid("domU2 could not migrate from xen2 to xen1: simulated failure.");
         assertSaid("domU2 has arrived on xen1.");
         assertEquals(0, result.stops());
     }
