@@ -23,8 +23,9 @@ public final class Systoled implements AutoCloseable {
     private Systoled(Host host, HostJava java) {
         this.host = host;
         this.java = java;
+        // In a session of its own it gets a fair share of a busy machine, as a service does.
         String asInThePackage =
-                "setpriv --reuid hacluster --regid haclient --init-groups --no-new-privs --bounding-set -all";
+                "setsid setpriv --reuid hacluster --regid haclient --init-groups --no-new-privs --bounding-set -all";
         this.restarting =
                 host.start(
                         "bash",
