@@ -283,6 +283,11 @@ public final class Cluster implements AutoCloseable {
         return shared().resolveSibling(host).resolve("written/var/log").resolve(file);
     }
 
+    /// Of the document, as `0.13.14`.
+    public String version() {
+        return document().version();
+    }
+
     public ServiceWatch watch() {
         return new ServiceWatch(this);
     }

@@ -47,8 +47,18 @@ final class Daemons implements AutoCloseable {
         return daemon != null && daemon.powerCuts() == host.powerCuts().size();
     }
 
+    /// A daemon on a busy host may lag behind the cluster.
     Answer state() {
-        return Answer.parse(Api.ofThisHost(any().getKey()).get("/v1/state"));
+        var states = new ArrayList<Answer>();
+        until(
+                "systoled has caught up",
+                Duration.ofSeconds(1),
+                () -> {
+                    String version = cluster.version();
+                    states.add(Answer.parse(Api.ofThisHost(any().getKey()).get("/v1/state")));
+                    return states.getLast().text("index").equals(version);
+                });
+        return states.getLast();
     }
 
     Answer history() {
