@@ -49,17 +49,18 @@ final class StatusTrial {
         }
     }
 
-    /// Of three hosts sometimes two are drained: the quorum can spare only one.
+    /// Of three hosts sometimes a second one is drained then: the quorum can spare only one.
     private void tryShutdowns() {
         List<Host> active =
                 cluster.hosts().stream().filter(host -> !cluster.isOnStandby(host)).toList();
+        for (Host host : cluster.hosts()) if (mayShutDown(host)) shutDown(host);
         if (active.size() > 1 && random.nextInt(3) == 0) {
             cluster.clearConstraints();
             cluster.standby(active.getLast());
             cluster.untilEmpty(active.getLast());
             cluster.untilIdle();
+            if (mayShutDown(active.getLast())) shutDown(active.getLast());
         }
-        for (Host host : cluster.hosts()) if (mayShutDown(host)) shutDown(host);
         for (Host host : cluster.hosts()) if (!host.isOn()) cluster.endStandby(host);
         cluster.untilIdle();
         loseIfHarmless(active.getFirst());
