@@ -82,4 +82,7 @@ public interface Cluster {
     default Optional<String> cleanUp(String resource, NodeName host) {
         return cleanUp(resource);
     }
+
+    /// Throws what a change would throw for lack of a right, as far as that is known beforehand.
+    default void checkMayChange() {}
 }

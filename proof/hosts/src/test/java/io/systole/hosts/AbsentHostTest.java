@@ -8,6 +8,7 @@ import io.systole.hosts.cluster.ClusterSetup;
 import io.systole.hosts.cluster.RealHosts;
 import io.systole.hosts.machine.Host;
 import io.systole.hosts.operator.Systoled;
+import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
 /// A VM migrates while a host is off. Back again, the host tells when and why, as if it had been there.
@@ -39,7 +40,10 @@ class AbsentHostTest {
                 try (var daemon = Systoled.on(absent)) {
                     String known = last(witness);
                     assertTrue(known.contains("vm1 migrated live"), known);
-                    until("it knows what it has missed", () -> last(daemon).equals(known));
+                    until(
+                            "it knows what it has missed",
+                            Duration.ofSeconds(2),
+                            () -> last(daemon).equals(known));
                     String decision = daemon.systole("history show " + known.split(" ")[0]);
                     assertTrue(decision.contains("because vm1 is pinned to " + to), decision);
                 }
@@ -48,6 +52,9 @@ class AbsentHostTest {
     }
 
     private static String last(Systoled daemon) {
-        return daemon.systole("history").lines().toList().getLast();
+        return daemon.systole("history")
+                .lines()
+                .filter(line -> line.contains(" vm1 "))
+                .reduce("", (_, later) -> later);
     }
 }

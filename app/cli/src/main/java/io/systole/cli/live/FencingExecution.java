@@ -36,6 +36,7 @@ final class FencingExecution {
         Instant began = cluster.now();
         Instant latest = options.latest(began);
         Cluster port = cluster.cluster();
+        port.checkMayChange();
         List<PastFencing> before = port.fencings();
         try (var _ = new FencingReason(cluster, host, options.reason.given());
                 var _ = new InterruptMessage(MEANWHILE)) {

@@ -102,6 +102,11 @@ public final class LiveCluster implements Cluster, AutoCloseable {
     }
 
     @Override
+    public void checkMayChange() {
+        guard.run();
+    }
+
+    @Override
     public Element document() {
         return latest.get().orElseThrow();
     }
@@ -179,6 +184,7 @@ public final class LiveCluster implements Cluster, AutoCloseable {
 
     @Override
     public Optional<String> fence(NodeName host, FenceAction action, Duration patience) {
+        checkMayChange();
         return CompletableFuture.supplyAsync(() -> fence(host, action), Thread::startVirtualThread)
                 .completeOnTimeout(Optional.empty(), patience.toSeconds(), TimeUnit.SECONDS)
                 .join();
