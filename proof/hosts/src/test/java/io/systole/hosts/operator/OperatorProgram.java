@@ -9,6 +9,7 @@ import io.systole.control.CibDocument;
 import io.systole.control.ClusterView;
 import io.systole.control.Drain;
 import io.systole.control.FollowUp;
+import io.systole.control.HostState;
 import io.systole.control.MaintenanceRun;
 import io.systole.control.Migration;
 import io.systole.control.history.CibUpdate;
@@ -164,7 +165,13 @@ final class OperatorProgram {
                     ClusterView view = view();
                     Optional<Element> due = FollowUp.due(view);
                     due.ifPresent(changed -> cluster.change(view.document(), changed));
-                    return view.isSettled() && due.isEmpty()
+                    // VMs return to a host only when its ping attribute is written, which is
+                    // dampened.
+                    boolean isRefilling =
+                            CibDocument.hosts(view.document()).keySet().stream()
+                                    .anyMatch(
+                                            host -> view.host(host) instanceof HostState.Refilling);
+                    return view.isSettled() && due.isEmpty() && !isRefilling
                             ? Optional.of("settled")
                             : Optional.empty();
                 });
