@@ -11,7 +11,6 @@ import io.systole.hosts.cluster.Packages;
 import io.systole.hosts.cluster.RealHosts;
 import io.systole.hosts.machine.Command;
 import io.systole.hosts.machine.Host;
-import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -64,6 +63,6 @@ class FoundingMaintenanceTest {
     }
 
     private static Command type(Host host, String arguments) {
-        return host.attempt("systole " + arguments, Duration.ofMinutes(4));
+        return host.attempt("systole " + arguments);
     }
 }

@@ -19,7 +19,6 @@ import io.systole.hosts.machine.Command;
 import io.systole.hosts.machine.Host;
 import io.systole.hosts.operator.Api;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -31,9 +30,6 @@ class PackageTest {
     private static final String DAEMON = "pgrep -f '[s]ystole-schedulerd.jar'";
     private static final String MODE = "crm_attribute --type crm_config --name maintenance-mode";
     private static final String OPTIONS = "cibadmin --query --scope crm_config";
-
-    /// Of the DC, on a busy machine.
-    private static final Duration EXCHANGE = Duration.ofMinutes(4);
 
     @TempDir Path folder = Path.of("");
 
@@ -58,7 +54,7 @@ class PackageTest {
                     "decides the same",
                     other(cluster, dc).attempt("systole scheduler use systole"));
             assertEquals(12, dc.attempt("systole scheduler policy continuity").exitCode());
-            dc.attempt("systole scheduler use systole", EXCHANGE).expectSuccess();
+            dc.attempt("systole scheduler use systole").expectSuccess();
             dc.run("systole scheduler policy continuity");
             assertEquals(List.of("systole", "systole"), schedulers(cluster));
             cluster.untilIdle();
@@ -127,8 +123,7 @@ class PackageTest {
                         .formatted(words));
         var killed =
                 dc.attempt(
-                        "chmod +x /opt/killing/timeout; PATH=/opt/killing:$PATH setsid --wait systole scheduler restart",
-                        EXCHANGE);
+                        "chmod +x /opt/killing/timeout; PATH=/opt/killing:$PATH setsid --wait systole scheduler restart");
         assertTrue(dc.run(OPTIONS).contains("systole-exchange"), killed.output());
     }
 
@@ -145,11 +140,11 @@ class PackageTest {
 
         dc = cluster.coordinator();
         assertEquals(12, dc.attempt("systole scheduler use stock").exitCode());
-        dc.attempt("systole scheduler use stock --yes", EXCHANGE).expectSuccess();
-        other(cluster, dc).attempt("dpkg --no-triggers --purge systole", EXCHANGE).expectSuccess();
+        dc.attempt("systole scheduler use stock --yes").expectSuccess();
+        other(cluster, dc).attempt("dpkg --no-triggers --purge systole").expectSuccess();
         assertAnswer(
                 0, "Pacemaker's own scheduler decides", dc.attempt("systole scheduler status"));
-        dc.attempt("dpkg --no-triggers --purge systole", EXCHANGE).expectSuccess();
+        dc.attempt("dpkg --no-triggers --purge systole").expectSuccess();
     }
 
     private static void assertUndisturbed(Cluster cluster, ServiceWatch watch, int earlier) {
@@ -231,7 +226,7 @@ class PackageTest {
         try (var cluster = stockCluster()) {
             Host host = other(cluster, cluster.coordinator());
             Packages.install(host, systole);
-            host.attempt("systole scheduler use systole", EXCHANGE).expectSuccess();
+            host.attempt("systole scheduler use systole").expectSuccess();
 
             Packages.install(host, pacemaker);
             assertTrue(isSystole(host), "an upgrade of Pacemaker keeps Systole as the scheduler");
@@ -242,13 +237,15 @@ class PackageTest {
             cluster.untilComplete();
 
             Packages.install(host, systole);
-            host.attempt("systole scheduler use systole", EXCHANGE).expectSuccess();
+            host.attempt("systole scheduler use systole").expectSuccess();
             host.run("dpkg --remove --force-depends pacemaker");
             Packages.install(host, pacemaker);
             assertTrue(
                     isSystole(host),
                     "a new installation of Pacemaker keeps Systole as the scheduler");
 
+            // With systemd, the removal of its package does this.
+            host.run("pkill pacemakerd; while pidof pacemakerd; do sleep 0.2; done");
             host.run("dpkg --remove --force-depends pacemaker");
             host.run("dpkg --purge systole");
             assertEquals(

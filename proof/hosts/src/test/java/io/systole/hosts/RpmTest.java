@@ -41,9 +41,8 @@ class RpmTest {
             install(host, rpm);
             assertEquals("enabled", host.run("systemctl is-enabled systoled"));
             assertEquals(List.of("yes", "no"), signIns(host));
-            host.run(
-                    "SYSTOLE_JAVA_OPTS=-XX:AOTMode=on systole --version"); // fails unless the cache
-                                                                           // fits
+            // Fails unless the cache fits.
+            host.run("SYSTOLE_JAVA_OPTS=-XX:AOTMode=on systole --version");
             host.run("systole scheduler use systole");
             String daemon = host.run(DAEMON);
 

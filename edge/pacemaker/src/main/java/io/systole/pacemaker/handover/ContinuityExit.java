@@ -1,6 +1,5 @@
 package io.systole.pacemaker.handover;
 
-
 import io.systole.control.comparison.Difference;
 import io.systole.model.Policy;
 import io.systole.pacemaker.handover.Outcome.Refused;

@@ -1,6 +1,5 @@
 package io.systole.pacemaker.handover;
 
-
 import io.systole.pacemaker.tools.ToolException;
 import io.systole.pacemaker.tools.ToolException.Reason;
 import java.time.Duration;

@@ -7,7 +7,6 @@ import io.systole.hosts.machine.Hosts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Optional;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
@@ -71,8 +70,7 @@ public final class Packages {
     public static void install(Host host, Path file) {
         host.receive(file, "/tmp/package.deb");
         // Nobody reads man pages there, and their index takes a minute.
-        host.attempt("dpkg --no-triggers --install /tmp/package.deb", Duration.ofMinutes(4))
-                .expectSuccess();
+        host.attempt("dpkg --no-triggers --install /tmp/package.deb").expectSuccess();
     }
 
     private static Path skip(String reason) {

@@ -5,7 +5,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -171,19 +170,16 @@ public final class Host {
         }
     }
 
-    /// Runs a line of bash on the host and returns its output. Throws an exception if it fails or takes a minute.
+    /// Runs a line of bash on the host and returns its output. Throws an exception if it fails or takes four minutes: the
+    /// machine may be very busy.
     public String run(String line) {
         return attempt(line).expectSuccess();
     }
 
     /// Runs a line of bash that may fail.
     public Command attempt(String line) {
-        return attempt(line, Duration.ofMinutes(1));
-    }
 
-    public Command attempt(String line, Duration limit) {
-        return Command.run(
-                inside("timeout", "-s", "KILL", limit.toSeconds() + "s", "bash", "-c", line));
+        return Command.run(inside("timeout", "-s", "KILL", "4m", "bash", "-c", line));
     }
 
     /// Starts a program on the host and returns at once, for interactive use.

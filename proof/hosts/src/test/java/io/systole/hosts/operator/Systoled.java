@@ -6,7 +6,6 @@ import io.systole.hosts.machine.Command;
 import io.systole.hosts.machine.Host;
 import io.systole.operator.signin.PasswordCheck;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -73,9 +72,7 @@ public final class Systoled implements AutoCloseable {
 
     /// What the command line answers on this host.
     public String systole(String arguments) {
-        return host.attempt(
-                        command(io.systole.cli.Main.class) + " " + arguments, Duration.ofMinutes(4))
-                .expectSuccess();
+        return host.attempt(command(io.systole.cli.Main.class) + " " + arguments).expectSuccess();
     }
 
     /// The same for another user than root.
