@@ -58,14 +58,11 @@ final class NeededResources {
             if (resource instanceof Primitive primitive) open.add(primitive);
         while (!open.isEmpty()) {
             Primitive user = open.poll();
-            for (Node node : remainsOn(user)) {
-                for (Need need : needs.of(user))
-                    if (!need.whenPromoted() || staysPromoted(user))
-                        for (Primitive lost : lostOn(node, need)) hold(lost, user, node);
-                for (var minimum : needs.minimaOf(user))
-                    for (Resource lost : lostOf(minimum))
-                        lost.forEachPrimitive(part -> hold(part, user, node));
-            }
+            Set<Node> nodes = remainsOn(user);
+for (Node node : nodes) for (Need need : needs.of(user)) if (!need.whenPromoted() || staysPromoted(user)) for (Primitive lost : lostOn(node, need)) hold(lost, user, node);
+// A minimum is needed wherever the resource migrates to.
+if (has(user, Task.MIGRATE_FROM)) review.assignment().node(user).ifPresent(nodes::add);
+for (Node node : nodes) for (var minimum : needs.minimaOf(user)) for (Resource lost : lostOf(minimum)) lost.forEachPrimitive(part -> hold(part, user, node));
         }
         return List.copyOf(found.values());
     }

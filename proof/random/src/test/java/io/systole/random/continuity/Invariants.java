@@ -79,9 +79,9 @@ public final class Invariants {
         return List.copyOf(necessaryInterruptions);
     }
 
-    /// Whether the plan stops the resource there, or can't be asked to keep it: there is no quorum, or the node shuts down
-    /// beneath a resource that the cluster must not touch.
-    public boolean mayEnd(String id, NodeName host) {
+    /// Whether the plan stops the resource there, or can't be asked to keep it: there is no quorum, or a shutdown or recovery
+/// comes beneath a resource that the cluster must not touch.
+    public boolean mayEnd(String id, NodeName host, boolean isRecovery) {
         var situation = facts.situation();
         var resource = (Primitive) situation.inventory().resource(id).orElseThrow();
         var node = situation.inventory().node(host.value()).orElseThrow();
@@ -89,7 +89,7 @@ public final class Invariants {
         return (changes.includes(resource, Task.STOP, node)
                         && changes.all(resource, Task.MIGRATE_FROM).isEmpty())
                 || facts.isWithoutQuorum(resource)
-                || (isUntouchable && situation.of(node).shuttingDown());
+                || (isUntouchable && (isRecovery || situation.of(node).shuttingDown()));
     }
 
     private void checkInterruption(Primitive resource) {

@@ -284,7 +284,8 @@ final class Walk {
     }
 
     private boolean mayLoseDisks(String machine, NodeName host) {
-        return lastCheck.filter(it -> it.mayEnd(machine, host)).isPresent();
+        boolean isRecovered = configuration.disks().stream().anyMatch(it -> it.machine().equals(machine) && everFailed.contains(it.resource()));
+return lastCheck.filter(it -> it.mayEnd(machine, host, isRecovered)).isPresent();
     }
 
     // ---- Events.
