@@ -3,13 +3,14 @@ package io.systole.random;
 import io.systole.cib.Cib;
 import io.systole.cib.document.Element;
 import io.systole.model.Policy;
-import io.systole.scheduler.Scheduler;
+import io.systole.scheduler.LiveScheduler;
 import io.systole.simulator.ReportText;
 import io.systole.simulator.ReportText.Extra;
 import io.systole.simulator.Simulation;
 import io.systole.simulator.SimulationReport;
 import io.systole.simulator.SimulationRequest;
 import io.systole.simulator.SimulationRequest.Depth;
+import io.systole.transition.TransitionGraph;
 import io.systole.transition.TransitionRun;
 import io.systole.transition.xml.GraphXml;
 import java.time.Instant;
@@ -63,10 +64,15 @@ final class Promises {
                 });
     }
 
-    /// Only under `continuity`: Pacemaker's plans may wait forever.
+    /// Only under `continuity`: Pacemaker's plans may wait forever. Also after the plan check has left out steps.
     private static void checkCompletion(Cib cib) {
-        var schedule = Scheduler.schedule(cib, PRESENT, Policy.CONTINUITY);
-        var run = TransitionRun.of(schedule.graph());
+        var decision = LiveScheduler.decide(cib, PRESENT, Policy.CONTINUITY, 1, "3.19.0");
+        checkCompletion(decision.schedule().graph());
+        checkCompletion(decision.graph());
+    }
+
+    private static void checkCompletion(TransitionGraph graph) {
+        var run = TransitionRun.of(graph);
         for (var step = run.next(); step.isPresent(); step = run.next())
             run.confirm(step.get().id());
         hold(!run.isStuck(), "every plan can be completed");

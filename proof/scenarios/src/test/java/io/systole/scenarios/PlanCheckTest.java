@@ -54,6 +54,21 @@ class PlanCheckTest {
     }
 
     @Test
+    void instancesFromBeforeACloneBecameUniqueMayStop() {
+        String cluster =
+                """
+                nodes xen1
+                service lock on xen1
+                service disk on xen1
+                group base of lock disk
+                clone disks of base globally-unique=true
+                """;
+        var checked = check(cluster, plan(cluster));
+        assertTrue(run(checked).contains("lock_stop_0"));
+        assertEquals(List.of(), checked.prevented());
+    }
+
+    @Test
     void onMoveKeepIsConsent() {
         assertEquals(
                 List.of(), overlooking("order disks then web on-move=keep", DRAIN).prevented());

@@ -76,8 +76,10 @@ final class Requirements {
         return byUser.getOrDefault(idOf(user), Set.of());
     }
 
-    /// The containers of a bundle stand for the bundle.
+    /// The containers of a bundle stand for the bundle. No constraint is about a removed resource, even if a clone has
+    /// its name now.
     static String idOf(Primitive resource) {
+        if (resource.isRemoved() && resource.parent().isEmpty()) return "removed " + resource.id();
         return resource.parent().orElse(null) instanceof Bundle bundle
                         && bundle.replicas().stream().anyMatch(it -> it.container() == resource)
                 ? bundle.baseId()

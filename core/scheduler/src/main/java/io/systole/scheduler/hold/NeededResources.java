@@ -59,10 +59,16 @@ final class NeededResources {
         while (!open.isEmpty()) {
             Primitive user = open.poll();
             Set<Node> nodes = remainsOn(user);
-for (Node node : nodes) for (Need need : needs.of(user)) if (!need.whenPromoted() || staysPromoted(user)) for (Primitive lost : lostOn(node, need)) hold(lost, user, node);
-// A minimum is needed wherever the resource migrates to.
-if (has(user, Task.MIGRATE_FROM)) review.assignment().node(user).ifPresent(nodes::add);
-for (Node node : nodes) for (var minimum : needs.minimaOf(user)) for (Resource lost : lostOf(minimum)) lost.forEachPrimitive(part -> hold(part, user, node));
+            for (Node node : nodes)
+                for (Need need : needs.of(user))
+                    if (!need.whenPromoted() || staysPromoted(user))
+                        for (Primitive lost : lostOn(node, need)) hold(lost, user, node);
+            // A minimum is needed wherever the resource migrates to.
+            if (has(user, Task.MIGRATE_FROM)) review.assignment().node(user).ifPresent(nodes::add);
+            for (Node node : nodes)
+                for (var minimum : needs.minimaOf(user))
+                    for (Resource lost : lostOf(minimum))
+                        lost.forEachPrimitive(part -> hold(part, user, node));
         }
         return List.copyOf(found.values());
     }

@@ -210,8 +210,10 @@ final class DependencyOrders {
         boolean ofClone = supplier.resource() instanceof Clone;
         if (ofClone && !isOn(runs, to)) return false;
         if (runs.isMigratable() && !serving.isUp(server, supplier.task())) return true;
-// An unmanaged resource goes on, whatever becomes of its own dependencies.
-if (!situation.of(server).managed() && serving.isUp(server, supplier.task()) && canGoOn(server)) return true;
+        // An unmanaged resource goes on, whatever becomes of its own dependencies.
+        if (!situation.of(server).managed()
+                && serving.isUp(server, supplier.task())
+                && canGoOn(server)) return true;
         return ofClone
                 && !situation.of(server).active().contains(to)
                 && serving.staysUp(supplier.resource(), supplier.task());

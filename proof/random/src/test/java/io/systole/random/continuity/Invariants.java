@@ -80,7 +80,7 @@ public final class Invariants {
     }
 
     /// Whether the plan stops the resource there, or can't be asked to keep it: there is no quorum, or a shutdown or recovery
-/// comes beneath a resource that the cluster must not touch.
+    /// comes beneath a resource that the cluster must not touch.
     public boolean mayEnd(String id, NodeName host, boolean isRecovery) {
         var situation = facts.situation();
         var resource = (Primitive) situation.inventory().resource(id).orElseThrow();

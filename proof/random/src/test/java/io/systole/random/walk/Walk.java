@@ -284,8 +284,11 @@ final class Walk {
     }
 
     private boolean mayLoseDisks(String machine, NodeName host) {
-        boolean isRecovered = configuration.disks().stream().anyMatch(it -> it.machine().equals(machine) && everFailed.contains(it.resource()));
-return lastCheck.filter(it -> it.mayEnd(machine, host, isRecovered)).isPresent();
+        boolean isRecovered =
+                configuration.disks().stream()
+                        .anyMatch(it ->
+                                it.machine().equals(machine) && everFailed.contains(it.resource()));
+        return lastCheck.filter(it -> it.mayEnd(machine, host, isRecovered)).isPresent();
     }
 
     // ---- Events.
