@@ -51,7 +51,7 @@ export function drainPanel(kind, host, cluster) {
     const concerned = (moves ?? []).filter((/** !api.Move */ it) => (kind === 'drain' ? it.from : it.to) === name);
     const table = timetable(run, cluster, concerned, phase === 'running' ? [] : blockers, now());
     return html`${panelHeader(title)}<p class="lead">${lead(kind, phase, host, table, plan)}</p>${refusal()}
-        ${repeat(alike(blockers), (some) => some[0].reason, (some) => blockerPart(some, cluster))}
+        ${repeat(blockers.length && isLastInService(name, cluster) ? [blockers] : alike(blockers), (some) => some[0].reason, (some) => blockerPart(some, cluster))}
         ${table.rows.length ? timetablePart(table, phase, kind === 'undrain') : nothing}
         ${verdict(kind, phase, host, table, plan?.takes ?? 0)}
         ${(phase === 'done' ? [host.quorumNote] : plan?.notes ?? []).filter(Boolean).map((note) => html`<p class="lead">${note}</p>`)}
@@ -144,6 +144,15 @@ function lead(kind, phase, host, {rows, start, end}, plan) {
 }
 
 /**
+ * @param {string} host
+ * @param {!Cluster} cluster
+ * @return {boolean}
+ */
+function isLastInService(host, cluster) {
+    return ![...cluster.hosts.values()].some((it) => it.name !== host && (it.state === 'active' || it.state === 'refilling'));
+}
+
+/**
  * What keeps VMs on the host, and the ways out. The one without an outage comes first.
  *
  * @param {!Array<!api.Blocker>} blockers with the same reason
@@ -155,7 +164,7 @@ function blockerPart(blockers, cluster) {
     const vms = blockers.map((blocker) => blocker.vm);
     const others = [...cluster.hosts.values()].filter((it) => it.name !== host);
     const drained = others.filter((it) => it.state === 'empty').map((it) => it.name);
-    const isAlone = !others.some((it) => it.state === 'active' || it.state === 'refilling');
+    const isAlone = isLastInService(host, cluster);
     const pinned = vms.filter((vm) => cluster.resources.get(vm)?.wishes.length);
     return html`<section class="blocker"><p><b>${list(vms)} can’t leave yet:</b> ${isAlone ? 'No other host is in service.' : sentence(reason)}</p>
         ${isAlone ? nothing : remedies.map((remedy) => html`<p>${sentence(remedy)}</p>`)}
