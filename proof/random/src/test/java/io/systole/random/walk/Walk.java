@@ -82,7 +82,9 @@ final class Walk {
         /// Only resources crash and hosts are lost.
         NONE(0),
         /// One in so many operations fails too.
-        FREQUENT(12);
+        FREQUENT(12),
+        /// Only migrations fail, but often enough for a VM to run out of targets.
+        MIGRATIONS(2);
 
         private final int failures;
 
@@ -201,7 +203,10 @@ final class Walk {
                         && cluster.transitions() > 3
                         && cluster.transitions() - transitionsAtEvent < FAULTY_TRANSITIONS;
         boolean fails =
-                agentFaults.failures > 0 && mayFail && random.nextInt(agentFaults.failures) == 0;
+                agentFaults.failures > 0
+                        && (agentFaults != AgentFaults.MIGRATIONS || call.is(Task.MIGRATE_TO))
+                        && mayFail
+                        && random.nextInt(agentFaults.failures) == 0;
         Optional<Fault> fault = fails ? Optional.of(fault(call)) : Optional.empty();
         record(() ->
                 "%s %s on %s%s"

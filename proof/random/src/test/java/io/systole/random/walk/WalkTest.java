@@ -46,8 +46,7 @@ class WalkTest {
 
     private static int run(long seed, Set<String> broken) {
         try {
-            return new Walk(seed, seed % 2 == 0 ? AgentFaults.FREQUENT : AgentFaults.NONE)
-                    .run(TRANSITIONS_PER_WALK);
+            return new Walk(seed, faultsOf(seed)).run(TRANSITIONS_PER_WALK);
         } catch (Walk.Broken wrong) {
             if (broken.add(wrong.kind())) {
                 System.out.println(wrong.getMessage());
@@ -59,6 +58,11 @@ class WalkTest {
                 System.out.println("seed " + seed + ": " + unexpected);
             return 0;
         }
+    }
+
+    private static AgentFaults faultsOf(long seed) {
+        if (seed % 2 == 0) return AgentFaults.FREQUENT;
+        return seed % 8 == 1 ? AgentFaults.NONE : AgentFaults.MIGRATIONS;
     }
 
     private static void save(long seed, Walk.Broken wrong) {
