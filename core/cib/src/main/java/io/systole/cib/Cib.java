@@ -38,7 +38,7 @@ public final class Cib implements Attributed {
         return status;
     }
 
-    /// The Pacemaker by whose rules the document is read and planned.
+    /// The version of Pacemaker for which the document is read and planned.
     public PacemakerVersion pacemaker() {
         return pacemaker;
     }

@@ -65,7 +65,7 @@ public record ClusterView(
         return new ClusterView(snapshot, false, Optional.empty(), Optional.empty(), List.of());
     }
 
-    /// Of a simulated cluster, in which nobody clears away the histories of migrations.
+    /// Of a simulated cluster, which keeps the histories of migrations.
     public static ClusterView atRest(Snapshot snapshot) {
         Schedule schedule = snapshot.schedule();
         return new ClusterView(

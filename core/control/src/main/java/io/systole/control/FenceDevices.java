@@ -28,7 +28,7 @@ public final class FenceDevices {
                 .toList();
     }
 
-    /// The devices without a list of hosts: only they themselves know whom they reach.
+    /// The devices without a list of hosts: only they themselves know which hosts they reach.
     public static List<String> withoutHostList(Element document) {
         return devices(document).stream()
                 .filter(device ->

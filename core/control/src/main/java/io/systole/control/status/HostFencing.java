@@ -32,7 +32,7 @@ public record HostFencing(
     /// @param remedy  what is to be done before the command, as a sentence without a full stop
     public record FencingTrouble(String reason, String remedy, String command) {}
 
-    /// Also asks the devices without a list of hosts whom they reach, which takes a while.
+    /// Also asks the devices without a list of hosts which hosts they reach, which takes a while.
     public static List<HostFencing> of(Cluster cluster, Snapshot snapshot) {
         Element document = snapshot.document();
         // A device that is banned from the asking host gives no answer there.
