@@ -444,11 +444,11 @@
       </properties>
     </profile>
 
-    <!-- The Debian package and the RPM, in app/debian/target. -->
+    <!-- The Debian package and the RPM, in app/packages/target. -->
     <profile>
       <id>packages</id>
       <modules>
-        <module>app/debian</module>
+        <module>app/packages</module>
       </modules>
     </profile>
 

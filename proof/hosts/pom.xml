@@ -50,7 +50,7 @@
         <configuration>
           <systemPropertyVariables>
             <systole.scheduler.folder>${systole.scheduler.folder}</systole.scheduler.folder>
-            <systole.packages.folder>app/debian/${build.folder}</systole.packages.folder>
+            <systole.packages.folder>app/packages/${build.folder}</systole.packages.folder>
             <systole.torment.minutes>${minutes}</systole.torment.minutes>
             <systole.torment.seed>${seed}</systole.torment.seed>
           </systemPropertyVariables>
@@ -89,7 +89,7 @@
       <dependencies>
         <dependency>
           <groupId>io.systole</groupId>
-          <artifactId>systole-debian</artifactId>
+          <artifactId>systole-packages</artifactId>
           <version>${project.version}</version>
           <type>pom</type>
           <scope>test</scope>

@@ -84,7 +84,7 @@ class InstalledPackageTest {
 
     @Test
     void aLaterCommitHasAHigherVersion() {
-        host.receive(HOME.resolve("app/debian/version"), "/tmp/version");
+        host.receive(HOME.resolve("app/packages/version"), "/tmp/version");
         assumeTrue(host.attempt("git init /tmp").succeeded(), "the hosts have no git");
         String before = "0.1.0~SNAPSHOT";
         for (int commit = 1; commit <= 11; commit++) {

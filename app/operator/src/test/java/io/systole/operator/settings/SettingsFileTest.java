@@ -34,7 +34,7 @@ class SettingsFileTest {
         Path installed =
                 Path.of(
                         System.getProperty("systole.home"),
-                        "app/debian/src/main/systole/systoled.toml");
+                        "app/packages/src/main/systole/systoled.toml");
         assertEquals(new Result.Understood(Settings.USUAL), SettingsFile.read(installed));
         String switchedOn = Files.readString(installed).replaceAll("(?m)^#(?=\\w)", "");
         var settings = ((Result.Understood) read(switchedOn)).settings();

@@ -51,7 +51,7 @@ public final class Systoled implements AutoCloseable {
         host.receive(
                 Path.of(
                         System.getProperty("systole.home"),
-                        "app/debian/src/main/systole/xen-domains"),
+                        "app/packages/src/main/systole/xen-domains"),
                 "/opt/xen-domains");
         serve(host, XEN, List.of("/bin/sh", "/opt/xen-domains"));
         return new Systoled(host, java);

@@ -11,9 +11,9 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
 
-  <artifactId>systole-debian</artifactId>
+  <artifactId>systole-packages</artifactId>
   <packaging>pom</packaging>
-  <name>Systole · app/debian</name>
+  <name>Systole · app/packages</name>
   <description>The Debian package and the RPM: both daemons and the command line, with a Java runtime of their own.</description>
 
   <!-- What is packed; it must have been built before. -->
