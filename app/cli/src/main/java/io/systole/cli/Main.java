@@ -1,15 +1,15 @@
 package io.systole.cli;
 
-import io.systole.cli.command.AuditCommand;
 import io.systole.cli.command.CompletionCommand;
-import io.systole.cli.command.Conformance;
-import io.systole.cli.command.Dev;
 import io.systole.cli.command.Failure;
 import io.systole.cli.command.ManPages;
 import io.systole.cli.command.PolicyWord;
-import io.systole.cli.command.SchedulerCommand;
-import io.systole.cli.command.Simulate;
+import io.systole.cli.conformance.Conformance;
+import io.systole.cli.dev.Dev;
 import io.systole.cli.live.ClusterCommands;
+import io.systole.cli.scheduler.SchedulerCommand;
+import io.systole.cli.simulate.AuditCommand;
+import io.systole.cli.simulate.Simulate;
 import io.systole.control.request.PacemakerWords;
 import io.systole.http.client.RemoteException;
 import io.systole.model.Policy;

@@ -149,12 +149,20 @@ final class Tables {
                             "cli",
                             """
                             render      |
-                            files       |
-                            conformance |
-                            dev         | render
-                            command     | render files conformance dev
-                            live        | render command
-                            .       | *
+                            command     |
+                            files       | command
+                            conformance | command
+                            simulate    | render command files
+                            scheduler   | render command
+                            access      | command scheduler
+                            status      | render command simulate access
+                            request     | command access
+                            fence       | render command access request
+                            maintenance | command access request
+                            history     | render command access request
+                            live        | access status request fence maintenance history
+                            dev         | render command files
+                            .           | *
                             """));
 
     /// The packages of a module that other modules may use. Without a row, that is the front package only.

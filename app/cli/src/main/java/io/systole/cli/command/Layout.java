@@ -43,7 +43,7 @@ public enum Layout {
         return option(options, "-o", "--output", "--format");
     }
 
-    static Choice option(Options options, String... names) {
+    public static Choice option(Options options, String... names) {
         return new Choice(
                 options.named(names)
                         .value(Layout.class, "table|json|yaml", "table (default), json or yaml."));

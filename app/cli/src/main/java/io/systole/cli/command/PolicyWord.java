@@ -11,7 +11,8 @@ import picocli.CommandLine.TypeConversionException;
 /// Reads a policy's name.
 public final class PolicyWord implements ITypeConverter<Policy> {
     /// The words there are.
-    static final List<String> KNOWN = Arrays.stream(Policy.values()).map(Policy::toString).toList();
+    public static final List<String> KNOWN =
+            Arrays.stream(Policy.values()).map(Policy::toString).toList();
 
     @Override
     public Policy convert(String word) {

@@ -1,6 +1,4 @@
-/// The commands, a file each: options in, work handed on, text and an exit code out.
-///
-/// The only place of the command line that opens files. Words and columns are made in `cli.render`.
+/// What all commands share: options, exit codes, failures, the terminal, completion and manual pages.
 @NullMarked
 package io.systole.cli.command;
 

@@ -1,5 +1,23 @@
 package io.systole.cli.live;
 
+import io.systole.cli.access.ClusterAccess;
+import io.systole.cli.access.LiveAccess;
+import io.systole.cli.access.NamesCommand;
+import io.systole.cli.access.RemoteAccess;
+import io.systole.cli.fence.FenceCommand;
+import io.systole.cli.history.ConfigCommand;
+import io.systole.cli.history.HistoryCommand;
+import io.systole.cli.maintenance.MaintenanceCommand;
+import io.systole.cli.request.CleanupCommand;
+import io.systole.cli.request.DrainCommand;
+import io.systole.cli.request.MigrateCommand;
+import io.systole.cli.request.ResourceCommand;
+import io.systole.cli.request.UndrainCommand;
+import io.systole.cli.request.WishCommand;
+import io.systole.cli.status.DoctorCommand;
+import io.systole.cli.status.StatusCommand;
+import io.systole.cli.status.WhyCommand;
+import io.systole.cli.status.WhyNotCommand;
 import io.systole.control.request.RestartResource;
 import io.systole.control.request.StartResource;
 import io.systole.control.request.StopResource;

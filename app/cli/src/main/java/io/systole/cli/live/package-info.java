@@ -1,6 +1,4 @@
-/// The commands for a live cluster, one file each.
-///
-/// What they ask of the cluster, and what they tell, is in `cluster`: `systole dev` uses the same.
+/// The list of the commands that work on a running cluster.
 @NullMarked
 package io.systole.cli.live;
 

@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.systole.cib.document.Element;
 import io.systole.cib.xml.XmlTreeReader;
 import io.systole.cli.command.Failure;
+import io.systole.cli.command.Moment;
+import io.systole.cli.history.HistoryCommand;
 import io.systole.control.CibDocument;
 import io.systole.control.Drain;
 import io.systole.control.history.CibUpdate;

@@ -1,0 +1,35 @@
+package io.systole.cli.access;
+
+import io.systole.cib.document.Element;
+import io.systole.control.PastFencing;
+import io.systole.control.checkup.HostScheduler;
+import io.systole.control.request.OperatedCluster;
+import java.util.List;
+import java.util.Optional;
+
+/// Connects a command to its cluster.
+@FunctionalInterface
+public interface ClusterAccess {
+    /// @throws Failure if no cluster answers
+    OperatedCluster connect();
+
+    /// The document, or at least its configuration. Faster than a connection.
+    default Element configured() {
+        return connect().document();
+    }
+
+    /// The schedulers of the hosts that are online, as far as that is known.
+    default List<HostScheduler> schedulers() {
+        return List.of();
+    }
+
+    /// Whether `systoled` starts with this host, if that is known.
+    default Optional<Boolean> isRecorded() {
+        return Optional.empty();
+    }
+
+    /// What the fencer of this host remembers; nothing if it does not run.
+    default List<PastFencing> fencings() {
+        return List.of();
+    }
+}

@@ -1,0 +1,83 @@
+package io.systole.cli.access;
+
+import io.systole.cli.command.ExitCodes;
+import io.systole.cli.command.Failure;
+import io.systole.cli.command.Options;
+import io.systole.cli.command.Options.Value;
+import io.systole.control.request.Names;
+import io.systole.control.request.OperatedCluster;
+import io.systole.model.NodeName;
+import java.io.PrintWriter;
+import java.util.List;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Model.CommandSpec;
+
+/// A command that works on a cluster.
+public abstract class ClusterCommand implements Callable<Integer> {
+    private final ClusterAccess access;
+    private final Options common = new Options();
+
+    private final Value<String> server =
+            common.named("--server")
+                    .text(
+                            "URL",
+                            "A host of the cluster, as https://xen1:7410 (default: SYSTOLE_SERVER, or the cluster of this host).");
+
+    private final CommandSpec command = CommandSpec.wrapWithoutInspection(this);
+
+    protected ClusterCommand(ClusterAccess access) {
+        this.access = access;
+    }
+
+    /// As picocli knows it.
+    public final CommandSpec command() {
+        return command;
+    }
+
+    /// To be called after all options are declared.
+    protected final void describe(
+            Options options,
+            String name,
+            String header,
+            List<String> exitCodes,
+            String... examples) {
+        options.help();
+        options.addTo(command);
+        common.addTo(command);
+        ExitCodes.describe(command, exitCodes);
+        command.name(name).usageMessage().header(header).footer(examples);
+    }
+
+    public final ClusterAccess access() {
+        return server.given().<ClusterAccess>map(RemoteAccess::new).orElse(access);
+    }
+
+    public final OperatedCluster connect() {
+        return access().connect();
+    }
+
+    public final PrintWriter out() {
+        return command.commandLine().getOut();
+    }
+
+    public final PrintWriter err() {
+        return command.commandLine().getErr();
+    }
+
+    public static NodeName host(OperatedCluster cluster, String name) {
+        var known = cluster.snapshot().hosts().stream().map(NodeName::value).toList();
+        return new NodeName(known("host", name, known));
+    }
+
+    public static List<NodeName> hosts(OperatedCluster cluster, Options.Values<String> names) {
+        return names.given().stream().map(name -> host(cluster, name)).distinct().toList();
+    }
+
+    /// Returns the name if it is known.
+    ///
+    /// @throws Failure if it is not
+    public static String known(String kind, String name, List<String> known) {
+        if (known.contains(name)) return name;
+        throw new Failure(Failure.NO_INPUT, Names.unknown(kind, name, known));
+    }
+}

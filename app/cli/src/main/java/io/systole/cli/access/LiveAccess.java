@@ -1,0 +1,116 @@
+package io.systole.cli.access;
+
+import io.systole.cib.document.Element;
+import io.systole.cli.command.Failure;
+import io.systole.cli.scheduler.SchedulerCommand;
+import io.systole.control.PastFencing;
+import io.systole.control.checkup.HostScheduler;
+import io.systole.control.request.ClusterTime;
+import io.systole.control.request.OperatedCluster;
+import io.systole.model.NodeName;
+import io.systole.model.Policy;
+import io.systole.pacemaker.handover.Handover;
+import io.systole.pacemaker.live.LiveCluster;
+import io.systole.pacemaker.tools.ClusterNode;
+import io.systole.pacemaker.tools.PacemakerTools;
+import io.systole.pacemaker.tools.Programs;
+import io.systole.pacemaker.tools.ToolException;
+import io.systole.pacemaker.tools.ToolException.Reason;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/// The cluster that this host belongs to.
+public final class LiveAccess implements ClusterAccess {
+    private static final long MOMENT = 200;
+
+    private final PacemakerTools tools;
+
+    public LiveAccess(Programs programs) {
+        tools = new PacemakerTools(programs);
+    }
+
+    @Override
+    public OperatedCluster connect() {
+        var user = new LocalUser(tools);
+        user.checkMaySee();
+        try {
+            // Pacemaker's own scheduler ignores the policy in the document.
+            boolean isStock = isStockDeciding();
+            return new OperatedCluster(
+                    LiveCluster.connect().guardedBy(user::checkMayChange),
+                    new RealTime(user),
+                    named -> isStock ? Policy.PACEMAKER : named.orElse(Policy.PACEMAKER));
+        } catch (ToolException failure) {
+            throw failure(failure);
+        }
+    }
+
+    static Failure failure(ToolException failure) {
+        boolean isAbsent =
+                failure.reason() == Reason.NO_CLUSTER || failure.reason() == Reason.NOT_INSTALLED;
+        if (isAbsent)
+            return new Failure(
+                    Failure.UNAVAILABLE,
+                    "No cluster answers on this host: go to one where Pacemaker runs (systemctl start pacemaker), or try the same"
+                            + " commands in `systole dev --interactive`.");
+        return SchedulerCommand.failure(failure);
+    }
+
+    private boolean isStockDeciding() throws ToolException {
+        var dc = tools.nodes().stream().filter(ClusterNode::isDc).findFirst();
+        return dc.isPresent() && !tools.attribute(Handover.ATTRIBUTE).containsKey(dc.get().name());
+    }
+
+    @Override
+    public List<PastFencing> fencings() {
+        try {
+            return tools.fencings();
+        } catch (ToolException unknown) {
+            return List.of();
+        }
+    }
+
+    @Override
+    public Element configured() {
+        try {
+            return tools.configured();
+        } catch (ToolException failure) {
+            throw SchedulerCommand.failure(failure);
+        }
+    }
+
+    @Override
+    public List<HostScheduler> schedulers() {
+        try {
+            var versions = tools.attribute(Handover.ATTRIBUTE);
+            return tools.nodes().stream()
+                    .filter(ClusterNode::isOnline)
+                    .map(node ->
+                            new HostScheduler(
+                                    new NodeName(node.name()),
+                                    Optional.ofNullable(versions.get(node.name()))))
+                    .toList();
+        } catch (ToolException unknown) {
+            return List.of();
+        }
+    }
+
+    @Override
+    public Optional<Boolean> isRecorded() {
+        return tools.startsWithHost("systoled");
+    }
+
+    private record RealTime(LocalUser user) implements ClusterTime {
+        @Override
+        public Instant instant() {
+            return Instant.now();
+        }
+
+        @Override
+        public void pause() throws InterruptedException {
+            Thread.sleep(MOMENT);
+            user.checkMaySee();
+        }
+    }
+}

@@ -1,0 +1,77 @@
+package io.systole.cli.access;
+
+import io.systole.cib.document.Element;
+import io.systole.cli.command.Failure;
+import io.systole.control.access.AccessRights;
+import io.systole.control.access.UserRole;
+import io.systole.http.client.LocalServer;
+import io.systole.pacemaker.tools.HostGroups;
+import io.systole.pacemaker.tools.PacemakerTools;
+import io.systole.pacemaker.tools.ToolException;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Set;
+
+/// The rights of who runs this command on a host. Pacemaker applies its ACLs neither to fencing nor to the changes that it reports.
+final class LocalUser {
+    private static final Duration BETWEEN_CHECKS = Duration.ofSeconds(2);
+
+    private final String name = System.getProperty("user.name");
+    private final PacemakerTools tools;
+    private Instant checked = Instant.MIN;
+
+    LocalUser(PacemakerTools tools) {
+        this.tools = tools;
+    }
+
+    /// May be called often, by a command that goes on for long.
+    void checkMaySee() {
+        if (Instant.now().isBefore(checked.plus(BETWEEN_CHECKS))) return;
+        if (role() == UserRole.EXCLUDED) throw excluded();
+        checked = Instant.now();
+    }
+
+    void checkMayChange() {
+        UserRole role = role();
+        if (role == UserRole.EXCLUDED) throw excluded();
+        if (role == UserRole.VIEWER)
+            throw new Failure(
+                    Failure.NOT_ALLOWED, UserRole.whyNotChange(name) + " Ask somebody who may.");
+    }
+
+    private Failure excluded() {
+        return new Failure(Failure.NOT_ALLOWED, UserRole.whyNotSee(name) + " " + UserRole.REMEDY);
+    }
+
+    /// The daemon knows best, for it sees the whole document.
+    private UserRole role() {
+        if (AccessRights.isAlmighty(name)) return UserRole.OPERATOR;
+        try {
+            return new LocalServer(LocalServer.USUAL_SOCKET).mayChange()
+                    ? UserRole.OPERATOR
+                    : UserRole.VIEWER;
+        } catch (IOException noDaemon) {
+            return roleByVisibleLists();
+        }
+    }
+
+    private UserRole roleByVisibleLists() {
+        try {
+            Element visible = tools.configured();
+            Set<String> groups = HostGroups.of(name);
+            if (!groups.contains(HostGroups.OPERATORS))
+                throw new Failure(
+                        Failure.NOT_ALLOWED,
+                        "Only root and members of the group haclient may do this.");
+            return AccessRights.of(visible, name, groups);
+        } catch (ToolException failure) {
+            throw LiveAccess.failure(failure);
+        } catch (IOException unknown) {
+            throw new Failure(
+                    Failure.IO,
+                    "The groups of %s can't be found out: %s"
+                            .formatted(name, unknown.getMessage()));
+        }
+    }
+}

@@ -1,0 +1,264 @@
+package io.systole.cli.dev;
+
+import io.systole.cli.command.Failure;
+import io.systole.cli.command.Layout;
+import io.systole.cli.command.Options;
+import io.systole.cli.command.Options.Flag;
+import io.systole.cli.command.Options.Value;
+import io.systole.cli.command.PolicyWord;
+import io.systole.cli.command.Terminal;
+import io.systole.cli.files.Documents;
+import io.systole.model.Policy;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.io.PrintWriter;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.concurrent.Callable;
+import picocli.CommandLine;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.UsageMessageSpec;
+
+/// `systole dev`: a whole cluster in one process, to learn, to rehearse, to demonstrate.
+///
+/// The only clock of the rehearsal is here: how long a simulated second lasts.
+public final class Dev implements Callable<Integer> {
+    private static final String USUAL_PORT = "7410";
+
+    private final CommandSpec command = CommandSpec.wrapWithoutInspection(this);
+    private final Options options = new Options();
+
+    final Value<String> example =
+            options.named("--example")
+                    .text("NAME", "An example that comes with Systole: founding, office.");
+
+    final Value<String> file =
+            options.named("--cib")
+                    .text(
+                            "FILE",
+                            "Any document of primitives, groups and clones; - for standard input.");
+
+    final Value<Integer> serve =
+            options.named("--serve")
+                    .value(
+                            Integer.class,
+                            USUAL_PORT,
+                            "PORT",
+                            "Serve the API and the web page of the cluster on this computer (default: port %s)."
+                                    .formatted(USUAL_PORT));
+
+    final Flag interactive =
+            options.named("--interactive").flag("Take commands instead of playing a story.");
+
+    final Value<String> speed =
+            options.named("--speed")
+                    .text(
+                            "N",
+                            "Simulated seconds in a real one (default: 30, with --serve 1), or 'max': no waiting at all.");
+
+    final Flag plain =
+            options.named("--plain")
+                    .flag("A line per event instead of a picture, on a terminal too.");
+
+    final Layout.Choice layout = Layout.option(options, "--format");
+
+    final Value<Policy> policy =
+            options.named("--policy")
+                    .word(
+                            Policy.class,
+                            PolicyWord.KNOWN,
+                            "pacemaker|continuity",
+                            "Scheduling policy to use. Default: the cluster option scheduling-policy, else continuity.");
+
+    final Value<Long> seed =
+            options.named("--seed")
+                    .value(
+                            Long.class,
+                            "N",
+                            "Another number, and migrations take other times (default: 1).");
+
+    final Value<Path> save =
+            options.named("--save")
+                    .value(
+                            Path.class,
+                            "FILE",
+                            "At the end, write the document with its status there.");
+
+    final Flag help = options.help();
+
+    public Dev() {
+        describe(command);
+        options.addTo(command);
+    }
+
+    /// As picocli knows it.
+    public CommandSpec command() {
+        return command;
+    }
+
+    @Override
+    public Integer call() throws InterruptedException {
+        boolean isServed = serve.given().isPresent();
+        boolean isConversation = interactive.isGiven() || isServed;
+        if (isConversation && layout.isData())
+            throw new Failure(
+                    Failure.USAGE,
+                    (isServed ? "--serve" : "--interactive")
+                            + " is a conversation, and can't be had as data.");
+        if (isServed && isMax())
+            throw new Failure(
+                    Failure.USAGE, "With --serve, time passes: --speed wants a number, not 'max'.");
+        var document = new DevDocument(this).read();
+        var session =
+                new DevSession(document, title(), pace(), seed.given().orElse(1L), Dev::pause);
+        MaintenanceSummary result =
+                isServed
+                        ? serve(session, serve.given().get())
+                        : isConversation ? converse(session) : session.play(watching());
+        out().print(layout.tell(result::data, () -> String.join("\n", result.table()) + "\n"));
+        if (!isConversation && !layout.isData() && Terminal.isThere())
+            out().println(
+                            "To work with it in a browser: systole dev --serve, then open http://127.0.0.1:"
+                                    + USUAL_PORT);
+        out().flush();
+        save.given().ifPresent(path -> Documents.write(path, session.document()));
+        return result.exitCode();
+    }
+
+    private String speed() {
+        return speed.given().orElse(serve.given().isPresent() ? "1" : "30");
+    }
+
+    private static void pause(Duration real) throws InterruptedException {
+        Thread.sleep(real);
+    }
+
+    private ClockSpeed pace() {
+        if (isMax()) return new ClockSpeed.Max();
+        try {
+            int factor = Integer.parseInt(speed());
+            if (factor > 0) return new ClockSpeed.Times(factor);
+        } catch (NumberFormatException _) {
+            // Told below.
+        }
+        throw new Failure(
+                Failure.USAGE,
+                "--speed wants a number of simulated seconds in a real one, or 'max', not '"
+                        + speed()
+                        + "'");
+    }
+
+    private boolean isMax() {
+        return speed().equals("max");
+    }
+
+    private String title() {
+        String what = new DevDocument(this).title();
+        return "Systole · " + what + (isMax() ? "" : " · " + speed() + " times faster than life");
+    }
+
+    // ---- The terminal.
+
+    private DevSession.Watching watching() {
+        if (layout.isData()) return new DevSession.Watching.Nothing();
+        if (!isWatchedLive() || isMax()) return new DevSession.Watching.Plainly(out());
+        Terminal.writeAtTheEnd(DevSession.restoration());
+        return new DevSession.Watching.Live(out(), Terminal.presentHeight());
+    }
+
+    private boolean isWatchedLive() {
+        return !plain.isGiven() && Terminal.isThere();
+    }
+
+    private static void requireFree(int port) {
+        try {
+            new ServerSocket(port, 1, InetAddress.getLoopbackAddress()).close();
+        } catch (IOException taken) {
+            throw new Failure(
+                    Failure.UNAVAILABLE,
+                    "The cluster can't be served on port %d: %s. Choose another one, for example --serve=%d."
+                            .formatted(port, taken.getMessage(), port + 1));
+        }
+    }
+
+    private MaintenanceSummary serve(DevSession session, int port) throws InterruptedException {
+        requireFree(port);
+        try (var server = session.serve(port)) {
+            out().println("The cluster is served on " + server.url());
+            out().println("For other commands: export SYSTOLE_SERVER=" + server.url());
+            return converse(session);
+        }
+    }
+
+    private MaintenanceSummary converse(DevSession session) throws InterruptedException {
+        if (file.given().filter(Documents.STANDARD_INPUT::equals).isPresent()) {
+            throw new Failure(
+                    Failure.USAGE,
+                    "Standard input can't be the document and the commands at once.");
+        }
+        var keyboard = new DevSession.Keyboard();
+        if (isWatchedLive()) {
+            var editor = new LineEditor(session.words());
+            Thread.ofPlatform().daemon().start(() -> editor.read(keyboard));
+            return session.converse(keyboard, false, editor::printAbove);
+        }
+        Thread.ofVirtual().start(() -> listen(keyboard));
+        return session.converse(keyboard, true, line -> out().println(line));
+    }
+
+    private void listen(DevSession.Keyboard keyboard) {
+        var in = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
+        try {
+            for (String line = in.readLine(); line != null; line = in.readLine())
+                keyboard.typed(line);
+        } catch (IOException _) {
+            // The other side has hung up, which is the end of the input as well.
+        }
+        if (serve.given().isEmpty()) keyboard.closed();
+    }
+
+    private PrintWriter out() {
+        return commandLine().getOut();
+    }
+
+    private CommandLine commandLine() {
+        return command.commandLine();
+    }
+
+    private static void describe(CommandSpec command) {
+        command.name("dev")
+                .usageMessage()
+                .header("Run a whole cluster in this process, on simulated hosts.")
+                .description(
+                        "",
+                        "Without options it plays the founding scenario: two hosts, two virtual machines with an order between"
+                                + " them. Each host is emptied, worked on and refilled in turn, and no machine is ever stopped."
+                                + " What the machines go through is measured on the simulated hosts.",
+                        "")
+                .sortOptions(false)
+                .footerHeading("%nExamples:%n")
+                .footer(
+                        "  systole dev                            the founding scenario",
+                        "  systole dev --example office --speed 120",
+                        "  systole dev --cib my-cib.xml           every host of your cluster, in turn",
+                        "  systole dev --interactive              drain, migrate, kill … by hand",
+                        "  systole dev --example office --serve   with web page and API",
+                        "  systole dev --speed max --format json  for scripts")
+                .exitCodeListHeading("%nExit codes:%n")
+                .exitCodeList(
+                        UsageMessageSpec.keyValuesMap(
+                                " 0:all went as told",
+                                " 1:a VM was stopped while it ran, ran twice at once, or never ran",
+                                "12:a host can't be emptied",
+                                "64:wrong usage",
+                                "66:there is no such file",
+                                "69:the port is taken",
+                                "74:a file can't be written",
+                                "75:the cluster has not come to rest in time",
+                                "78:the document can't be used"));
+    }
+}

@@ -1,0 +1,100 @@
+package io.systole.cli.dev;
+
+import io.systole.cib.Cib;
+import io.systole.cib.Problem;
+import io.systole.cib.check.DocumentChecks;
+import io.systole.cib.check.SpellingSuggestion;
+import io.systole.cib.document.Element;
+import io.systole.cib.xml.CibReader;
+import io.systole.cib.xml.ReadResult;
+import io.systole.cli.command.Failure;
+import io.systole.cli.files.Documents;
+import io.systole.control.CibDocument;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.util.Locale;
+
+/// The document that `systole dev` plays: an example, or a file.
+final class DevDocument {
+    private final Dev options;
+
+    DevDocument(Dev options) {
+        this.options = options;
+    }
+
+    String title() {
+        return options.file.given().orElseGet(() -> example().title());
+    }
+
+    /// The document, with the policy that was asked for.
+    Element read() {
+        if (options.file.given().isPresent() && options.example.given().isPresent())
+            throw new Failure(Failure.USAGE, "Either --cib or --example, please.");
+        var cib =
+                options.file
+                        .given()
+                        .map(name ->
+                                read(
+                                        Documents.read(
+                                                name, options.command().commandLine().getErr())))
+                        .orElseGet(() -> read(example()));
+        if (cib.configuration().nodes().isEmpty()) {
+            throw new Failure(
+                    Failure.CONFIGURATION,
+                    title() + ": it names no nodes, so there is nothing to run on");
+        }
+        return options.policy
+                .given()
+                .map(it ->
+                        CibDocument.withOption(
+                                cib.root(),
+                                "scheduling-policy",
+                                it.name().toLowerCase(Locale.ROOT)))
+                .orElse(cib.root());
+    }
+
+    /// What is wrong with it and can be lived with is told, and left aside.
+    private Cib read(Documents.Document document) {
+        var errors =
+                DocumentChecks.check(document.cib(), document.title()).stream()
+                        .filter(Problem::isError)
+                        .toList();
+        if (!errors.isEmpty())
+            options.command().commandLine().getErr().println(Documents.tell(errors));
+        return document.cib();
+    }
+
+    private Example example() {
+        String name = options.example.given().orElse("founding");
+        return Example.named(name)
+                .orElseThrow(() ->
+                        new Failure(
+                                Failure.USAGE,
+                                "there is no example '%s'\n%s"
+                                        .formatted(
+                                                name,
+                                                advice(
+                                                        new SpellingSuggestion(Example.words())
+                                                                .advice(name)))));
+    }
+
+    private static String advice(String guess) {
+        return guess.isEmpty() ? "There are: " + String.join(", ", Example.words()) + "." : guess;
+    }
+
+    private static Cib read(Example example) {
+        try (InputStream in = Dev.class.getResourceAsStream(example.resource())) {
+            if (in == null)
+                throw new IllegalStateException(
+                        example.resource() + " was not packed with the program");
+            return switch (CibReader.read(in, example.file())) {
+                case ReadResult.Read(var cib) -> cib;
+                case ReadResult.Refused(var problems) ->
+                        throw new Failure(Failure.CONFIGURATION, Documents.tell(problems));
+            };
+        } catch (IOException impossible) {
+            throw new UncheckedIOException("the program's own files can't be read", impossible);
+        }
+    }
+}

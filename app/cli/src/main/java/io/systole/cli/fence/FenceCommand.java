@@ -1,0 +1,91 @@
+package io.systole.cli.fence;
+
+import io.systole.cli.access.ClusterAccess;
+import io.systole.cli.access.ClusterCommand;
+import io.systole.cli.command.ExitCodes;
+import io.systole.cli.command.Failure;
+import io.systole.cli.command.Options;
+import io.systole.cli.command.Options.Flag;
+import io.systole.cli.command.Options.Value;
+import io.systole.cli.request.ChangeOptions;
+import io.systole.cli.request.RequestExecution;
+import io.systole.control.FenceAction;
+import io.systole.control.request.PlanReport;
+import io.systole.control.request.Supposition;
+import io.systole.model.NodeName;
+import io.systole.scheduler.outage.ImpactReport;
+import io.systole.scheduler.outage.ResourceImpact.Outage;
+import java.util.List;
+import java.util.stream.Collectors;
+import picocli.CommandLine;
+
+/// `systole fence`: cuts the power of a host, with all that runs there.
+public final class FenceCommand extends ClusterCommand {
+    private final Value<String> host;
+    private final Flag off;
+    private final ChangeOptions change;
+
+    public FenceCommand(ClusterAccess access) {
+        super(access);
+        var options = new Options();
+        // Optional, because the other commands are below this one.
+        host = options.unnamed("0..1", String.class, "HOST", "The host to fence.");
+        off = options.named("--off").flag("Leave it switched off (default: it boots again).");
+        change = new ChangeOptions(options);
+        describe(
+                options,
+                "fence",
+                "Cut the power of a host at once, and start its VMs elsewhere.",
+                ExitCodes.CHANGE,
+                "  systole fence xen2 --plan       what would be interrupted",
+                "  systole fence status            which host can be fenced, and since when that is proven");
+        command()
+                .addSubcommand("status", new FenceStatusCommand(access).command())
+                .addSubcommand("test", new FenceTestCommand(access).command())
+                .addSubcommand("confirm", new FenceConfirmCommand(access).command());
+    }
+
+    /// The reason of each outage is the request itself.
+    private static String told(ImpactReport impact) {
+        if (impact.outages().isEmpty()) return "Nothing is interrupted.";
+        return impact.outages().stream()
+                .map(outage ->
+                        "%s is lost with %s, and %s"
+                                .formatted(
+                                        outage.resource(),
+                                        outage.from(),
+                                        outage.to()
+                                                .map(host -> "starts again on " + host + ".")
+                                                .orElse("stays down.")))
+                .collect(Collectors.joining("\n"));
+    }
+
+    @Override
+    public Integer call() throws InterruptedException {
+        if (host.given().isEmpty()) {
+            command().commandLine().usage(err());
+            throw new Failure(Failure.USAGE, "Which host?");
+        }
+        var cluster = connect();
+        NodeName target = host(cluster, host.given().get());
+        ImpactReport impact = cluster.snapshot().scheduleWithout(target).impact();
+        if (change.plan.isGiven()) {
+            var lost = new Supposition(List.of(), List.of(target), List.of());
+            out().print(
+                            change.layout.tell(
+                                    () -> PlanReport.of(cluster.snapshot(), lost),
+                                    () -> told(impact) + "\n"));
+            out().flush();
+            return impact.outages().isEmpty() ? ExitCodes.LIVE : ExitCodes.OUTAGE;
+        }
+        var teller = new RequestExecution(cluster, change, this);
+        teller.tell(told(impact));
+        teller.agree(impact.outages().stream().map(Outage::resource).toList());
+        new FencingExecution(cluster, change, teller)
+                .fence(target, off.isGiven() ? FenceAction.OFF : FenceAction.REBOOT);
+        teller.tell(target + " was fenced. `systole status` shows what runs where.");
+        out().print(change.layout.tell(cluster::status));
+        out().flush();
+        return CommandLine.ExitCode.OK;
+    }
+}

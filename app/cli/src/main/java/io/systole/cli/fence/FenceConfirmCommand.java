@@ -1,0 +1,76 @@
+package io.systole.cli.fence;
+
+import io.systole.cli.access.ClusterAccess;
+import io.systole.cli.access.ClusterCommand;
+import io.systole.cli.command.ExitCodes;
+import io.systole.cli.command.Failure;
+import io.systole.cli.command.Options;
+import io.systole.cli.command.Options.Flag;
+import io.systole.cli.command.Options.Value;
+import io.systole.cli.command.Terminal;
+import io.systole.cli.request.ChangeOptions;
+import io.systole.control.CibDocument;
+import io.systole.model.NodeName;
+import java.util.List;
+import picocli.CommandLine;
+
+/// `systole fence confirm`: tells the cluster that a lost host is off, if no fence device can.
+final class FenceConfirmCommand extends ClusterCommand {
+    private final Value<String> host;
+    private final Flag yes;
+    private final Value<String> reason;
+
+    FenceConfirmCommand(ClusterAccess access) {
+        super(access);
+        var options = new Options();
+        host = options.unnamed("1", String.class, "HOST", "The host that you have seen to be off.");
+        yes = options.named("-y", "--yes").flag("You are sure that the host is off.");
+        reason = ChangeOptions.reason(options);
+        describe(
+                options,
+                "confirm",
+                "Tell the cluster that a lost host is off, so that its VMs start elsewhere.",
+                List.of(
+                        " 0:done",
+                        " 1:refused by the cluster",
+                        "11:--yes is missing",
+                        "12:the host is online",
+                        "64:wrong usage",
+                        "66:there is no such host",
+                        "69:no cluster answers on this host",
+                        "77:not allowed"),
+                "  systole fence confirm xen2");
+    }
+
+    @Override
+    public Integer call() {
+        var cluster = connect();
+        NodeName target = host(cluster, host.given().orElseThrow());
+        if (CibDocument.isOnline(cluster.document(), target))
+            throw new Failure(ExitCodes.BLOCKED, target + " is online. It is not off.");
+        String risk =
+                "If %s still runs, its VMs run twice and destroy their disks.".formatted(target);
+        boolean isSure =
+                yes.isGiven()
+                        || (Terminal.isThere()
+                                && Terminal.isAgreed(
+                                        "%s Have you seen that it is off?".formatted(risk)));
+        if (!isSure)
+            throw new Failure(
+                    ExitCodes.OUTAGE,
+                    "%s Nothing has been changed. To confirm that it is off, add --yes."
+                            .formatted(risk));
+        try (var _ = new FencingReason(cluster, target, reason.given())) {
+            cluster.cluster()
+                    .confirmOff(target)
+                    .ifPresent(refusal -> {
+                        throw new Failure(ExitCodes.FAILED, "The cluster refused it: " + refusal);
+                    });
+        }
+        out().println(
+                        "The cluster takes %s for off, and starts its VMs elsewhere."
+                                .formatted(target));
+        out().flush();
+        return CommandLine.ExitCode.OK;
+    }
+}

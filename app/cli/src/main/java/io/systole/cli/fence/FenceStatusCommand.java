@@ -1,0 +1,38 @@
+package io.systole.cli.fence;
+
+import io.systole.cli.access.ClusterAccess;
+import io.systole.cli.access.ClusterCommand;
+import io.systole.cli.command.ExitCodes;
+import io.systole.cli.command.Layout;
+import io.systole.cli.command.Options;
+import io.systole.cli.render.FencingTable;
+import io.systole.control.status.HostFencing;
+import java.time.ZoneId;
+import java.util.List;
+import picocli.CommandLine;
+
+/// `systole fence status`: which hosts can be fenced.
+final class FenceStatusCommand extends ClusterCommand {
+    private final Layout.Choice layout;
+
+    FenceStatusCommand(ClusterAccess access) {
+        super(access);
+        var options = new Options();
+        layout = Layout.option(options);
+        describe(
+                options,
+                "status",
+                "Tell which devices can fence each host, and when that last worked.",
+                ExitCodes.QUESTION,
+                "  systole fence status");
+    }
+
+    @Override
+    public Integer call() {
+        var cluster = connect();
+        List<HostFencing> hosts = HostFencing.of(cluster.cluster(), cluster.snapshot());
+        out().print(layout.tell(() -> hosts, () -> FencingTable.of(hosts, ZoneId.systemDefault())));
+        out().flush();
+        return CommandLine.ExitCode.OK;
+    }
+}

@@ -1,0 +1,63 @@
+package io.systole.cli.fence;
+
+import io.systole.cli.access.ClusterAccess;
+import io.systole.cli.access.ClusterCommand;
+import io.systole.cli.command.ExitCodes;
+import io.systole.cli.command.Failure;
+import io.systole.cli.command.Options;
+import io.systole.cli.command.Options.Value;
+import io.systole.cli.request.ChangeOptions;
+import io.systole.cli.request.RequestExecution;
+import io.systole.control.FenceAction;
+import io.systole.control.HostState;
+import io.systole.control.quorum.Shutdown;
+import io.systole.control.text.ShutdownText;
+import io.systole.model.NodeName;
+import java.time.Duration;
+import picocli.CommandLine;
+
+/// `systole fence test`: proves that an empty host can be fenced.
+final class FenceTestCommand extends ClusterCommand {
+    private final Value<String> host;
+    private final ChangeOptions change;
+
+    FenceTestCommand(ClusterAccess access) {
+        super(access);
+        var options = new Options();
+        host = options.unnamed("1", String.class, "HOST", "The host, which must be drained.");
+        change = new ChangeOptions(options);
+        describe(
+                options,
+                "test",
+                "Fence an empty host, to prove that it works. The host reboots.",
+                ExitCodes.CHANGE,
+                "  systole drain xen2 && systole fence test xen2 && systole undrain xen2");
+    }
+
+    @Override
+    public Integer call() throws InterruptedException {
+        var cluster = connect();
+        NodeName target = host(cluster, host.given().orElseThrow());
+        if (!(cluster.view().host(target) instanceof HostState.Empty))
+            throw new Failure(
+                    ExitCodes.BLOCKED,
+                    "%s is not empty, so it is not fenced for a test. First: systole drain %s"
+                            .formatted(target, target));
+        Shutdown shutdown = cluster.view().shutdown(target);
+        if (!shutdown.isHarmless())
+            throw new Failure(
+                    ExitCodes.BLOCKED,
+                    ShutdownText.ofEmpty(target, shutdown) + "\nIt is not fenced for a test.");
+        var teller = new RequestExecution(cluster, change, this);
+        if (change.plan.isGiven()) {
+            teller.tell("%s would reboot. Nothing runs there.".formatted(target));
+            return ExitCodes.LIVE;
+        }
+        Duration took =
+                new FencingExecution(cluster, change, teller).fence(target, FenceAction.REBOOT);
+        teller.tell(
+                "%s can be fenced: it took %d s. When it is up again: systole undrain %s"
+                        .formatted(target, took.toSeconds(), target));
+        return CommandLine.ExitCode.OK;
+    }
+}

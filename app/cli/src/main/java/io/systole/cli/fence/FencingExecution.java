@@ -1,0 +1,96 @@
+package io.systole.cli.fence;
+
+import io.systole.cli.command.ExitCodes;
+import io.systole.cli.command.Failure;
+import io.systole.cli.request.ChangeOptions;
+import io.systole.cli.request.InterruptMessage;
+import io.systole.cli.request.RequestExecution;
+import io.systole.control.Cluster;
+import io.systole.control.FenceAction;
+import io.systole.control.FenceDevices;
+import io.systole.control.PastFencing;
+import io.systole.control.request.OperatedCluster;
+import io.systole.control.request.Progress;
+import io.systole.model.NodeName;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/// Fences a host, and reports until the cluster has recovered what ran there.
+final class FencingExecution {
+    private static final String MEANWHILE =
+            "The fencing continues. `systole fence status` shows how it ended.";
+
+    private final OperatedCluster cluster;
+    private final ChangeOptions options;
+    private final RequestExecution teller;
+
+    FencingExecution(OperatedCluster cluster, ChangeOptions options, RequestExecution teller) {
+        this.cluster = cluster;
+        this.options = options;
+        this.teller = teller;
+    }
+
+    /// Returns how long the fencing took.
+    ///
+    /// @throws Failure if it did not work, or the time was up
+    Duration fence(NodeName host, FenceAction action) throws InterruptedException {
+        Instant began = cluster.now();
+        Instant latest = options.latest(began);
+        Cluster port = cluster.cluster();
+        port.checkMayChange();
+        List<PastFencing> before = port.fencings();
+        try (var _ = new FencingReason(cluster, host, options.reason.given());
+                var _ = new InterruptMessage(MEANWHILE)) {
+            teller.tell("%s is being fenced.".formatted(host));
+            port.fence(host, action, Duration.between(began, latest))
+                    .ifPresent(reason -> fail(host, reason));
+            teller.follower()
+                    .until(_ -> ended(host, before).isPresent() ? done() : underWay(), latest);
+            PastFencing fencing =
+                    ended(host, before)
+                            .orElseThrow(() ->
+                                    new Failure(
+                                            Failure.TIMEOUT,
+                                            "The time is up. " + MEANWHILE + devices(host)));
+            if (!fencing.worked()) fail(host, "no fence device could do it");
+            Duration took = Duration.between(began, cluster.now());
+            var recovery =
+                    teller.follower().until(view -> view.isSettled() ? done() : underWay(), latest);
+            if (recovery instanceof Progress.UnderWay)
+                throw new Failure(
+                        Failure.TIMEOUT,
+                        "%s was fenced. The time is up; the recovery continues.".formatted(host));
+            return took;
+        }
+    }
+
+    private void fail(NodeName host, String reason) {
+        throw new Failure(
+                ExitCodes.FAILED, "The host could not be fenced: " + reason + devices(host));
+    }
+
+    private String devices(NodeName host) {
+        List<String> devices = FenceDevices.reaching(cluster.document(), host);
+        return devices.isEmpty()
+                ? "\nNo fence device is configured for %s.".formatted(host)
+                : "\nThe fencing of %s is up to %s: check address and password there."
+                        .formatted(host, String.join(", ", devices));
+    }
+
+    private static Progress done() {
+        return new Progress.Done("");
+    }
+
+    private static Progress underWay() {
+        return new Progress.UnderWay("");
+    }
+
+    private Optional<PastFencing> ended(NodeName host, List<PastFencing> before) {
+        return cluster.cluster().fencings().stream()
+                .filter(fencing -> fencing.host().isSame(host.value()))
+                .filter(fencing -> !before.contains(fencing))
+                .findFirst();
+    }
+}

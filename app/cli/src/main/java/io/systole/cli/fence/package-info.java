@@ -1,0 +1,5 @@
+/// `fence`: fences a host, tests the devices, or confirms that a host is off.
+@NullMarked
+package io.systole.cli.fence;
+
+import org.jspecify.annotations.NullMarked;

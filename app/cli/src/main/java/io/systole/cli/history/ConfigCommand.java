@@ -1,0 +1,32 @@
+package io.systole.cli.history;
+
+import io.systole.cli.access.ClusterAccess;
+import io.systole.cli.access.ClusterCommand;
+import io.systole.cli.command.ExitCodes;
+import io.systole.cli.command.Options;
+import picocli.CommandLine;
+
+/// `systole config`: the past of the configuration, and the way back.
+public final class ConfigCommand extends ClusterCommand {
+    public ConfigCommand(ClusterAccess access) {
+        super(access);
+        describe(
+                new Options(),
+                "config",
+                "Tell what changed in the configuration, and go back. To write it, use pcs or crmsh.",
+                ExitCodes.QUESTION,
+                "  systole config history",
+                "  systole config diff 0.42           what has changed since then",
+                "  systole config rollback 0.42       shows it first");
+        command()
+                .addSubcommand("history", new ConfigHistoryCommand(access).command())
+                .addSubcommand("diff", new ConfigDiffCommand(access).command())
+                .addSubcommand("rollback", new ConfigRollbackCommand(access).command());
+    }
+
+    @Override
+    public Integer call() {
+        command().commandLine().usage(out());
+        return CommandLine.ExitCode.OK;
+    }
+}

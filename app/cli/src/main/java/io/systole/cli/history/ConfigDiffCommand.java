@@ -1,0 +1,61 @@
+package io.systole.cli.history;
+
+import io.systole.cli.access.ClusterAccess;
+import io.systole.cli.access.ClusterCommand;
+import io.systole.cli.command.Options;
+import io.systole.cli.command.Options.Value;
+import io.systole.control.ConfigurationDifference;
+import io.systole.control.history.ConfigurationHistory;
+import io.systole.control.history.ConfigurationHistory.Change;
+import java.util.List;
+import picocli.CommandLine;
+
+/// `systole config diff`: what differs between two configurations.
+final class ConfigDiffCommand extends ClusterCommand {
+    private final Value<String> number;
+    private final Value<String> other;
+    private final HistoryOptions source;
+
+    ConfigDiffCommand(ClusterAccess access) {
+        super(access);
+        var options = new Options();
+        number =
+                options.unnamed(
+                        "1",
+                        String.class,
+                        "N",
+                        "The earlier configuration, as `systole config history` calls it.");
+        other = options.unnamed("0..1", String.class, "M", "The later one (default: the latest).");
+        source = new HistoryOptions(options);
+        describe(
+                options,
+                "diff",
+                "Tell what differs between two configurations.",
+                ConfigHistoryCommand.EXIT_CODES,
+                "  systole config diff 0.42",
+                "  systole config diff 0.42 0.45");
+    }
+
+    @Override
+    public Integer call() {
+        ConfigurationHistory history =
+                PastConfigurations.all(source, PastConfigurations.cluster(this));
+        Change earlier = PastConfigurations.find(history, number.given().orElseThrow());
+        Change later =
+                other.given()
+                        .map(name -> PastConfigurations.find(history, name))
+                        .orElseGet(() -> history.changes().getLast());
+        List<String> lines =
+                ConfigurationDifference.between(
+                        history.document(earlier), history.document(later), source.disclosure());
+        out().print(
+                        source.layout.tell(
+                                () -> lines,
+                                () ->
+                                        lines.isEmpty()
+                                                ? "They are the same.\n"
+                                                : String.join("\n", lines) + "\n"));
+        out().flush();
+        return CommandLine.ExitCode.OK;
+    }
+}

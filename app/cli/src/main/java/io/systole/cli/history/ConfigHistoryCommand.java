@@ -1,0 +1,65 @@
+package io.systole.cli.history;
+
+import io.systole.cli.access.ClusterAccess;
+import io.systole.cli.access.ClusterCommand;
+import io.systole.cli.command.Moment;
+import io.systole.cli.command.Options;
+import io.systole.cli.command.Options.Value;
+import io.systole.cli.render.ConfigurationTable;
+import io.systole.control.history.ConfigurationHistory;
+import java.time.ZoneId;
+import java.util.List;
+import picocli.CommandLine;
+
+/// `systole config history`: how the configuration has changed, with times and users.
+final class ConfigHistoryCommand extends ClusterCommand {
+    static final List<String> EXIT_CODES =
+            List.of(
+                    " 0:done",
+                    "64:wrong usage",
+                    "66:there is no such configuration",
+                    "69:no server answers, or there is no history on this host",
+                    "77:not allowed: not in the group haclient, or the ACLs hide a part of the cluster");
+
+    private static final String USUAL_TIME = "30d";
+
+    private final Value<String> since;
+    private final Options.Flag all;
+    private final HistoryOptions source;
+
+    ConfigHistoryCommand(ClusterAccess access) {
+        super(access);
+        var options = new Options();
+        since =
+                options.named("--since")
+                        .text(
+                                "TIME",
+                                "90m, 12h, 30d (the default) or a date, with or without a time.");
+        all =
+                options.named("--all")
+                        .flag("Also what Systole notes for itself during drains and moves.");
+        source = new HistoryOptions(options);
+        describe(
+                options,
+                "history",
+                "Tell how the configuration has changed, with times and users.",
+                EXIT_CODES,
+                "  systole config history --since 12h");
+    }
+
+    @Override
+    public Integer call() {
+        ZoneId zone = ZoneId.systemDefault();
+        ConfigurationHistory history =
+                PastConfigurations.since(
+                        now -> Moment.past(since.given().orElse(USUAL_TIME), now, zone),
+                        source,
+                        PastConfigurations.cluster(this));
+        out().print(
+                        source.layout.tell(
+                                history::changes,
+                                () -> ConfigurationTable.of(history, zone, all.isGiven())));
+        out().flush();
+        return CommandLine.ExitCode.OK;
+    }
+}

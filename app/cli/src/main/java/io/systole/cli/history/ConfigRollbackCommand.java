@@ -1,0 +1,74 @@
+package io.systole.cli.history;
+
+import io.systole.cib.document.Element;
+import io.systole.cli.access.ClusterAccess;
+import io.systole.cli.access.ClusterCommand;
+import io.systole.cli.command.ExitCodes;
+import io.systole.cli.command.Failure;
+import io.systole.cli.command.Options;
+import io.systole.cli.command.Options.Value;
+import io.systole.cli.command.Terminal;
+import io.systole.cli.request.ChangeOptions;
+import io.systole.cli.request.RequestExecution;
+import io.systole.control.ConfigurationDifference;
+import io.systole.control.history.ConfigurationHistory;
+import io.systole.control.history.ConfigurationHistory.Change;
+import io.systole.control.request.RestoreConfiguration;
+import java.util.Optional;
+
+/// `systole config rollback`: goes back to an earlier configuration.
+final class ConfigRollbackCommand extends ClusterCommand {
+    private final Value<String> number;
+    private final ChangeOptions change;
+    private final HistoryOptions source;
+
+    ConfigRollbackCommand(ClusterAccess access) {
+        super(access);
+        var options = new Options();
+        number =
+                options.unnamed(
+                        "1",
+                        String.class,
+                        "N",
+                        "The configuration to go back to, as `systole config history` calls it.");
+        change = new ChangeOptions(options);
+        source = new HistoryOptions(options, change.layout);
+        describe(
+                options,
+                "rollback",
+                "Go back to an earlier configuration. Drains and what else is under way stay as they are.",
+                ExitCodes.CHANGE,
+                "  systole config rollback 0.42 --plan     what would change, and what would follow",
+                "  systole config rollback 0.42");
+    }
+
+    @Override
+    public Integer call() throws InterruptedException {
+        var cluster = connect();
+        Element present = cluster.document();
+        ConfigurationHistory history = PastConfigurations.all(source, Optional.of(cluster));
+        Change earlier = PastConfigurations.find(history, number.given().orElseThrow());
+        var request =
+                new RestoreConfiguration(earlier.number(), history.document(earlier), present);
+        var execution = new RequestExecution(cluster, change, this);
+        for (String line :
+                ConfigurationDifference.between(
+                        present, request.in(present, cluster.now()), source.disclosure()))
+            execution.tell(line);
+        boolean isQuestion =
+                !change.plan.isGiven()
+                        && !change.yes.isGiven()
+                        && request.objection(present).isEmpty();
+        if (isQuestion) ask(earlier.number());
+        return execution.run(request);
+    }
+
+    private static void ask(String number) {
+        if (!Terminal.isThere())
+            throw new Failure(
+                    ExitCodes.OUTAGE,
+                    "Nothing has been changed. To go back to %s, add --yes.".formatted(number));
+        if (!Terminal.isAgreed("Go back to %s?".formatted(number)))
+            throw new Failure(ExitCodes.OUTAGE, "Nothing has been changed.");
+    }
+}

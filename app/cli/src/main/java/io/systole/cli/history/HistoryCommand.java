@@ -1,0 +1,104 @@
+package io.systole.cli.history;
+
+import io.systole.cib.document.Element;
+import io.systole.cli.access.ClusterAccess;
+import io.systole.cli.access.ClusterCommand;
+import io.systole.cli.command.Moment;
+import io.systole.cli.command.Options;
+import io.systole.cli.command.Options.Value;
+import io.systole.cli.render.HistoryText;
+import io.systole.control.CibDocument;
+import io.systole.control.ResourceSettings;
+import io.systole.control.history.ExplainedHistory;
+import io.systole.control.history.PastDecisions;
+import io.systole.model.NodeName;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import picocli.CommandLine;
+
+/// `systole history`: what was moved, when and why. Changes nothing.
+public final class HistoryCommand extends ClusterCommand {
+    static final List<String> EXIT_CODES =
+            List.of(
+                    " 0:done",
+                    "64:wrong usage",
+                    "66:there is no such VM, host or decision",
+                    "69:no server answers, or there is no history on this host",
+                    "77:not allowed: not in the group haclient, or the ACLs hide a part of the cluster");
+
+    private static final String USUAL_TIME = "7d";
+
+    private final Value<String> name;
+    private final Value<String> since;
+    private final HistoryOptions source;
+
+    public HistoryCommand(ClusterAccess access) {
+        super(access);
+        var options = new Options();
+        name = options.unnamed("0..1", String.class, "VM|HOST", "Only what concerns it.");
+        since =
+                options.named("--since")
+                        .text(
+                                "TIME",
+                                "90m, 12h, 7d (the default) or a date, with or without a time.");
+        source = new HistoryOptions(options);
+        describe(
+                options,
+                "history",
+                "Tell what was moved in this cluster, when and why.",
+                EXIT_CODES,
+                "  systole history web --since 12h    where web has been, and why",
+                "  systole history show 0.42.17       all about one decision, by its N");
+        command()
+                .addSubcommand("show", new HistoryShowCommand(access).command())
+                .usageMessage()
+                .description(
+                        "",
+                        "The service systoled writes down each change of the cluster, on each host. The reasons are the scheduler's: it"
+                                + " is asked once more, with the document and the policy of that moment.",
+                        "");
+    }
+
+    @Override
+    public Integer call() {
+        ZoneId zone = ZoneId.systemDefault();
+        PastDecisions past = source.decisions(this);
+        Instant from = Moment.past(since.given().orElse(USUAL_TIME), past.now(), zone);
+        ExplainedHistory history =
+                past.about(
+                        name.given().map(it -> concerning(it, past.document())).orElse(Set.of()),
+                        from);
+        boolean isEmpty = history.decisions().isEmpty() && history.hosts().isEmpty();
+        if (isEmpty) name.given().ifPresent(it -> requireKnown(it, past.document()));
+        var text = new HistoryText(zone);
+        out().print(
+                        source.layout.tell(
+                                () -> HistoryText.data(history),
+                                () ->
+                                        isEmpty
+                                                ? "Nothing was moved since "
+                                                        + text.time(from)
+                                                        + ".\n"
+                                                : text.table(history)));
+        if (!source.layout.isData()) text.tellGaps(history.gaps()).ifPresent(err()::println);
+        out().flush();
+        return CommandLine.ExitCode.OK;
+    }
+
+    /// Also what concerns a member of a group or clone.
+    private static Set<String> concerning(String name, Element document) {
+        var meant = new TreeSet<>(ResourceSettings.primitives(document, name));
+        meant.add(name);
+        return meant;
+    }
+
+    private static void requireKnown(String name, Element document) {
+        var all = new ArrayList<>(ResourceSettings.ids(document));
+        CibDocument.hosts(document).keySet().stream().map(NodeName::value).forEach(all::add);
+        known("VM or host", name, all);
+    }
+}

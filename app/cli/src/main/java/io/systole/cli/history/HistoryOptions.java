@@ -1,0 +1,90 @@
+package io.systole.cli.history;
+
+import io.systole.cli.access.ClusterCommand;
+import io.systole.cli.access.RemoteAccess;
+import io.systole.cli.command.Failure;
+import io.systole.cli.command.Layout;
+import io.systole.cli.command.Options;
+import io.systole.cli.command.Options.Value;
+import io.systole.control.PastFencing;
+import io.systole.control.access.AccessRights;
+import io.systole.control.history.PastDecisions;
+import io.systole.control.secret.Disclosure;
+import io.systole.http.client.LocalServer;
+import io.systole.http.client.RemoteCluster;
+import io.systole.pacemaker.journal.Journal;
+import io.systole.pacemaker.journal.JournalCopy;
+import io.systole.pacemaker.journal.JournalReader;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.function.Supplier;
+
+/// What all commands need to know that tell the past: how to tell it, and who knows it.
+final class HistoryOptions {
+    final Layout.Choice layout;
+    private final Value<Path> journal;
+    private final Options.Flag secrets;
+
+    HistoryOptions(Options options) {
+        this(options, Layout.option(options));
+    }
+
+    HistoryOptions(Options options, Layout.Choice layout) {
+        this.layout = layout;
+        secrets =
+                options.named("--show-secrets")
+                        .flag("Show passwords and other secrets, in place of ******.");
+        journal =
+                options.named("--journal")
+                        .value(
+                                Path.class,
+                                "FOLDER",
+                                "Another host's history, copied from its "
+                                        + Journal.USUAL_FOLDER
+                                        + ".");
+    }
+
+    boolean isJournalNamed() {
+        return journal.given().isPresent();
+    }
+
+    Disclosure disclosure() {
+        return Disclosure.shownIf(secrets.isGiven());
+    }
+
+    JournalHistory journal() {
+        return journal(List::of);
+    }
+
+    /// Only root and hacluster can read this host's files. Others ask its daemon, which knows their rights.
+    private JournalHistory journal(Supplier<List<PastFencing>> fencer) {
+        Path folder = journal.given().orElse(Journal.USUAL_FOLDER).toAbsolutePath();
+        boolean isRead =
+                isJournalNamed() || AccessRights.isAlmighty(System.getProperty("user.name"));
+        return new JournalHistory(
+                folder,
+                isRead ? new JournalReader(folder) : new JournalCopy(HistoryOptions::fromDaemon),
+                disclosure(),
+                fencer);
+    }
+
+    private static byte[] fromDaemon(Instant from, Instant until) {
+        try {
+            return new LocalServer(LocalServer.USUAL_SOCKET).journal(from, until);
+        } catch (IOException absent) {
+            throw new Failure(
+                    Failure.UNAVAILABLE,
+                    "The service systoled does not answer on this host (systemctl status systoled). Without it only root can read the history.");
+        }
+    }
+
+    /// A server is asked where one is named; else this host has written it down.
+    PastDecisions decisions(ClusterCommand command) {
+        boolean isServed = !isJournalNamed() && command.access() instanceof RemoteAccess;
+        return isServed && command.connect().cluster() instanceof RemoteCluster remote
+                ? remote.past(disclosure())
+                : journal(isJournalNamed() ? List::of : command.access()::fencings);
+    }
+}

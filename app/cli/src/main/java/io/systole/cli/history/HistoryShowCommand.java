@@ -1,0 +1,63 @@
+package io.systole.cli.history;
+
+import io.systole.cli.access.ClusterAccess;
+import io.systole.cli.access.ClusterCommand;
+import io.systole.cli.command.Failure;
+import io.systole.cli.command.Options;
+import io.systole.cli.command.Options.Value;
+import io.systole.cli.render.HistoryText;
+import io.systole.control.history.ExplainedDecision;
+import io.systole.control.history.ExplainedHistory;
+import io.systole.control.history.HostEvent;
+import io.systole.control.history.PastDecisions;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.stream.Collectors;
+import picocli.CommandLine;
+
+/// `systole history show N`: all about one decision. Changes nothing.
+final class HistoryShowCommand extends ClusterCommand {
+    private final Value<String> number;
+    private final HistoryOptions source;
+
+    HistoryShowCommand(ClusterAccess access) {
+        super(access);
+        var options = new Options();
+        number =
+                options.unnamed(
+                        "1", String.class, "N", "The decision, as `systole history` calls it.");
+        source = new HistoryOptions(options);
+        describe(
+                options,
+                "show",
+                "Tell all about one decision: what it moved, why, and what had changed.",
+                HistoryCommand.EXIT_CODES,
+                "  systole history show 0.42.17");
+    }
+
+    @Override
+    public Integer call() {
+        String wanted = number.given().orElseThrow();
+        PastDecisions past = source.decisions(this);
+        List<ExplainedDecision> decisions = past.find(wanted);
+        List<HostEvent> hosts = past.hostEvents(wanted, decisions);
+        if (decisions.isEmpty() && hosts.isEmpty())
+            throw new Failure(
+                    Failure.NO_INPUT,
+                    "There is no decision '%s' in the history. `systole history` tells them all."
+                            .formatted(wanted));
+        var text = new HistoryText(ZoneId.systemDefault());
+        out().print(
+                        source.layout.tell(
+                                () ->
+                                        HistoryText.data(
+                                                new ExplainedHistory(decisions, hosts, List.of())),
+                                () ->
+                                        text.tellHosts(hosts)
+                                                + decisions.stream()
+                                                        .map(text::tell)
+                                                        .collect(Collectors.joining("\n"))));
+        out().flush();
+        return CommandLine.ExitCode.OK;
+    }
+}

@@ -1,0 +1,134 @@
+package io.systole.cli.history;
+
+import io.systole.cib.document.Element;
+import io.systole.cli.command.Failure;
+import io.systole.control.PastFencing;
+import io.systole.control.history.ClusterHistory;
+import io.systole.control.history.ConfigurationHistory;
+import io.systole.control.history.ExplainedDecision;
+import io.systole.control.history.ExplainedHistory;
+import io.systole.control.history.Movement;
+import io.systole.control.history.PastDecision;
+import io.systole.control.history.PastDecisions;
+import io.systole.control.history.PastDocuments;
+import io.systole.control.secret.Disclosure;
+import io.systole.model.Policy;
+import java.io.IOException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+
+/// The past out of a host's journal.
+final class JournalHistory implements PastDecisions {
+    /// Most questions are about the last days; journals are kept for 90.
+    private static final List<Duration> REACH =
+            List.of(Duration.ofDays(2), Duration.ofDays(14), Duration.ofDays(91));
+
+    private final Path folder;
+    private final PastDocuments journal;
+    private final Disclosure disclosure;
+    private final Supplier<List<PastFencing>> fencer;
+
+    JournalHistory(
+            Path folder,
+            PastDocuments journal,
+            Disclosure disclosure,
+            Supplier<List<PastFencing>> fencer) {
+        this.fencer = fencer;
+        this.folder = folder;
+        this.journal = journal;
+        this.disclosure = disclosure;
+    }
+
+    @FunctionalInterface
+    private interface Reader<T> {
+        T read(PastDocuments journal) throws IOException;
+    }
+
+    @Override
+    public List<PastFencing> fencings() {
+        return fencer.get();
+    }
+
+    @Override
+    public Instant now() {
+        return Instant.now();
+    }
+
+    @Override
+    public ExplainedHistory since(Instant from, Predicate<Movement> isMeant) {
+        ClusterHistory history = read(past -> ClusterHistory.of(past, from, now()));
+        var explained = new ArrayList<ExplainedDecision>();
+        for (PastDecision decision : history.decisions()) {
+            var movements = decision.movements().stream().filter(isMeant).toList();
+            if (!movements.isEmpty()) explained.add(explain(decision.with(movements)));
+        }
+        return new ExplainedHistory(explained, history.hosts(), history.gaps());
+    }
+
+    @Override
+    public List<ExplainedDecision> find(String number) {
+        Instant now = now();
+        for (Duration reach : REACH) {
+            var found =
+                    read(past -> ClusterHistory.of(past, now.minus(reach), now))
+                            .decisions()
+                            .stream()
+                            .filter(decision -> decision.number().equals(number))
+                            .map(this::explain)
+                            .toList();
+            if (!found.isEmpty()) return found;
+        }
+        return List.of();
+    }
+
+    /// @param present the document as it is now, if the cluster can be asked
+    ConfigurationHistory configurations(Instant from, Instant until, Optional<Element> present) {
+        return read(past -> ConfigurationHistory.of(past, from, until, present, disclosure));
+    }
+
+    private <T> T read(Reader<T> reader) {
+        try {
+            if (Files.exists(folder)) return reader.read(journal);
+            // An unreadable folder above it looks the same.
+            Path above = folder.resolveSibling("");
+            if (Files.exists(above) && !Files.isReadable(above))
+                throw new AccessDeniedException(folder.toString());
+            throw new NoSuchFileException(folder.toString());
+        } catch (NoSuchFileException absent) {
+            throw new Failure(
+                    Failure.UNAVAILABLE,
+                    "There is no history in %s. The service systoled writes it; on a host of the cluster: systemctl enable --now systoled"
+                            .formatted(folder));
+        } catch (AccessDeniedException refused) {
+            throw new Failure(
+                    Failure.NOT_ALLOWED,
+                    "You may not read the history in %s. Root may, and members of the group haclient get this host's without --journal."
+                            .formatted(folder));
+        } catch (IOException broken) {
+            throw new Failure(
+                    Failure.IO,
+                    "The history in %s can't be read: %s. Another host has the same (--journal)."
+                            .formatted(folder, broken.getMessage()));
+        }
+    }
+
+    @Override
+    public Element document() {
+        return read(past -> past.at(now()))
+                .map(entry -> entry.update().document())
+                .orElseGet(() -> Element.of("cib"));
+    }
+
+    private ExplainedDecision explain(PastDecision decision) {
+        return ExplainedDecision.of(decision, named -> named.orElse(Policy.PACEMAKER), disclosure);
+    }
+}

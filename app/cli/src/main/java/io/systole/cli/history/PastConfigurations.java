@@ -1,0 +1,57 @@
+package io.systole.cli.history;
+
+import io.systole.cli.access.ClusterCommand;
+import io.systole.cli.command.Failure;
+import io.systole.control.history.ConfigurationHistory;
+import io.systole.control.history.ConfigurationHistory.Change;
+import io.systole.control.request.OperatedCluster;
+import io.systole.http.client.RemoteCluster;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+
+/// Finds past configurations: a server is asked for those of its cluster; else they are in this host's journal.
+final class PastConfigurations {
+    /// Journals are kept for 90 days.
+    private static final Duration REACH = Duration.ofDays(91);
+
+    private PastConfigurations() {}
+
+    /// @param from    makes the beginning of the time that is meant out of the present moment
+    /// @param cluster empty if none answers
+    static ConfigurationHistory since(
+            UnaryOperator<Instant> from, HistoryOptions source, Optional<OperatedCluster> cluster) {
+        if (!source.isJournalNamed()
+                && cluster.isPresent()
+                && cluster.get().cluster() instanceof RemoteCluster remote)
+            return remote.configurations(from.apply(remote.instant()), source.disclosure());
+        Instant now = Instant.now();
+        return source.journal()
+                .configurations(from.apply(now), now, cluster.map(OperatedCluster::document));
+    }
+
+    static ConfigurationHistory all(HistoryOptions source, Optional<OperatedCluster> cluster) {
+        return since(now -> now.minus(REACH), source, cluster);
+    }
+
+    /// @throws Failure if there is none
+    static Change find(ConfigurationHistory history, String number) {
+        return history.find(number)
+                .orElseThrow(() ->
+                        new Failure(
+                                Failure.NO_INPUT,
+                                "There is no configuration '%s'. `systole config history` tells them all."
+                                        .formatted(number)));
+    }
+
+    /// Empty if none answers: then the journal still tells the past.
+    static Optional<OperatedCluster> cluster(ClusterCommand command) {
+        try {
+            return Optional.of(command.connect());
+        } catch (Failure absent) {
+            if (absent.exitCode() == Failure.USAGE) throw absent;
+            return Optional.empty();
+        }
+    }
+}

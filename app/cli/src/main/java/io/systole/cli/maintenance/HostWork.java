@@ -1,0 +1,69 @@
+package io.systole.cli.maintenance;
+
+import io.systole.cli.command.Failure;
+import io.systole.cli.command.Terminal;
+import io.systole.control.MaintenanceRun.Remark;
+import io.systole.model.NodeName;
+import java.io.IOException;
+import java.util.Optional;
+
+/// The work on an empty host.
+///
+/// @param command for the shell, with `{}` for the name of the host; without one, the operator at the terminal does the work. It
+///                is not kept in the cluster, where others could read or change it
+record HostWork(Optional<String> command) {
+    /// How a shell ends after Ctrl-C.
+    private static final int INTERRUPTED = 130;
+
+    /// Why the work is not done.
+    record Unfinished(Remark how, String sentence) {}
+
+    static HostWork of(Optional<String> command) {
+        if (command.isEmpty() && !Terminal.isThere())
+            throw new Failure(Failure.USAGE, "Without a terminal, --work COMMAND is needed.");
+        return new HostWork(command);
+    }
+
+    /// The command that continues a run with this work.
+    String resumption() {
+        return "systole maintenance resume"
+                + command.map(it -> " --work '" + it.replace("'", "'\\''") + "'").orElse("");
+    }
+
+    /// Returns after the work has ended.
+    Optional<Unfinished> on(NodeName host) throws InterruptedException {
+        if (command.isEmpty()) {
+            Terminal.ask(
+                    host
+                            + " is empty: shut it down, work on it, switch it on. Then press Enter here.");
+            return Optional.empty();
+        }
+        if (!host.value().matches("[\\w.-]+"))
+            return failed("'%s' is no name to put into a command.".formatted(host));
+        try {
+            int exitCode =
+                    new ProcessBuilder("sh", "-c", command.get().replace("{}", host.value()))
+                            .inheritIO()
+                            .start()
+                            .waitFor();
+            return switch (exitCode) {
+                case 0 -> Optional.empty();
+                case INTERRUPTED ->
+                        Optional.of(
+                                new Unfinished(
+                                        Remark.INTERRUPTED,
+                                        "The work on %s was interrupted.".formatted(host)));
+                default ->
+                        failed(
+                                "The work on %s failed with exit code %d."
+                                        .formatted(host, exitCode));
+            };
+        } catch (IOException missing) {
+            return failed("The work can't be started: %s.".formatted(missing.getMessage()));
+        }
+    }
+
+    private static Optional<Unfinished> failed(String sentence) {
+        return Optional.of(new Unfinished(Remark.FAILED, sentence));
+    }
+}

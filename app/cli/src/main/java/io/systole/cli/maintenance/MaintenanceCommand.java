@@ -1,0 +1,70 @@
+package io.systole.cli.maintenance;
+
+import io.systole.cli.access.ClusterAccess;
+import io.systole.cli.access.ClusterCommand;
+import io.systole.cli.command.ExitCodes;
+import io.systole.cli.command.Options;
+import io.systole.cli.request.ResourceCommand;
+import io.systole.control.request.MaintenanceRequests;
+import io.systole.control.request.ManageResource;
+import java.util.Optional;
+import java.util.function.Function;
+import picocli.CommandLine;
+
+/// `systole maintenance`: maintenance of several hosts, one after the other.
+public final class MaintenanceCommand extends ClusterCommand {
+    public MaintenanceCommand(ClusterAccess access) {
+        super(access);
+        describe(
+                new Options(),
+                "maintenance",
+                "Maintain several hosts one after the other, or leave a VM alone.",
+                ExitCodes.QUESTION,
+                "  systole maintenance run xen2 xen1",
+                "  systole maintenance status",
+                "  systole maintenance on web      the cluster only observes web");
+        command()
+                .addSubcommand("run", new MaintenanceRunCommand(access).command())
+                .addSubcommand("resume", new MaintenanceResumeCommand(access).command());
+        command()
+                .addSubcommand(
+                        "on",
+                        new ResourceCommand(
+                                        access,
+                                        "on",
+                                        "Only observe a VM: the cluster does not touch it.",
+                                        name -> new ManageResource(name, false),
+                                        "  systole maintenance on web")
+                                .command())
+                .addSubcommand(
+                        "off",
+                        new ResourceCommand(
+                                        access,
+                                        "off",
+                                        "Manage a VM again.",
+                                        name -> new ManageResource(name, true),
+                                        "  systole maintenance off web")
+                                .command());
+        command().addSubcommand("status", new MaintenanceStatusCommand(access).command());
+        add(access, "pause", "Stop the run after the current host.", MaintenanceRequests::pause);
+        add(access, "skip", "Leave out the current host.", MaintenanceRequests::skip);
+        add(access, "abort", "Leave out all remaining hosts.", MaintenanceRequests::abort);
+    }
+
+    private void add(
+            ClusterAccess access,
+            String name,
+            String header,
+            Function<MaintenanceRequests, Optional<String>> request) {
+        command()
+                .addSubcommand(
+                        name,
+                        new MaintenanceActionCommand(access, name, header, request).command());
+    }
+
+    @Override
+    public Integer call() {
+        command().commandLine().usage(out());
+        return CommandLine.ExitCode.OK;
+    }
+}

@@ -1,0 +1,154 @@
+package io.systole.cli.maintenance;
+
+import io.systole.cli.command.ExitCodes;
+import io.systole.cli.command.Failure;
+import io.systole.cli.request.InterruptMessage;
+import io.systole.cli.request.RequestExecution;
+import io.systole.control.CibDocument;
+import io.systole.control.ClusterView;
+import io.systole.control.HostState;
+import io.systole.control.LiveReturn;
+import io.systole.control.MaintenanceRun;
+import io.systole.control.MaintenanceRun.Remark;
+import io.systole.control.MaintenanceRun.State;
+import io.systole.control.request.OperatedCluster;
+import io.systole.control.request.Progress;
+import io.systole.control.text.HostStateText;
+import io.systole.control.text.ShutdownText;
+import io.systole.model.NodeName;
+import java.time.Instant;
+import java.util.Optional;
+import picocli.CommandLine;
+
+/// Continues a maintenance run to its end, and has the work done on each host when it is empty.
+///
+/// Several may run at once: the progress is stored in the document, and only one of two concurrent changes is accepted.
+final class MaintenanceDriver {
+
+    private final OperatedCluster cluster;
+    private final RequestExecution teller;
+    private final HostWork work;
+    private volatile Optional<NodeName> workedOn = Optional.empty();
+
+    MaintenanceDriver(OperatedCluster cluster, RequestExecution teller, HostWork work) {
+        this.cluster = cluster;
+        this.teller = teller;
+        this.work = work;
+    }
+
+    int drive(Instant latest) throws InterruptedException {
+        var follower = teller.follower();
+        try (var _ =
+                new InterruptMessage(
+                        meanwhile(),
+                        () -> workedOn.ifPresent(host -> remark(host, Remark.INTERRUPTED)))) {
+            while (true) {
+                Progress progress = follower.until(this::untilWork, latest);
+                if (progress instanceof Progress.Blocked(var sentence)) {
+                    teller.tell(sentence);
+                    return ExitCodes.BLOCKED;
+                }
+                if (progress instanceof Progress.MustStayOn(var sentence)) {
+                    teller.tell(sentence);
+                    return ExitCodes.MUST_STAY_ON;
+                }
+                Optional<NodeName> host = emptied(cluster.view());
+                if (progress instanceof Progress.Done(var sentence) && host.isEmpty()) {
+                    teller.tell(sentence);
+                    return CommandLine.ExitCode.OK;
+                }
+                if (progress instanceof Progress.UnderWay) return timeIsUp();
+                if (!isDone(host.orElseThrow())) return ExitCodes.FAILED;
+                if (follower.until(view -> back(view, host.get()), latest)
+                        instanceof Progress.UnderWay) return timeIsUp();
+                worked(host.get());
+            }
+        }
+    }
+
+    /// Has the work done, and notes in the cluster if it was not finished.
+    private boolean isDone(NodeName host) throws InterruptedException {
+        cluster.change(document -> MaintenanceRun.working(document, host));
+        ShutdownText.note(host, cluster.view().shutdown(host)).ifPresent(teller::tell);
+        workedOn = Optional.of(host);
+        Optional<HostWork.Unfinished> unfinished = work.on(host);
+        unfinished.ifPresent(it -> {
+            remark(host, it.how());
+            teller.tell(
+                    "%s %s stays empty.\nTo repeat it: %s\nTo leave it out: systole maintenance skip"
+                            .formatted(it.sentence(), host, work.resumption()));
+        });
+        workedOn = Optional.empty();
+        return unfinished.isEmpty();
+    }
+
+    private synchronized void remark(NodeName host, Remark remark) {
+        cluster.change(document -> MaintenanceRun.remarked(document, host, remark))
+                .ifPresent(refusal ->
+                        teller.tell("That could not be noted in the cluster: " + refusal));
+    }
+
+    private String meanwhile() {
+        return "The run waits at the next empty host, at the latest. To continue: "
+                + work.resumption();
+    }
+
+    private int timeIsUp() {
+        teller.tell("The time is up. " + meanwhile());
+        return Failure.TIMEOUT;
+    }
+
+    /// The host that is empty and can be worked on.
+    private static Optional<NodeName> emptied(ClusterView view) {
+        var run = MaintenanceRun.of(view.document());
+        return MaintenanceRun.current(view.document())
+                .filter(host -> run.get(host) == State.WORKING);
+    }
+
+    private Progress untilWork(ClusterView view) {
+        var run = MaintenanceRun.of(view.document());
+        Optional<NodeName> current = MaintenanceRun.current(view.document());
+        Optional<NodeName> needed =
+                current.filter(host ->
+                                view.host(host) instanceof HostState.Empty
+                                        || emptied(view).isPresent())
+                        .filter(host -> !view.shutdown(host).isHarmless());
+        if (needed.isPresent())
+            return new Progress.MustStayOn(
+                    ShutdownText.ofEmpty(needed.get(), view.shutdown(needed.get()))
+                            + "\nThen: "
+                            + work.resumption());
+        if (emptied(view).isPresent()) return new Progress.Done("");
+        if (current.isPresent())
+            return view.host(current.get()) instanceof HostState.Blocked blocked
+                            && blocked.nextTry().isEmpty()
+                    ? new Progress.Blocked(
+                            HostStateText.blocked(current.get(), blocked)
+                                    + "\nTo continue without it: systole maintenance skip && "
+                                    + work.resumption())
+                    : new Progress.UnderWay("");
+        if (!view.isSettled() || run.containsValue(State.WAITING)) return new Progress.UnderWay("");
+        return run.containsValue(State.PAUSED)
+                ? new Progress.Done("The run is paused. To continue: " + work.resumption())
+                : new Progress.Done("The maintenance run is complete.");
+    }
+
+    /// After the work the host may still be booting.
+    private static Progress back(ClusterView view, NodeName host) {
+        return CibDocument.hasJoined(view.document(), host)
+                ? new Progress.Done("")
+                : new Progress.UnderWay(host + " is not in the cluster yet.");
+    }
+
+    /// `systole undrain` may have ended the work already.
+    private void worked(NodeName host) {
+        if (emptied(cluster.view()).filter(host::equals).isEmpty()) return;
+        cluster.change(document ->
+                        LiveReturn.only(
+                                cluster.snapshot().with(document),
+                                MaintenanceRun.worked(document, host, cluster.now())))
+                .ifPresent(refusal -> {
+                    throw new Failure(ExitCodes.FAILED, "The cluster refused it: " + refusal);
+                });
+    }
+}

@@ -1,0 +1,45 @@
+package io.systole.cli.maintenance;
+
+import io.systole.cli.access.ClusterAccess;
+import io.systole.cli.access.ClusterCommand;
+import io.systole.cli.command.ExitCodes;
+import io.systole.cli.command.Options;
+import io.systole.cli.command.Options.Value;
+import io.systole.cli.request.ChangeOptions;
+import io.systole.cli.request.RequestExecution;
+import io.systole.control.request.MaintenanceRequests;
+
+/// `systole maintenance resume`: continues a run that was paused or interrupted.
+final class MaintenanceResumeCommand extends ClusterCommand {
+    private final Value<String> work;
+    private final ChangeOptions change;
+
+    MaintenanceResumeCommand(ClusterAccess access) {
+        super(access);
+        var options = new Options();
+        work = MaintenanceRunCommand.work(options);
+        change = new ChangeOptions(options);
+        describe(
+                options,
+                "resume",
+                "Continue a run that was paused or interrupted.",
+                ExitCodes.DRAIN,
+                "  systole maintenance resume --work 'ssh {} apt-get -y full-upgrade'");
+    }
+
+    @Override
+    public Integer call() throws InterruptedException {
+        var hostWork = HostWork.of(work.given());
+        var cluster = connect();
+        new MaintenanceRequests(cluster, change.reason.given())
+                .resume()
+                .ifPresent(MaintenanceRunCommand::fail);
+        int exitCode =
+                new MaintenanceDriver(
+                                cluster, new RequestExecution(cluster, change, this), hostWork)
+                        .drive(change.latest(cluster.now()));
+        out().print(change.layout.tell(cluster::status));
+        out().flush();
+        return exitCode;
+    }
+}

@@ -1,0 +1,51 @@
+package io.systole.cli.request;
+
+import io.systole.cli.command.Failure;
+import io.systole.cli.command.Layout;
+import io.systole.cli.command.Options;
+import io.systole.cli.command.Options.Flag;
+import io.systole.cli.command.Options.Value;
+import io.systole.model.Interval;
+import java.time.Instant;
+
+/// The options of commands that change a cluster.
+public final class ChangeOptions {
+    public final Flag plan;
+    public final Flag yes;
+    public final Value<String> reason;
+    public final Flag noWait;
+    public final Layout.Choice layout;
+    private final Value<String> timeout;
+
+    public ChangeOptions(Options options) {
+        plan = options.named("--plan").flag("Show what would happen, and change nothing.");
+        yes = options.named("-y", "--yes").flag("Accept the interruptions that the plan shows.");
+        reason = reason(options);
+        noWait = options.named("--no-wait").flag("Return as soon as the cluster has the request.");
+        timeout =
+                options.named("--timeout")
+                        .text(
+                                "TIME",
+                                "How long to wait, as 90s, 10m or 2h (default: as long as it takes).");
+        layout = Layout.option(options);
+    }
+
+    public static Value<String> reason(Options options) {
+        return options.named("--reason")
+                .text("TEXT", "The reason, told by `systole why` and `systole history`.");
+    }
+
+    /// When to stop waiting.
+    public Instant latest(Instant now) {
+        return timeout.given()
+                .map(text ->
+                        Interval.parse(text)
+                                .orElseThrow(() ->
+                                        new Failure(
+                                                Failure.USAGE,
+                                                "--timeout wants a time as 90s, 10m or 2h, not '%s'"
+                                                        .formatted(text))))
+                .map(time -> now.plus(time.toDuration()))
+                .orElse(Instant.MAX);
+    }
+}

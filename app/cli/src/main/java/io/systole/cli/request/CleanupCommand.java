@@ -1,0 +1,56 @@
+package io.systole.cli.request;
+
+import io.systole.cli.access.ClusterAccess;
+import io.systole.cli.access.ClusterCommand;
+import io.systole.cli.command.ExitCodes;
+import io.systole.cli.command.Failure;
+import io.systole.cli.command.Options;
+import io.systole.cli.command.Options.Value;
+import io.systole.control.Cluster;
+import io.systole.control.ResourceSettings;
+import io.systole.model.NodeName;
+import java.util.Optional;
+import picocli.CommandLine;
+
+/// `systole cleanup`: clears the failures of a VM.
+public final class CleanupCommand extends ClusterCommand {
+    private final Value<String> resource;
+    private final Value<String> host;
+    private final Value<String> reason;
+
+    public CleanupCommand(ClusterAccess access) {
+        super(access);
+        var options = new Options();
+        resource = options.unnamed("1", String.class, "VM", "The VM, or any other resource.");
+        host = options.unnamed("0..1", String.class, "HOST", "Only there (default: on all hosts).");
+        reason = ChangeOptions.reason(options);
+        describe(
+                options,
+                "cleanup",
+                "Forget the failures of a VM, so that it is started again.",
+                ExitCodes.QUESTION,
+                "  systole cleanup web",
+                "  systole cleanup web xen2");
+    }
+
+    @Override
+    public Integer call() {
+        var cluster = connect();
+        String name = known("VM", resource.given().orElseThrow(), cluster.snapshot().resources());
+        Optional<NodeName> where = host.given().map(it -> host(cluster, it));
+        Cluster port = cluster.cluster();
+        reason.given()
+                .flatMap(why ->
+                        cluster.change(document -> ResourceSettings.because(document, name, why)))
+                .or(() ->
+                        where.map(it -> port.cleanUp(name, it)).orElseGet(() -> port.cleanUp(name)))
+                .ifPresent(refusal -> {
+                    throw new Failure(ExitCodes.FAILED, "The cluster refused it: " + refusal);
+                });
+        out().println(
+                        "The failures of %s are forgotten. The cluster looks where it runs, and starts it if it should run."
+                                .formatted(name));
+        out().flush();
+        return CommandLine.ExitCode.OK;
+    }
+}

@@ -1,0 +1,42 @@
+package io.systole.cli.request;
+
+import io.systole.cli.access.ClusterAccess;
+import io.systole.cli.access.ClusterCommand;
+import io.systole.cli.command.ExitCodes;
+import io.systole.cli.command.Options;
+import io.systole.cli.command.Options.Values;
+import io.systole.control.request.Request;
+
+/// `systole drain`: empties hosts live.
+public final class DrainCommand extends ClusterCommand {
+    private final Values<String> hosts;
+    private final Options.Flag partly;
+    private final ChangeOptions change;
+
+    public DrainCommand(ClusterAccess access) {
+        super(access);
+        var options = new Options();
+        hosts = options.unnamedList("HOST", "The hosts to empty.");
+        partly =
+                options.named("--partly")
+                        .flag("Move what can leave even if a host can't be emptied.");
+        change = new ChangeOptions(options);
+        describe(
+                options,
+                "drain",
+                "Empty hosts by live migration, and tell when they may be shut down.",
+                ExitCodes.DRAIN,
+                "  systole drain xen2 --reason 'new kernel'",
+                "  systole drain xen2 --plan                  who would leave, where to and how",
+                "  systole drain xen2 && ssh xen2 poweroff    only if it is empty, and the quorum holds");
+    }
+
+    @Override
+    public Integer call() throws InterruptedException {
+        var cluster = connect();
+        var request =
+                new Request.DrainHosts(
+                        hosts(cluster, hosts), change.reason.given(), partly.isGiven());
+        return new RequestExecution(cluster, change, this).run(request);
+    }
+}

@@ -1,0 +1,80 @@
+package io.systole.cli.request;
+
+import io.systole.cli.access.ClusterAccess;
+import io.systole.cli.access.ClusterCommand;
+import io.systole.cli.command.ExitCodes;
+import io.systole.cli.command.Failure;
+import io.systole.cli.command.Options;
+import io.systole.cli.command.Options.Value;
+import io.systole.control.request.BestHost;
+import io.systole.control.request.Names;
+import io.systole.control.request.OperatedCluster;
+import io.systole.control.request.RelocateResource;
+import io.systole.control.request.Request;
+import io.systole.control.request.Request.MigrateResource;
+import io.systole.model.NodeName;
+import java.util.function.BiFunction;
+
+/// `systole migrate` and `systole relocate`: moves a VM once, or explains why that is not possible.
+public final class MigrateCommand extends ClusterCommand {
+    private final BiFunction<String, NodeName, Request> request;
+    private final Value<String> resource;
+    private final Value<String> host;
+    private final ChangeOptions change;
+
+    private MigrateCommand(
+            ClusterAccess access,
+            String name,
+            String header,
+            BiFunction<String, NodeName, Request> request,
+            String... examples) {
+        super(access);
+        this.request = request;
+        var options = new Options();
+        resource = options.unnamed("1", String.class, "VM", "The VM to move.");
+        host = options.unnamed("0..1", String.class, "HOST", "Where to (default: the best host).");
+        change = new ChangeOptions(options);
+        describe(options, name, header, ExitCodes.CHANGE, examples);
+    }
+
+    public static MigrateCommand live(ClusterAccess access) {
+        return new MigrateCommand(
+                access,
+                "migrate",
+                "Migrate a VM live. No constraint is left behind.",
+                MigrateResource::new,
+                "  systole migrate web xen2",
+                "  systole migrate web            to the host where it affects other VMs least");
+    }
+
+    public static MigrateCommand cold(ClusterAccess access) {
+        return new MigrateCommand(
+                access,
+                "relocate",
+                "Stop a VM and start it on another host, where it can't migrate live.",
+                RelocateResource::new,
+                "  systole relocate web xen2",
+                "  systole relocate web xen2 --plan      what would be interrupted");
+    }
+
+    @Override
+    public Integer call() throws InterruptedException {
+        var cluster = connect();
+        String name =
+                known("VM", resource.given().orElseThrow(), Names.movable(cluster.document()));
+        return new RequestExecution(cluster, change, this)
+                .run(
+                        host.given()
+                                .map(target -> request.apply(name, host(cluster, target)))
+                                .orElseGet(() -> anywhere(cluster, name)));
+    }
+
+    private Request anywhere(OperatedCluster cluster, String name) {
+        return BestHost.of(
+                        cluster.snapshot(), cluster.view(), target -> request.apply(name, target))
+                .orElseThrow(() ->
+                        new Failure(
+                                ExitCodes.BLOCKED,
+                                "No other host is available for %s.".formatted(name)));
+    }
+}

@@ -1,0 +1,196 @@
+package io.systole.cli.request;
+
+import io.systole.cli.access.ClusterCommand;
+import io.systole.cli.command.ExitCodes;
+import io.systole.cli.command.Failure;
+import io.systole.cli.command.Terminal;
+import io.systole.control.CibDocument;
+import io.systole.control.request.ChangePlan;
+import io.systole.control.request.OperatedCluster;
+import io.systole.control.request.OperatedCluster.Event;
+import io.systole.control.request.PlanReport;
+import io.systole.control.request.Progress;
+import io.systole.control.request.ProgressWatcher;
+import io.systole.control.request.Request;
+import io.systole.control.request.Supposition;
+import java.io.PrintWriter;
+import java.time.Instant;
+import java.time.LocalTime;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import picocli.CommandLine;
+
+/// Carries out a request: shows the plan, asks before an outage, changes the cluster, and reports until the request is complete.
+public final class RequestExecution {
+    private static final DateTimeFormatter CLOCK = DateTimeFormatter.ofPattern("HH:mm:ss");
+
+    /// How often to plan again if the configuration has changed.
+    private static final int ATTEMPTS = 5;
+
+    private final OperatedCluster cluster;
+    private final ChangeOptions options;
+    private final PrintWriter answer;
+    private final PrintWriter story;
+    private final ProgressWatcher follower;
+    private List<String> agreed = List.of();
+    private List<ChangePlan.OverriddenPin> overridden = List.of();
+
+    /// With JSON output, events are written to the standard error, so that the output is one JSON value.
+    public RequestExecution(
+            OperatedCluster cluster, ChangeOptions options, ClusterCommand command) {
+        this.cluster = cluster;
+        this.options = options;
+        this.answer = command.out();
+        this.story = options.layout.isData() ? command.err() : command.out();
+        this.follower = new ProgressWatcher(cluster, this::tell);
+    }
+
+    public int run(Request request) throws InterruptedException {
+        if (options.plan.isGiven()) return showPlan(request);
+        Instant latest = options.latest(cluster.now());
+        Optional<String> objection = request.objection(cluster.document());
+        objection.ifPresent(this::tell);
+        if (objection.isEmpty()) {
+            if (!isReady(request, latest))
+                throw new Failure(Failure.TIMEOUT, "The time is up. Nothing has been changed.");
+            change(request);
+        }
+        if (options.noWait.isGiven()) {
+            tell(request.meanwhile());
+            return CommandLine.ExitCode.OK;
+        }
+        int exitCode = follow(request, latest);
+        answer.print(options.layout.tell(cluster::status));
+        answer.flush();
+        return exitCode;
+    }
+
+    private ChangePlan plan(Request request) {
+        return ChangePlan.of(cluster.snapshot(), request, options.reason.given());
+    }
+
+    private int showPlan(Request request) {
+        ChangePlan plan = plan(request);
+        answer.print(
+                options.layout.tell(
+                        () -> PlanReport.of(plan.before(), Supposition.of(request)),
+                        () -> plan.text(request)));
+        Optional<String> refusal = request.refusal(plan);
+        refusal.ifPresent(this::tell);
+        answer.flush();
+        return refusal.isPresent() ? ExitCodes.BLOCKED : ExitCodes.of(plan.verdict());
+    }
+
+    private boolean isReady(Request request, Instant latest) throws InterruptedException {
+        if (options.noWait.isGiven()
+                && request.ready(cluster.view()) instanceof Progress.UnderWay(var obstacle))
+            throw new Failure(ExitCodes.BLOCKED, obstacle);
+        try (var _ = new InterruptMessage("Nothing has been changed.")) {
+            return !(follower.until(request::ready, latest) instanceof Progress.UnderWay);
+        }
+    }
+
+    // ---- The change.
+
+    private void change(Request request) {
+        String shown = "";
+        for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
+            ChangePlan plan = plan(request);
+            String text = plan.text(request);
+            if (!text.equals(shown)) story.print(text);
+            story.flush();
+            shown = text;
+            request.refusal(plan)
+                    .ifPresent(reason -> {
+                        throw new Failure(
+                                ExitCodes.BLOCKED, reason + "\nNothing has been changed.");
+                    });
+            // The cluster may have changed during the question.
+            if (agree(plan.needingConsent(request)) || agreeToOverride(plan.overriddenPins()))
+                continue;
+            Optional<String> refusal = cluster.change(plan.before().document(), plan.changed());
+            if (refusal.isEmpty()) return;
+            if (CibDocument.isSame(plan.before().document(), cluster.document()))
+                throw new Failure(ExitCodes.FAILED, "The cluster refused it: " + refusal.get());
+        }
+        throw new Failure(
+                ExitCodes.FAILED, "The configuration changes all the time. Try again later.");
+    }
+
+    /// Asks whether these resources may be interrupted, unless that was agreed to.
+    ///
+    /// @return whether it asked
+    /// @throws Failure if the answer is no
+    public boolean agree(List<String> interrupted) {
+        if (options.yes.isGiven() || agreed.containsAll(interrupted)) return false;
+        String names = String.join(", ", interrupted);
+        ask("Interrupt %s?".formatted(names), "accept the interruption of " + names);
+        agreed = interrupted;
+        return true;
+    }
+
+    /// The same for resources that leave the hosts to which they are pinned.
+    public boolean agreeToOverride(List<ChangePlan.OverriddenPin> pins) {
+        if (options.yes.isGiven() || overridden.containsAll(pins)) return false;
+        String names =
+                pins.stream()
+                        .map(ChangePlan.OverriddenPin::resource)
+                        .collect(Collectors.joining(", "));
+        ask("Override the pin of %s?".formatted(names), "override the pin of " + names);
+        overridden = pins;
+        return true;
+    }
+
+    private static void ask(String question, String purpose) {
+        if (!Terminal.isThere())
+            throw new Failure(
+                    ExitCodes.OUTAGE,
+                    "Nothing has been changed. To %s, add --yes.".formatted(purpose));
+        if (!Terminal.isAgreed(question))
+            throw new Failure(ExitCodes.OUTAGE, "Nothing has been changed.");
+    }
+
+    // ---- The progress.
+
+    private int follow(Request request, Instant latest) throws InterruptedException {
+        try (var _ = new InterruptMessage(request.meanwhile())) {
+            return switch (follower.until(request::progress, latest)) {
+                case Progress.Done(var sentence) -> {
+                    tell(sentence);
+                    yield CommandLine.ExitCode.OK;
+                }
+                case Progress.Blocked(var sentence) -> {
+                    tell(sentence);
+                    yield ExitCodes.BLOCKED;
+                }
+                case Progress.MustStayOn(var sentence) -> {
+                    tell(sentence);
+                    yield ExitCodes.MUST_STAY_ON;
+                }
+                case Progress.UnderWay _ -> {
+                    tell("The time is up. " + request.meanwhile());
+                    yield Failure.TIMEOUT;
+                }
+            };
+        }
+    }
+
+    public ProgressWatcher follower() {
+        return follower;
+    }
+
+    private void tell(Event event) {
+        tell(
+                LocalTime.ofInstant(event.at(), ZoneId.systemDefault()).format(CLOCK)
+                        + "  "
+                        + event.sentence());
+    }
+
+    public void tell(String sentence) {
+        story.println(sentence);
+        story.flush();
+    }
+}

@@ -1,0 +1,39 @@
+package io.systole.cli.request;
+
+import io.systole.cli.access.ClusterAccess;
+import io.systole.cli.access.ClusterCommand;
+import io.systole.cli.command.ExitCodes;
+import io.systole.cli.command.Options;
+import io.systole.cli.command.Options.Value;
+import io.systole.control.request.Names;
+import io.systole.control.request.Request;
+import java.util.function.Function;
+
+/// A command that changes a single resource, such as `systole stop VM`.
+public final class ResourceCommand extends ClusterCommand {
+    private final Function<String, Request> request;
+    private final Value<String> resource;
+    private final ChangeOptions change;
+
+    public ResourceCommand(
+            ClusterAccess access,
+            String name,
+            String header,
+            Function<String, Request> request,
+            String... examples) {
+        super(access);
+        this.request = request;
+        var options = new Options();
+        resource = options.unnamed("1", String.class, "VM", "The VM, or any other resource.");
+        change = new ChangeOptions(options);
+        describe(options, name, header, ExitCodes.CHANGE, examples);
+    }
+
+    @Override
+    public Integer call() throws InterruptedException {
+        var cluster = connect();
+        String name =
+                known("VM", resource.given().orElseThrow(), Names.startable(cluster.document()));
+        return new RequestExecution(cluster, change, this).run(request.apply(name));
+    }
+}

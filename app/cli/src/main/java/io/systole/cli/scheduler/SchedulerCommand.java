@@ -1,0 +1,182 @@
+package io.systole.cli.scheduler;
+
+import io.systole.cib.document.Element;
+import io.systole.cli.command.Failure;
+import io.systole.cli.command.Options;
+import io.systole.cli.command.Options.Value;
+import io.systole.control.CibDocument;
+import io.systole.pacemaker.handover.Consent;
+import io.systole.pacemaker.handover.Forecaster;
+import io.systole.pacemaker.handover.Handover;
+import io.systole.pacemaker.handover.Outcome;
+import io.systole.pacemaker.tools.PacemakerTools;
+import io.systole.pacemaker.tools.Programs;
+import io.systole.pacemaker.tools.SchedulerSwitch;
+import io.systole.pacemaker.tools.StockScheduler;
+import io.systole.pacemaker.tools.ToolException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import picocli.CommandLine;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.UsageMessageSpec;
+
+/// `systole scheduler`: which scheduler decides in a running Pacemaker cluster, and by which policy.
+///
+/// Exit codes: 0 done; 1 failed; 11 `--plan` has found what needs consent; 12 refused, nothing was changed; 64 wrong usage; 69 no cluster answers, or something is not
+/// installed; 75 still under way when the time was up; 77 not allowed.
+public final class SchedulerCommand implements Callable<Integer> {
+    private static final int NEEDS_CONSENT = 11;
+    private static final int BLOCKED = 12;
+
+    /// What a wish of the administrator leads to.
+    @FunctionalInterface
+    interface Wish {
+        Outcome fulfil(Handover handover, Consent consent) throws ToolException;
+    }
+
+    private final Programs programs;
+    private final Function<Element, Optional<Element>> stock;
+    private final Duration second;
+    private final Options options = new Options();
+    private final CommandSpec command = CommandSpec.wrapWithoutInspection(this);
+
+    public SchedulerCommand() {
+        this(
+                Programs.ofThisHost(),
+                new StockScheduler(Path.of("crm_simulate"))::decide,
+                Duration.ofSeconds(1));
+    }
+
+    /// @param stock  the graph of Pacemaker's own scheduler for a document
+    /// @param second how long a second lasts while waiting for the cluster
+    SchedulerCommand(
+            Programs programs, Function<Element, Optional<Element>> stock, Duration second) {
+        this.stock = stock;
+        this.programs = programs;
+        this.second = second;
+        options.help();
+        options.addTo(command);
+        command.name("scheduler")
+                .addSubcommand("status", new SchedulerStatusCommand(this).command())
+                .addSubcommand("use", new SchedulerUseCommand(this).command())
+                .addSubcommand("policy", new SchedulerPolicyCommand(this).command())
+                .addSubcommand("restart", new SchedulerRestartCommand(this).command())
+                .addSubcommand("finish", new SchedulerFinishCommand(this).command())
+                .usageMessage()
+                .header("Tell or change which scheduler decides in this Pacemaker cluster.")
+                .footerHeading("%nExamples:%n")
+                .footer(
+                        "  systole scheduler status              which scheduler each host has",
+                        "  systole scheduler use systole         on each host: Systole decides here",
+                        "  systole scheduler policy continuity   once: no needless interruptions",
+                        "  systole scheduler use stock --yes     on each host: the way back");
+    }
+
+    /// As picocli knows it.
+    public CommandSpec command() {
+        return command;
+    }
+
+    @Override
+    public Integer call() {
+        command.commandLine().usage(command.commandLine().getOut());
+        return CommandLine.ExitCode.OK;
+    }
+
+    static Value<String> reason(Options options) {
+        return options.named("--reason")
+                .text("TEXT", "The reason, told by `systole config history`.");
+    }
+
+    /// Declares `--plan` and `--yes`.
+    ///
+    /// @param more what else `--yes` allows
+    static Supplier<Consent> consent(Options options, String more) {
+        var plan =
+                options.named("--plan")
+                        .flag("Show what would happen to the resources, and change nothing.");
+        var yes =
+                options.named("--yes")
+                        .flag(
+                                ("Also if something is stopped, demoted, moved or fenced because of it. "
+                                                + more)
+                                        .strip());
+        return () ->
+                plan.isGiven()
+                        ? Consent.PLAN_ONLY
+                        : yes.isGiven() ? Consent.GIVEN : Consent.IF_HARMLESS;
+    }
+
+    /// Does it, and tells what came of it.
+    int answer(CommandLine asked, Consent consent, Optional<String> why, Wish wish) {
+        try {
+            return switch (wish.fulfil(handover(asked), consent)) {
+                case Outcome.Done(var text) -> {
+                    if (consent != Consent.PLAN_ONLY) why.ifPresent(it -> note(it, asked));
+                    asked.getOut().println(text);
+                    yield CommandLine.ExitCode.OK;
+                }
+                case Outcome.Planned(var text, var needsConsent) -> {
+                    asked.getOut().println(text);
+                    yield needsConsent ? NEEDS_CONSENT : CommandLine.ExitCode.OK;
+                }
+                case Outcome.Refused(var reason, var remedy) -> {
+                    asked.getErr().println(reason + "\nNothing has been changed. " + remedy);
+                    yield BLOCKED;
+                }
+            };
+        } catch (ToolException failure) {
+            throw failure(failure);
+        }
+    }
+
+    private void note(String reason, CommandLine asked) {
+        try {
+            new PacemakerTools(programs).setClusterOption(CibDocument.REASON, reason);
+        } catch (ToolException failure) {
+            asked.getErr().println("The reason could not be noted: " + failure.getMessage());
+        }
+    }
+
+    Handover handover(CommandLine asked) {
+        var folder = Path.of(System.getProperty("systole.installation", "/usr/lib/systole"));
+        return new Handover(
+                new PacemakerTools(programs),
+                new SchedulerSwitch(programs, folder),
+                new Forecaster(new PacemakerTools(programs), stock, InstantSource.system()),
+                second,
+                asked.getErr()::println);
+    }
+
+    public static Failure failure(ToolException failure) {
+        int exitCode =
+                switch (failure.reason()) {
+                    case NO_CLUSTER, NOT_INSTALLED -> Failure.UNAVAILABLE;
+                    case NOT_ALLOWED -> Failure.NOT_ALLOWED;
+                    case TIMEOUT -> Failure.TIMEOUT;
+                    case FAILED, OUTDATED, INVALID -> 1;
+                };
+        return new Failure(exitCode, failure.getMessage());
+    }
+
+    /// What the help of each of these commands says about exit codes.
+    static void describeExitCodes(UsageMessageSpec usage) {
+        usage.sortOptions(false)
+                .exitCodeListHeading("%nExit codes:%n")
+                .exitCodeList(
+                        UsageMessageSpec.keyValuesMap(
+                                "0:done",
+                                "1:failed",
+                                "11:with --plan: something would be stopped, demoted, moved or fenced",
+                                "12:refused, and nothing was changed; the reason is told",
+                                "64:wrong usage",
+                                "69:no cluster answers on this host, or something is not installed",
+                                "75:still under way when the time was up",
+                                "77:only root may do this"));
+    }
+}

@@ -1,0 +1,46 @@
+package io.systole.cli.simulate;
+
+import io.systole.cib.Problem;
+import io.systole.cib.check.DocumentChecks;
+import io.systole.cli.files.Documents;
+import java.util.List;
+import java.util.function.Consumer;
+
+/// Tells what is wrong with the document of a simulation.
+final class DocumentProblems {
+    private static final int MOST_WARNINGS = 10;
+
+    private DocumentProblems() {}
+
+    /// Empty where they would not be shown.
+    static List<Problem> find(Documents.Document document, SimulateOptions options) {
+        return isSilent(options) && !options.isData()
+                ? List.of()
+                : DocumentChecks.check(document.cib(), document.title());
+    }
+
+    static void tell(
+            Documents.Document document,
+            List<Problem> problems,
+            SimulateOptions options,
+            Consumer<String> warn) {
+        if (document.cib().status().nodes().isEmpty())
+            warn.accept(
+                    "%s has no status, so all nodes count as lost. Take the document of a running cluster: cibadmin -Q"
+                            .formatted(document.title()));
+        if (isSilent(options)) return;
+        int most = options.output.isVerbose() ? problems.size() : MOST_WARNINGS;
+        var warnings = problems.stream().filter(problem -> !problem.isError()).toList();
+        var told =
+                problems.stream()
+                        .filter(problem -> problem.isError() || warnings.indexOf(problem) < most)
+                        .toList();
+        if (!told.isEmpty()) warn.accept(Documents.tell(told));
+        if (told.size() < problems.size())
+            warn.accept("… and %d more warnings (-V)".formatted(problems.size() - told.size()));
+    }
+
+    private static boolean isSilent(SimulateOptions options) {
+        return options.isClassical() && !options.output.isVerbose();
+    }
+}

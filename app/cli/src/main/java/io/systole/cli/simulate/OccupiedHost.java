@@ -1,0 +1,31 @@
+package io.systole.cli.simulate;
+
+import io.systole.model.NodeName;
+import io.systole.simulator.SimulationReport;
+import java.util.List;
+
+/// A host that was to be emptied, and what would still run there.
+record OccupiedHost(NodeName host, List<String> resources) {
+    OccupiedHost {
+        resources = List.copyOf(resources);
+    }
+
+    /// Those of the hosts that the plan, once carried out, leaves occupied.
+    static List<OccupiedHost> among(List<String> hosts, SimulationReport story) {
+        return story.after().stream()
+                .flatMap(after ->
+                        hosts.stream()
+                                .map(NodeName::new)
+                                .map(host -> new OccupiedHost(host, after.runningOn(host))))
+                .filter(host -> !host.resources().isEmpty())
+                .toList();
+    }
+
+    String tell() {
+        return "%s can NOT be emptied: %s %s there. (--why RSC tells why.)%n"
+                .formatted(
+                        host,
+                        String.join(", ", resources),
+                        resources.size() == 1 ? "stays" : "stay");
+    }
+}

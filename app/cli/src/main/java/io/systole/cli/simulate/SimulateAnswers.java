@@ -1,0 +1,79 @@
+package io.systole.cli.simulate;
+
+import io.systole.control.OperatorWords;
+import io.systole.control.text.Answers;
+import io.systole.model.NodeName;
+import io.systole.scheduler.Schedule;
+import io.systole.scheduler.explain.Explanation;
+import io.systole.scheduler.explain.WhyNot;
+import io.systole.scheduler.outage.ImpactReport;
+import io.systole.simulator.SimulationReport;
+import io.systole.simulator.remedy.Advice;
+import io.systole.simulator.remedy.Advised;
+import io.systole.simulator.remedy.Advisor;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/// Answers what was asked by `--why` and `--why-not`; without a question, what is worth telling all the same.
+final class SimulateAnswers {
+    private final SimulateOptions options;
+
+    SimulateAnswers(SimulateOptions options) {
+        this.options = options;
+    }
+
+    Answers answer(SimulationReport report, Optional<ImpactReport> impact) {
+        return report.schedule().map(schedule -> answers(schedule, impact)).orElse(Answers.NONE);
+    }
+
+    private Answers answers(Schedule schedule, Optional<ImpactReport> impact) {
+        Explanation explanation = schedule.explanation();
+        boolean isData = options.isData();
+        var whyNots = new ArrayList<Advised<WhyNot>>();
+        for (String text : options.whyNot.given()) {
+            String resource = text.substring(0, text.indexOf('='));
+            var node = new NodeName(text.substring(text.indexOf('=') + 1));
+            Advisor.of(schedule).whyNot(resource, node).ifPresent(whyNots::add);
+        }
+        if (!options.isClassical()) whyNots.addAll(failedMoves(schedule));
+        var whys =
+                options.why.given().stream()
+                        .flatMap(resource -> Advisor.of(schedule).why(resource).stream())
+                        .distinct()
+                        .toList();
+        var choices =
+                isData && options.output.scores.isGiven()
+                        ? explanation.choices().stream()
+                                .map(it -> new Advised<>(it, Advice.NONE))
+                                .toList()
+                        : options.why.given().stream()
+                                .flatMap(
+                                        resource -> Advisor.of(schedule).choices(resource).stream())
+                                .distinct()
+                                .toList();
+        boolean unasked = !options.asks() && (!options.isClassical() || isData);
+        boolean told = impact.isPresent() && !isData; // with its reasons, on the first lines
+        return new Answers(
+                unasked && !told
+                        ? explanation.interruptions().stream()
+                                .map(Advisor.of(schedule)::advised)
+                                .toList()
+                        : whys,
+                whyNots,
+                choices,
+                impact,
+                OperatorWords.NONE);
+    }
+
+    /// Resources that were asked to go somewhere, and don't.
+    private List<Advised<WhyNot>> failedMoves(Schedule schedule) {
+        return options.modifications.move.given().stream()
+                .filter(move -> !options.whyNot.given().contains(move))
+                .map(move -> move.split("=", 2))
+                .flatMap(move ->
+                        Advisor.of(schedule).whyNot(move[0], new NodeName(move[1])).stream())
+                .filter(answer -> !answer.answer().verdict().isThere())
+                .toList();
+    }
+}

@@ -1,0 +1,52 @@
+package io.systole.cli.simulate;
+
+import io.systole.cli.files.Documents;
+import io.systole.scheduler.Schedule;
+import io.systole.simulator.SimulationReport;
+import io.systole.transition.xml.DotText;
+import io.systole.transition.xml.GraphXml;
+import java.nio.file.Path;
+import java.util.function.Consumer;
+
+/// Writes the files that the options ask for.
+final class SimulateFiles {
+    private final SimulateOptions options;
+    private final Consumer<String> warn;
+
+    SimulateFiles(SimulateOptions options, Consumer<String> warn) {
+        this.options = options;
+        this.warn = warn;
+    }
+
+    void save(SimulationReport report) {
+        options.output.input().ifPresent(path -> Documents.write(path, report.input().root()));
+        report.schedule().ifPresent(this::save);
+        if (report.execution().isEmpty()) {
+            options.output
+                    .output()
+                    .ifPresent(path ->
+                            warn.accept(
+                                    path
+                                            + " is not written: -O saves the result of the simulation, so it needs -S."));
+            return;
+        }
+        options.output.output().ifPresent(path -> Documents.write(path, report.output().root()));
+        if (options.inPlace.isGiven())
+            Documents.write(Path.of(options.documentName()), report.output().root());
+    }
+
+    private void save(Schedule schedule) {
+        options.output
+                .graph()
+                .ifPresent(path -> Documents.write(path, GraphXml.write(schedule.graph())));
+        options.output
+                .picture()
+                .ifPresent(path ->
+                        Documents.write(
+                                path,
+                                DotText.write(
+                                        schedule.picture(),
+                                        options.output.allActions.isGiven(),
+                                        options.output.isVerbose())));
+    }
+}

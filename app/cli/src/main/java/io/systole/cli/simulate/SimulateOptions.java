@@ -1,0 +1,200 @@
+package io.systole.cli.simulate;
+
+import io.systole.cib.Cib;
+import io.systole.cib.rule.DateText;
+import io.systole.cli.command.Failure;
+import io.systole.cli.command.Options;
+import io.systole.cli.command.Options.Flag;
+import io.systole.cli.command.Options.Value;
+import io.systole.cli.command.Options.Values;
+import io.systole.cli.command.PolicyWord;
+import io.systole.cli.files.Documents;
+import io.systole.model.Policy;
+import io.systole.scheduler.Scheduler;
+import io.systole.simulator.Modification;
+import io.systole.simulator.SimulationRequest;
+import io.systole.simulator.SimulationRequest.Depth;
+import io.systole.simulator.SimulationRequest.EffectiveTime;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import picocli.CommandLine.Model.CommandSpec;
+
+/// The options of `systole simulate`, and the request they make.
+final class SimulateOptions {
+    private final Options options = new Options();
+
+    final Value<String> file =
+            options.unnamed(
+                    "0..1",
+                    String.class,
+                    "FILE",
+                    "The document: as `cibadmin -Q` prints it, a pe-input-*.bz2, or a folder, crm_report or sosreport that holds one; - for standard input.");
+
+    final Value<String> xmlFile = options.named("-x", "--xml-file").text("FILE", "The same.");
+
+    final Flag pipe =
+            options.named("-p", "--xml-pipe").flag("Read the document from standard input.");
+
+    final Values<String> why =
+            options.named("--why").texts("RSC", "Tell what happens to this resource, and why.");
+
+    final Values<String> whyNot =
+            options.named("--why-not")
+                    .texts(
+                            "RSC=NODE",
+                            "Tell why this resource does not run on this node, and what would change it.");
+
+    final Flag simulate =
+            options.named("-S", "--simulate")
+                    .flag("Schedule, simulate the plan, and show the result.");
+
+    final Flag inPlace =
+            options.named("-X", "--in-place").flag("As -S, and write the result back to the file.");
+
+    final Flag run = options.named("-R", "--run").flag("Only schedule.");
+
+    final Value<String> time =
+            options.named("-t", "--set-datetime")
+                    .text("DATETIME", "Schedule for this moment (ISO 8601).");
+
+    final Values<String> failures =
+            options.named("-F", "--op-fail")
+                    .texts("RSC_TASK_INTERVAL@NODE=RC", "Let an operation fail in the simulation.");
+
+    final Value<Policy> policy =
+            options.named("--policy")
+                    .word(
+                            Policy.class,
+                            PolicyWord.KNOWN,
+                            "pacemaker|continuity",
+                            "Scheduling policy to use: pacemaker (as Pacemaker decides) or continuity (what runs is not"
+                                    + " interrupted where that can be avoided). Default: the cluster option"
+                                    + " scheduling-policy, else pacemaker.");
+
+    final Flag help = options.help();
+
+    final ModificationOptions modifications = new ModificationOptions();
+
+    final OutputOptions output = new OutputOptions();
+
+    void addTo(CommandSpec command) {
+        options.addTo(command);
+        modifications.options.addTo(command);
+        output.options.addTo(command);
+    }
+
+    /// @param warn is told of options that are ignored
+    SimulationRequest request(Cib cib, Instant present, Consumer<String> warn) {
+        whyNot.given().forEach(SimulateOptions::requirePair);
+        var time = time(present);
+        return new SimulationRequest(
+                cib,
+                depth(),
+                time,
+                modifications(warn),
+                failures.given(),
+                policy(cib, time, present),
+                present);
+    }
+
+    String documentName() {
+        var given = new ArrayList<String>();
+        file.given().ifPresent(given::add);
+        xmlFile.given().ifPresent(given::add);
+        if (pipe.isGiven()) given.add(Documents.STANDARD_INPUT);
+        if (given.isEmpty()) {
+            throw new Failure(
+                    Failure.USAGE, "Which document? Name a file, or - for standard input.");
+        }
+        if (given.size() > 1)
+            throw new Failure(Failure.USAGE, "One document at a time, please: " + given);
+        if (inPlace.isGiven() && given.getFirst().equals(Documents.STANDARD_INPUT)) {
+            throw new Failure(
+                    Failure.USAGE, "-X writes back to the file, and standard input is none.");
+        }
+        if (inPlace.isGiven() && Documents.isWrapped(Path.of(given.getFirst()))) {
+            throw new Failure(
+                    Failure.USAGE,
+                    "-X writes back to the file, and this one is compressed, or holds more than the document. Save to another file with -O.");
+        }
+        return given.getFirst();
+    }
+
+    private static void requirePair(String text) {
+        int equals = text.indexOf('=');
+        if (equals < 1 || equals == text.length() - 1) {
+            throw new Failure(Failure.USAGE, "--why-not wants RSC=NODE, not '" + text + "'");
+        }
+    }
+
+    /// Whether it was called as `crm_simulate` is called, whose output ours must equal then.
+    boolean isClassical() {
+        return simulate.isGiven()
+                || inPlace.isGiven()
+                || run.isGiven()
+                || output.scores.isGiven()
+                || output.utilization.isGiven()
+                || output.quiet.isGiven()
+                || output.graph().isPresent()
+                || output.picture().isPresent()
+                || !failures.given().isEmpty();
+    }
+
+    /// Whether there is a question about a resource.
+    boolean asks() {
+        return !why.given().isEmpty() || !whyNot.given().isEmpty();
+    }
+
+    boolean isData() {
+        return output.layout.isData();
+    }
+
+    private Depth depth() {
+        if (simulate.isGiven()
+                || inPlace.isGiven()
+                || !failures.given().isEmpty()
+                || !isClassical()) return Depth.EXECUTION;
+        return Depth.PLAN;
+    }
+
+    private Policy policy(Cib cib, EffectiveTime time, Instant present) {
+        return policy.given()
+                .or(() -> Scheduler.policyOf(cib, time.instant(cib, present)))
+                .orElse(Policy.PACEMAKER);
+    }
+
+    private EffectiveTime time(Instant present) {
+        return time.given()
+                .<EffectiveTime>map(text -> time(text, present))
+                .orElseGet(EffectiveTime.OfDocument::new);
+    }
+
+    private static EffectiveTime time(String text, Instant present) {
+        return DateText.parse(text, present)
+                .<EffectiveTime>map(instant -> new EffectiveTime.Given(text, instant))
+                .orElseThrow(() ->
+                        new Failure(
+                                Failure.USAGE,
+                                "'"
+                                        + text
+                                        + "' is no date and time. Maybe you mean '"
+                                        + present
+                                        + "'."));
+    }
+
+    /// `crm_simulate` ignores -q where nothing else is changed.
+    private List<Modification> modifications(Consumer<String> warn) {
+        var all = modifications.all();
+        boolean isIgnored =
+                isClassical()
+                        && !all.isEmpty()
+                        && all.stream().allMatch(Modification.Quorum.class::isInstance);
+        if (!isIgnored) return all;
+        warn.accept(
+                "-q is ignored, as by crm_simulate, where nothing else is changed. Leave out -S, -R and what else asks for the classical form.");
+        return List.of();
+    }
+}

@@ -1,0 +1,82 @@
+package io.systole.cli.status;
+
+import io.systole.cib.xml.CibReader;
+import io.systole.cli.access.ClusterAccess;
+import io.systole.cli.access.ClusterCommand;
+import io.systole.cli.command.ExitCodes;
+import io.systole.cli.command.Layout;
+import io.systole.cli.command.Options;
+import io.systole.cli.render.CheckupText;
+import io.systole.cli.simulate.AuditCommand;
+import io.systole.control.Snapshot;
+import io.systole.control.checkup.Checkup;
+import io.systole.control.checkup.Examined;
+import io.systole.control.checkup.Finding;
+import io.systole.control.checkup.Finding.Severity;
+import io.systole.control.status.ClusterStatus;
+import io.systole.control.status.HostFencing;
+import io.systole.simulator.audit.Audit;
+import java.util.List;
+import java.util.Optional;
+import picocli.CommandLine;
+
+/// `systole doctor`: what could hurt the cluster one day.
+public final class DoctorCommand extends ClusterCommand {
+    /// Hosts times VMs up to which the drain and the loss of each host are tried. That takes some seconds.
+    private static final int MOST_TRIED = 2000;
+
+    private final Layout.Choice layout;
+
+    public DoctorCommand(ClusterAccess access) {
+        super(access);
+        var options = new Options();
+        layout = Layout.option(options);
+        describe(
+                options,
+                "doctor",
+                "Tell what could hurt the cluster one day, the worst first, and what mends it.",
+                List.of(
+                        " 0:nothing is wrong; there may be advice",
+                        "10:VMs will be interrupted needlessly one day",
+                        "11:VMs stay down or are damaged if a host fails now",
+                        "64:wrong usage",
+                        "69:no cluster answers on this host",
+                        "77:not allowed"),
+                "  systole doctor",
+                "  systole doctor -o json     for the monitoring");
+    }
+
+    @Override
+    public Integer call() {
+        var cluster = connect();
+        Snapshot snapshot = cluster.snapshot();
+        ClusterStatus status = cluster.status();
+        boolean isSmall = status.hosts().size() * status.machines().size() <= MOST_TRIED;
+        Optional<Audit> audit =
+                isSmall
+                        ? Optional.of(
+                                Audit.of(
+                                        CibReader.understand(snapshot.document()),
+                                        snapshot.policy(),
+                                        snapshot.now(),
+                                        new AuditCommand.Processors()))
+                        : Optional.empty();
+        List<Finding> findings =
+                Checkup.of(
+                        new Examined(
+                                snapshot,
+                                status,
+                                HostFencing.of(cluster.cluster(), snapshot),
+                                audit,
+                                access().schedulers(),
+                                access().isRecorded()));
+        out().print(layout.tell(() -> findings, () -> CheckupText.tell(status, findings)));
+        out().flush();
+        Severity worst = findings.isEmpty() ? Severity.ADVICE : findings.getFirst().severity();
+        return switch (worst) {
+            case DANGER -> ExitCodes.OUTAGE;
+            case WARNING -> ExitCodes.LIVE;
+            case ADVICE -> CommandLine.ExitCode.OK;
+        };
+    }
+}

@@ -1,0 +1,106 @@
+package io.systole.cli.status;
+
+import io.systole.cib.document.Element;
+import io.systole.cli.access.ClusterAccess;
+import io.systole.cli.access.ClusterCommand;
+import io.systole.cli.command.ExitCodes;
+import io.systole.cli.command.Layout;
+import io.systole.cli.command.Options;
+import io.systole.cli.command.Options.Flag;
+import io.systole.cli.command.Options.Values;
+import io.systole.cli.command.Terminal;
+import io.systole.cli.render.AnsiColors;
+import io.systole.cli.render.Screen;
+import io.systole.cli.render.StatusTable;
+import io.systole.control.ClusterView;
+import io.systole.control.request.OperatedCluster;
+import io.systole.control.status.ClusterStatus;
+import java.time.Duration;
+import java.time.Instant;
+import picocli.CommandLine;
+
+/// `systole status`: whether the VMs are protected, and what runs where.
+public final class StatusCommand extends ClusterCommand {
+    /// Those of `crm_mon` that people type without thinking.
+    private static final String[] OF_CRM_MON = {
+        "-1",
+        "--one-shot",
+        "-r",
+        "--inactive",
+        "-n",
+        "--group-by-node",
+        "-A",
+        "--show-node-attributes",
+        "-f",
+        "--failcounts",
+        "-R",
+        "--show-detail",
+        "-b",
+        "--brief"
+    };
+
+    /// The progress of a migration changes without the document.
+    private static final Duration REFRESH = Duration.ofSeconds(5);
+
+    private final Flag watch;
+    private final Values<Boolean> ofCrmMon;
+    private final Layout.Choice layout;
+
+    public StatusCommand(ClusterAccess access) {
+        super(access);
+        var options = new Options();
+        watch = options.named("-w", "--watch").flag("Go on, and show each change.");
+        ofCrmMon =
+                options.named(OF_CRM_MON).hidden().flags("Options of crm_mon, which are ignored.");
+        layout = Layout.option(options);
+        describe(
+                options,
+                "status",
+                "Tell whether the cluster is well, and what runs where.",
+                ExitCodes.QUESTION,
+                "  systole status",
+                "  systole status --watch",
+                "  systole status -o json     for scripts");
+    }
+
+    @Override
+    public Integer call() {
+        if (!ofCrmMon.given().isEmpty())
+            err().println(
+                            "Here, the options of crm_mon are not needed: `status` shows all that runs and all that does not, and `status --watch` goes on.");
+        var cluster = connect();
+        if (watch.isGiven()) watch(cluster);
+        else out().print(text(cluster));
+        out().flush();
+        return CommandLine.ExitCode.OK;
+    }
+
+    private String text(OperatedCluster cluster) {
+        ClusterView view = cluster.view();
+        ClusterStatus status = cluster.status(view);
+        var ink = Terminal.isThere() ? AnsiColors.ANSI : AnsiColors.NONE;
+        return layout.tell(() -> status, () -> StatusTable.of(status, view, ink));
+    }
+
+    /// Until it is interrupted.
+    private void watch(OperatedCluster cluster) {
+        boolean isScreen = Terminal.isThere() && !layout.isData();
+        var height = Terminal.presentHeight();
+        String shown = "";
+        try {
+            while (true) {
+                Element document = cluster.document();
+                Instant outdated = cluster.now().plus(REFRESH);
+                String text = text(cluster);
+                if (!text.equals(shown))
+                    out().print(isScreen ? Screen.filled(text, height.getAsInt()) : text + "\n");
+                out().flush();
+                shown = text;
+                while (cluster.document() == document && cluster.now().isBefore(outdated))
+                    cluster.pause();
+            }
+        } catch (InterruptedException ended) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}

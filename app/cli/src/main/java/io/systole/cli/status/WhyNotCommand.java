@@ -1,0 +1,49 @@
+package io.systole.cli.status;
+
+import io.systole.cli.access.ClusterAccess;
+import io.systole.cli.access.ClusterCommand;
+import io.systole.cli.command.ExitCodes;
+import io.systole.cli.command.Layout;
+import io.systole.cli.command.Options;
+import io.systole.cli.command.Options.Value;
+import io.systole.control.Snapshot;
+import io.systole.control.request.Reasons;
+import io.systole.control.request.WhyReport;
+import io.systole.control.text.WhyText;
+import io.systole.model.NodeName;
+import picocli.CommandLine;
+
+/// `systole why-not`: what keeps a VM away from a host.
+public final class WhyNotCommand extends ClusterCommand {
+    private final Value<String> resource;
+    private final Value<String> host;
+    private final Layout.Choice layout;
+
+    public WhyNotCommand(ClusterAccess access) {
+        super(access);
+        var options = new Options();
+        resource = options.unnamed("1", String.class, "VM", "The VM.");
+        host = options.unnamed("1", String.class, "HOST", "The host on which it does not run.");
+        layout = Layout.option(options);
+        describe(
+                options,
+                "why-not",
+                "Tell what keeps a VM away from a host, and what would change that.",
+                ExitCodes.QUESTION,
+                "  systole why-not web xen2");
+    }
+
+    @Override
+    public Integer call() {
+        var cluster = connect();
+        Snapshot snapshot = cluster.snapshot();
+        String name = known("VM", resource.given().orElseThrow(), snapshot.resources());
+        NodeName where = host(cluster, host.given().orElseThrow());
+        out().print(
+                        layout.tell(
+                                () -> WhyReport.whyNot(snapshot, name, where),
+                                () -> WhyText.tell(Reasons.whyNot(snapshot, name, where))));
+        out().flush();
+        return CommandLine.ExitCode.OK;
+    }
+}
