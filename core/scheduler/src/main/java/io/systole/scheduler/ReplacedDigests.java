@@ -4,7 +4,7 @@ import io.systole.cib.Cib;
 import io.systole.model.Policy;
 import io.systole.scheduler.drift.UnfencingDigests;
 import io.systole.scheduler.inventory.Inventory;
-import io.systole.scheduler.situation.Situation;
+import io.systole.scheduler.status.InterpretedStatus;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -32,7 +32,7 @@ public final class ReplacedDigests {
     }
 
     private static Map<String, List<String>> expected(Cib cib, Instant now) {
-        var situation = Situation.interpret(Inventory.expand(cib, now, Policy.PACEMAKER));
+        var situation = InterpretedStatus.read(Inventory.expand(cib, now, Policy.PACEMAKER));
         var digests = new LinkedHashMap<String, List<String>>();
         for (var history : situation.histories())
             for (var entry : history.entries())

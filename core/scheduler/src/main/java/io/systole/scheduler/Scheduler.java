@@ -41,6 +41,7 @@ import io.systole.scheduler.recurring.RecurringMonitors;
 import io.systole.scheduler.remote.RemoteNodeOrders;
 import io.systole.scheduler.situation.RecoveryNeed;
 import io.systole.scheduler.situation.Situation;
+import io.systole.scheduler.status.InterpretedStatus;
 import io.systole.transition.TransitionGraph;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -66,7 +67,7 @@ public final class Scheduler {
 
     /// The cluster's status, from which a plan under this policy starts.
     public static Observation observe(Cib cib, Instant now, Policy policy) {
-        return Observation.of(Situation.interpret(Inventory.expand(cib, now, policy)));
+        return Observation.of(InterpretedStatus.read(Inventory.expand(cib, now, policy)));
     }
 
     /// Schedules for a document in which secrets may be masked: a difference in secrets alone does not count as a
@@ -81,7 +82,7 @@ public final class Scheduler {
     }
 
     private static Schedule schedule(Cib cib, Instant now, Policy policy, Secrets secrets) {
-        var situation = Situation.interpret(Inventory.expand(cib, now, policy));
+        var situation = InterpretedStatus.read(Inventory.expand(cib, now, policy));
         var constraints = Constraints.resolve(situation.inventory(), situation);
         var drift = Drift.detect(situation, secrets);
         var made = new ArrayList<ImpactAnalysis>();

@@ -12,6 +12,7 @@ import io.systole.scheduler.inventory.Inventory;
 import io.systole.scheduler.placement.Holds;
 import io.systole.scheduler.preference.Preferences;
 import io.systole.scheduler.situation.Situation;
+import io.systole.scheduler.status.InterpretedStatus;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -278,7 +279,7 @@ public final class SmallCluster {
     }
 
     public Situation situation(Policy policy) {
-        return Situation.interpret(Inventory.expand(cib(), NOW, policy));
+        return InterpretedStatus.read(Inventory.expand(cib(), NOW, policy));
     }
 
     public Schedule schedule(Policy policy) {

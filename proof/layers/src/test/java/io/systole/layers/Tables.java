@@ -40,6 +40,7 @@ final class Tables {
                     inventory    |
                     migrationhistory | inventory
                     situation    | inventory migrationhistory
+                    status       | inventory migrationhistory situation
                     drift        | inventory situation
                     observe      | inventory migrationhistory situation drift
                     constraint   | inventory situation

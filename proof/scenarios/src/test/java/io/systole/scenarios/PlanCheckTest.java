@@ -14,7 +14,7 @@ import io.systole.scheduler.check.Breach;
 import io.systole.scheduler.check.CheckedGraph;
 import io.systole.scheduler.constraint.Constraints;
 import io.systole.scheduler.inventory.Inventory;
-import io.systole.scheduler.situation.Situation;
+import io.systole.scheduler.status.InterpretedStatus;
 import io.systole.transition.Step;
 import io.systole.transition.TransitionGraph;
 import io.systole.transition.TransitionGraph.Synapse;
@@ -185,7 +185,7 @@ class PlanCheckTest {
 
     private static CheckedGraph check(String cluster, TransitionGraph graph) {
         var situation =
-                Situation.interpret(Inventory.expand(read(cluster), NOW, Policy.CONTINUITY));
+                InterpretedStatus.read(Inventory.expand(read(cluster), NOW, Policy.CONTINUITY));
         return CheckedGraph.of(
                 situation, Constraints.resolve(situation.inventory(), situation), graph);
     }

@@ -87,7 +87,7 @@ public final class OperationDigests {
     private final InventoryBuilder inventoryBuilder;
     private final Map<Key, Calculated> calculated = new HashMap<>();
 
-    OperationDigests(InventoryBuilder inventoryBuilder) {
+    public OperationDigests(InventoryBuilder inventoryBuilder) {
         this.inventoryBuilder = inventoryBuilder;
     }
 

@@ -29,7 +29,7 @@ public record OperationHistory(
 
     /// Finds the last start and stop. If no start is recorded, a promotion or demotion counts as one, otherwise a
     /// monitor that found the resource running.
-    static OperationHistory of(
+    public static OperationHistory of(
             Primitive resource,
             Node node,
             ResourceHistory record,

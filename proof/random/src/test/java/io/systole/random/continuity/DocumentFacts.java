@@ -18,6 +18,7 @@ import io.systole.scheduler.inventory.Resource;
 import io.systole.scheduler.situation.Activity;
 import io.systole.scheduler.situation.FailedOperation;
 import io.systole.scheduler.situation.Situation;
+import io.systole.scheduler.status.InterpretedStatus;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -44,7 +45,7 @@ final class DocumentFacts {
 
     static DocumentFacts of(Cib cib, Instant now) {
         return new DocumentFacts(
-                Situation.interpret(Inventory.expand(cib, now, Policy.CONTINUITY)));
+                InterpretedStatus.read(Inventory.expand(cib, now, Policy.CONTINUITY)));
     }
 
     private static boolean restarts(Difference difference) {

@@ -1,0 +1,139 @@
+package io.systole.scheduler.status;
+
+import io.systole.model.Interval;
+import io.systole.model.Role;
+import io.systole.model.Task;
+import io.systole.scheduler.inventory.Bundle;
+import io.systole.scheduler.inventory.Collective;
+import io.systole.scheduler.inventory.Node;
+import io.systole.scheduler.inventory.Primitive;
+import io.systole.scheduler.inventory.Resource;
+import io.systole.scheduler.migrationhistory.AvoidedTarget;
+import io.systole.scheduler.migrationhistory.RequiredNode;
+import io.systole.scheduler.situation.Activity;
+import io.systole.scheduler.situation.Activity.Lock;
+import io.systole.scheduler.situation.Activity.PartialMigration;
+import io.systole.scheduler.situation.Activity.Pending;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+
+/// The state of a resource while the status is being read.
+final class ActivityBuilder {
+    final Resource resource;
+    final List<Node> active = new ArrayList<>(0);
+    final List<Node> danglingSources = new ArrayList<>(0);
+    final Set<Node> knownOn = new LinkedHashSet<>(2);
+    Role role = Role.STOPPED;
+    Role requestedRole = Role.UNKNOWN;
+    boolean managed;
+    boolean blocked;
+    boolean maintenance;
+    boolean failed;
+    boolean stopToRecover;
+    boolean startPending;
+    boolean failureIgnored;
+    boolean migratable;
+
+    /// Its `lrm_resource` names the resource that contained it.
+    boolean removedWithLauncher;
+
+    Interval failureTimeout;
+    Optional<PartialMigration> partialMigration = Optional.empty();
+    Optional<Pending> pending = Optional.empty();
+    Optional<String> historyId = Optional.empty();
+    Optional<Lock> lock = Optional.empty();
+    Optional<RequiredNode> requiredNode = Optional.empty();
+    List<AvoidedTarget> failedTargets = List.of();
+    Optional<Node> uncheckedOn = Optional.empty();
+
+    ActivityBuilder(Resource resource) {
+        this.resource = resource;
+        this.managed = !resource.options().unmanaged();
+        this.maintenance = resource.options().maintenance();
+        this.failureTimeout = resource.options().failureTimeout();
+        this.migratable = resource instanceof Primitive primitive && primitive.isMigratable();
+        limitNextRole();
+    }
+
+    /// The target role can only lower the next role, not raise it.
+    void limitNextRole() {
+        Role wanted = resource.options().targetRole();
+        if (wanted == Role.UNKNOWN) return;
+        if (requestedRole == Role.UNKNOWN || requestedRole.above(wanted)) requestedRole = wanted;
+    }
+
+    /// A part of an unmanaged group or clone can be stopped but never started, for its start waits for that of the whole. So it
+    /// is left alone as well, whatever it says itself, unless it is meant to stop.
+    void followUnmanagedParent() {
+        if (requestedRole == Role.STOPPED) return;
+        for (var at = resource.parent(); at.isPresent(); at = at.get().parent())
+            if (at.get().options().unmanaged()) managed = false;
+    }
+
+    void failToStop() {
+        failed = true;
+        stopToRecover = true;
+    }
+
+    void block() {
+        managed = false;
+        blocked = true;
+    }
+
+    /// The role of an active instance that isn't promoted.
+    Role activeRole() {
+        return resource.top().options().promotable() ? Role.UNPROMOTED : Role.STARTED;
+    }
+
+    /// The name that its fail counts contain.
+    String name() {
+        return historyId.orElse(resource.id());
+    }
+
+    Activity freeze(Function<Resource, ActivityBuilder> builders) {
+        return new Activity(
+                highest(resource, builders, builder -> builder.role),
+                highest(resource, builders, builder -> builder.requestedRole),
+                List.copyOf(active),
+                Collections.unmodifiableSet(knownOn),
+                managed,
+                blocked,
+                maintenance,
+                failed,
+                stopToRecover,
+                startPending,
+                failureIgnored,
+                migratable,
+                partialMigration,
+                List.copyOf(danglingSources),
+                pending,
+                pending.filter(it -> it.task().equals(Task.MONITOR)).isPresent(),
+                historyId,
+                lock,
+                requiredNode,
+                failedTargets,
+                uncheckedOn);
+    }
+
+    /// A group or clone has the highest role of its children, a bundle has none.
+    private static Role highest(
+            Resource resource,
+            Function<Resource, ActivityBuilder> builders,
+            Function<ActivityBuilder, Role> role) {
+        return switch (resource) {
+            case Primitive primitive -> role.apply(builders.apply(primitive));
+            case Bundle _ -> Role.UNKNOWN;
+            case Collective collective -> {
+                Role highest = Role.UNKNOWN;
+                for (Resource child : collective.children())
+                    highest = highest.orHigher(highest(child, builders, role));
+                yield highest;
+            }
+        };
+    }
+}

@@ -1,0 +1,100 @@
+package io.systole.scheduler.status;
+
+import io.systole.model.Role;
+import io.systole.model.Score;
+import io.systole.scheduler.inventory.Bundle;
+import io.systole.scheduler.inventory.Collective;
+import io.systole.scheduler.inventory.Group;
+import io.systole.scheduler.inventory.MultipleActive;
+import io.systole.scheduler.inventory.Node;
+import io.systole.scheduler.inventory.Primitive;
+import io.systole.scheduler.inventory.Resource;
+import io.systole.scheduler.situation.ScoreChange;
+import java.util.Optional;
+
+/// Records where resources are active, and what follows from it: the priority of nodes, that unmanaged resources stay,
+/// and what to do with multiply active ones.
+final class ActivityRecorder {
+    private final SituationBuilder builder;
+
+    ActivityRecorder(SituationBuilder builder) {
+        this.builder = builder;
+    }
+
+    /// @param failed it may be active there only because an operation failed
+    void add(Resource resource, NodeConditionBuilder node, boolean failed) {
+        var activity = builder.of(resource);
+        if (activity.active.contains(node.node)) return;
+        activity.active.add(node.node);
+        if (resource instanceof Primitive primitive)
+            notePrimitive(primitive, activity, node, failed);
+
+        if (!activity.managed) {
+            builder.scoreChanges.add(
+                    new ScoreChange.Add(resource, node.node, Score.INFINITY, "unmanaged"));
+            for (Optional<Collective> at = resource.parent();
+                    at.isPresent();
+                    at = at.get().parent()) {
+                builder.of(at.get()).active.add(node.node);
+            }
+            return;
+        }
+        if (resource instanceof Primitive && isMultiplyActive(activity))
+            applyMultipleActive(activity);
+        resource.parent().ifPresent(parent -> add(parent, node, false));
+    }
+
+    private void notePrimitive(
+            Primitive primitive,
+            ActivityBuilder activity,
+            NodeConditionBuilder node,
+            boolean failed) {
+        node.running.add(primitive);
+        if (!failed && primitive.priority() != 0) addPriority(primitive, activity, node);
+        if (node.maintenance) {
+            activity.managed = false;
+            activity.maintenance = true;
+        }
+    }
+
+    /// Resources in a guest node count for the priority of its host, too.
+    private void addPriority(
+            Primitive primitive, ActivityBuilder activity, NodeConditionBuilder node) {
+        int priority = primitive.priority() + (activity.role == Role.PROMOTED ? 1 : 0);
+        node.priority += priority;
+        if (!node.node.isGuest() || node.node.launcher().isEmpty()) return;
+        for (Node host : builder.of(node.node.launcher().get()).active)
+            builder.of(host).priority += priority;
+    }
+
+    private boolean isMultiplyActive(ActivityBuilder activity) {
+        if (activity.active.size() < 2) return false;
+        if (activity.resource.options().requires().needsFencing()) return true;
+        int clean = 0;
+        for (Node node : activity.active) if (builder.of(node).isClean()) clean++;
+        return clean > 1;
+    }
+
+    private void applyMultipleActive(ActivityBuilder activity) {
+        switch (activity.resource.options().multipleActive()) {
+            case STOP_ONLY ->
+                    builder.scoreChanges.add(
+                            new ScoreChange.BanFromAll(activity.resource, "multiply active"));
+            case BLOCK -> {
+                activity.block();
+                activity.resource
+                        .parent()
+                        .filter(ActivityRecorder::blocksTogether)
+                        .ifPresent(parent -> {
+                            for (Resource child : parent.children()) builder.of(child).block();
+                        });
+            }
+            case STOP_UNEXPECTED, STOP_START -> {}
+        }
+    }
+
+    private static boolean blocksTogether(Collective parent) {
+        boolean together = parent instanceof Group || parent instanceof Bundle;
+        return together && parent.options().multipleActive() == MultipleActive.BLOCK;
+    }
+}

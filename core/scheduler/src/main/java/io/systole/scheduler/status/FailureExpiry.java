@@ -1,0 +1,104 @@
+package io.systole.scheduler.status;
+
+import io.systole.cib.status.HistoryEntry;
+import io.systole.model.ExecutionStatus;
+import io.systole.model.ExitCode;
+import io.systole.model.Task;
+import io.systole.scheduler.inventory.Node;
+import io.systole.scheduler.inventory.Primitive;
+import io.systole.scheduler.situation.BundleAddress;
+import io.systole.scheduler.situation.DeferredFailureCheck;
+import io.systole.scheduler.situation.OperationDigests;
+import io.systole.scheduler.situation.RecoveryNeed;
+import java.time.Instant;
+import java.util.Optional;
+
+/// Decides which recorded failures no longer count, because they are old or because the parameters have changed since.
+final class FailureExpiry {
+    private final SituationBuilder builder;
+    private final FailureCounts counts;
+    private final OperationDigests digests;
+
+    FailureExpiry(SituationBuilder builder, FailureCounts counts, OperationDigests digests) {
+        this.builder = builder;
+        this.counts = counts;
+        this.digests = digests;
+    }
+
+    /// Whether the entry's failure no longer counts. Also requests that the fail count is cleared if necessary.
+    boolean hasExpired(Primitive resource, NodeConditionBuilder node, HistoryEntry entry) {
+        if (entry.status() == ExecutionStatus.NOT_INSTALLED.code()) return false;
+        boolean expired = false;
+        int unexpired = 0;
+        var judged = Optional.of(entry);
+        long timeout = counts.timeout(resource);
+        boolean reconnects = resource.options().reconnectInterval().isPresent();
+
+        if (timeout > 0 && entry.attribute("last-rc-change").isPresent()) {
+            long now = builder.inventoryBuilder.now().getEpochSecond();
+            boolean old = now >= entry.lastChange() + timeout;
+            if (old && !(reconnects && awaitsFencing(resource, entry))) expired = true;
+            var count = counts.effective(resource, node.node, judged);
+            unexpired = count.failures();
+            long endOfCount = count.lastFailure() + timeout + 1;
+            if (unexpired > 0 && now < endOfCount)
+                builder.inventoryBuilder.changes().at(Instant.ofEpochSecond(endOfCount));
+        }
+
+        Optional<String> clearing = Optional.empty();
+        if (expired && counts.raw(resource, node.node, judged).failures() > 0) {
+            if (unexpired == 0) clearing = Optional.of("it expired");
+            else expired = false;
+        } else if (expired && entry.isLastFailure() && reconnects) {
+            clearing = Optional.of("reconnect interval is set");
+        }
+        if (clearing.isEmpty() && !expired && isCauseChanged(resource, node.node, entry)) {
+            clearing = Optional.of("resource parameters have changed");
+        }
+        clearing.ifPresent(reason -> clear(resource, node.node, reason));
+        return expired && !isStateProbe(entry);
+    }
+
+    /// A remote node is reconnected only after it has been fenced.
+    private boolean awaitsFencing(Primitive connection, HistoryEntry entry) {
+        if (!builder.inventoryBuilder.options().fencingEnabled()) return false;
+        if (!entry.task().equals(Task.MONITOR) || !entry.interval().isRecurring()) return false;
+        return connection.remoteNode().filter(node -> !builder.of(node).fenced).isPresent();
+    }
+
+    private boolean isCauseChanged(Primitive resource, Node node, HistoryEntry entry) {
+        if (!entry.isLastFailure()) return false;
+        if (!entry.task().equals(Task.START) && !entry.task().equals(Task.MONITOR)) return false;
+        if (BundleAddress.dependsOnHost(
+                resource, () -> builder.inventoryBuilder.parameters(resource, Optional.of(node)))) {
+            builder.deferredChecks.add(new DeferredFailureCheck(resource, node, entry));
+            return false;
+        }
+        return switch (digests.compare(resource, node, entry, false, Optional.empty())) {
+            case DIFFERS, RESTART -> true;
+            case SAME, UNKNOWN -> false;
+        };
+    }
+
+    private void clear(Primitive resource, Node node, String reason) {
+        boolean afterFencing =
+                resource.options().reconnectInterval().isPresent()
+                        && builder.inventoryBuilder.options().fencingEnabled();
+        var remote = afterFencing ? resource.remoteNode() : Optional.<Node>empty();
+        builder.findings.add(new RecoveryNeed.FailuresExpired(resource, node, reason, remote));
+    }
+
+    /// A probe that determined the state has not failed, however old it is.
+    private static boolean isStateProbe(HistoryEntry entry) {
+        return entry.isProbe()
+                && switch (entry.exitCode()) {
+                    case ExitCode.OK,
+                            ExitCode.NOT_RUNNING,
+                            ExitCode.PROMOTED,
+                            ExitCode.DEGRADED,
+                            ExitCode.DEGRADED_PROMOTED ->
+                            true;
+                    default -> false;
+                };
+    }
+}

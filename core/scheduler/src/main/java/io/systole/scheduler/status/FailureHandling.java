@@ -1,0 +1,180 @@
+package io.systole.scheduler.status;
+
+import io.systole.model.Role;
+import io.systole.scheduler.inventory.Collective;
+import io.systole.scheduler.inventory.Node;
+import io.systole.scheduler.inventory.OnFail;
+import io.systole.scheduler.inventory.Primitive;
+import io.systole.scheduler.inventory.Resource;
+import io.systole.scheduler.situation.RecoveryNeed;
+import java.util.Deque;
+import java.util.Optional;
+
+/// Applies the consequences after all entries of a resource on a node have been read.
+final class FailureHandling {
+    private final SituationBuilder builder;
+    private final RecoveryRequests requests;
+    private final HistoryIdentity identity;
+    private final ActivityRecorder recorder;
+    private final Evacuations evacuations;
+    private final DisconnectedGuests guests;
+    private final Deque<Primitive> containersToStop;
+
+    FailureHandling(
+            SituationBuilder builder,
+            RecoveryRequests requests,
+            HistoryIdentity identity,
+            DisconnectedGuests guests,
+            Deque<Primitive> containersToStop) {
+        this.builder = builder;
+        this.requests = requests;
+        this.identity = identity;
+        this.recorder = new ActivityRecorder(builder);
+        this.evacuations = Evacuations.under(builder.inventoryBuilder.policy(), builder);
+        this.guests = guests;
+        this.containersToStop = containersToStop;
+    }
+
+    /// @param found the most severe consequence of the failures that still count
+    /// @param failedAt when the last of them happened, in epoch seconds, or −1
+    void handle(Primitive resource, NodeConditionBuilder node, OnFail found, long failedAt) {
+        var activity = builder.of(resource);
+        boolean active = activity.role.above(Role.STOPPED);
+        if (activity.role != Role.UNKNOWN) noteKnown(resource, node.node);
+        if (active && !node.online && !node.maintenance && activity.managed)
+            fenceLost(resource, activity, node);
+
+        OnFail strategy = node.unclean ? OnFail.IGNORE : found;
+        apply(strategy, resource, activity, node, active, failedAt);
+        if (activity.failed && resource.isConnection()) {
+            resource.remoteNode()
+                    .map(builder::of)
+                    .filter(it -> it.unclean)
+                    .ifPresent(it -> it.seen = true);
+        }
+        if (active) {
+            recorder.add(resource, node, found != OnFail.IGNORE);
+            switch (strategy) {
+                case IGNORE -> {}
+                case DEMOTE, BLOCK -> activity.failed = true;
+                case RESTART, RESET_REMOTE, RESTART_CONTAINER, BAN, STOP, STANDBY, FENCE ->
+                        activity.failToStop();
+            }
+        } else if (activity.historyId.filter(id -> id.contains(":")).isPresent()) {
+            identity.forget(resource);
+        } else {
+            builder.findings.add(new RecoveryNeed.StopsNotNeeded(resource, node.node));
+        }
+        boolean leftForTarget =
+                activity.partialMigration.filter(it -> it.source() == node.node).isPresent();
+        if (activity.role == Role.STOPPED && !activity.active.isEmpty() && leftForTarget)
+            activity.role = Role.STARTED;
+    }
+
+    /// An anonymous instance makes the state known for its ancestors, too.
+    private void noteKnown(Primitive resource, Node node) {
+        builder.of(resource).knownOn.add(node);
+        Resource at = resource;
+        for (Optional<Collective> parent = at.parent();
+                !at.isUnique() && parent.isPresent();
+                parent = at.parent()) {
+            at = parent.get();
+            builder.of(at).knownOn.add(node);
+        }
+    }
+
+    private void fenceLost(
+            Primitive resource, ActivityBuilder activity, NodeConditionBuilder node) {
+        if (guests.isAlive(node.node)) return;
+        String reason = resource.id() + " is thought to be active there";
+        if (node.node.isGuest()) {
+            activity.failToStop();
+            requests.fencing().request(node.node, reason);
+        } else if (builder.inventoryBuilder.options().fencingEnabled()) {
+            boolean mayComeBack =
+                    node.node.isPacemakerRemote()
+                            && node.node
+                                    .connection()
+                                    .filter(it -> !builder.of(it).failed)
+                                    .isPresent();
+            if (mayComeBack) {
+                node.seen = false;
+                reason =
+                        resource.id()
+                                + " is active there (fencing will be revoked if remote connection can be"
+                                + " re-established elsewhere)";
+            }
+            requests.fencing().request(node.node, reason);
+        }
+    }
+
+    private void apply(
+            OnFail strategy,
+            Primitive resource,
+            ActivityBuilder activity,
+            NodeConditionBuilder node,
+            boolean active,
+            long failedAt) {
+        switch (strategy) {
+            case IGNORE -> {}
+            case DEMOTE -> {
+                activity.failed = true;
+                requests.demote(resource, node.node);
+            }
+            case FENCE ->
+                    requests.fencing()
+                            .request(
+                                    node.node,
+                                    evacuations.demand(
+                                            node, resource.id() + " failed there", failedAt));
+            case STANDBY -> {
+                node.standby = true;
+                node.standbyOnFail = true;
+            }
+            case BLOCK -> activity.block();
+            case BAN -> builder.ban(resource, node.node, "on-fail=migrate");
+            case STOP -> activity.requestedRole = Role.STOPPED;
+            case RESTART -> {
+                if (active) {
+                    activity.failToStop();
+                    requests.stop(resource, node);
+                }
+            }
+            case RESTART_CONTAINER -> restartContainer(resource, activity, node, active);
+            case RESET_REMOTE -> resetRemote(resource, activity, node, active);
+        }
+    }
+
+    private void restartContainer(
+            Primitive resource,
+            ActivityBuilder activity,
+            NodeConditionBuilder node,
+            boolean active) {
+        activity.failToStop();
+        if (resource.launcher().isEmpty()) {
+            if (active) requests.stop(resource, node);
+        } else if (resource.isBundled()) {
+            containersToStop.addFirst(resource.launcher().get());
+        } else {
+            requests.stop(resource.launcher().get(), node);
+        }
+    }
+
+    private void resetRemote(
+            Primitive connection,
+            ActivityBuilder activity,
+            NodeConditionBuilder node,
+            boolean active) {
+        activity.failToStop();
+        if (builder.inventoryBuilder.options().fencingEnabled()) {
+            connection
+                    .remoteNode()
+                    .filter(it -> it.isPacemakerRemote() && !it.isGuest() && !builder.of(it).fenced)
+                    .ifPresent(it ->
+                            requests.fencing().request(it, "remote connection is unrecoverable"));
+        }
+        if (active) requests.stop(connection, node);
+        if (connection.options().reconnectInterval().isPresent())
+            activity.requestedRole = Role.STOPPED;
+    }
+}

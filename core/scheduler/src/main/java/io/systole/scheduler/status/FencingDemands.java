@@ -1,0 +1,106 @@
+package io.systole.scheduler.status;
+
+import io.systole.scheduler.inventory.ClusterOptions.NoQuorum;
+import io.systole.scheduler.inventory.Node;
+import io.systole.scheduler.inventory.Primitive;
+import io.systole.scheduler.situation.NodeCondition.FencingDemand;
+import io.systole.scheduler.situation.RecoveryNeed;
+import java.util.BitSet;
+import java.util.Optional;
+
+/// Handles demands to fence a node, and decides whether that could succeed.
+final class FencingDemands {
+    private final SituationBuilder builder;
+
+    FencingDemands(SituationBuilder builder) {
+        this.builder = builder;
+    }
+
+    void request(Node node, String reason) {
+        request(node, new FencingDemand(reason, false));
+    }
+
+    /// A guest node is fenced by restarting the resource that contains it. Any other node becomes unclean.
+    void request(Node node, FencingDemand demand) {
+        var condition = builder.of(node);
+        if (node.isGuest() && node.launcher().isPresent()) {
+            resetGuest(condition, node.launcher().get());
+        } else if (node.connection().filter(this::hasLostItsLauncher).isPresent()) {
+            builder.of(node.connection().get()).failToStop();
+        } else if (node.isPacemakerRemote()) {
+            boolean unmanaged = node.connection().filter(it -> !builder.of(it).managed).isPresent();
+            if (!unmanaged) condition.needsReset = true;
+            condition.unclean = true;
+            record(condition, demand);
+        } else if (!condition.unclean) {
+            condition.unclean = true;
+            record(condition, demand);
+        } else if (condition.isBeingEvacuated() && demand.evacuateUntil().isEmpty()) {
+            condition.fencing = Optional.of(demand);
+        }
+    }
+
+    private void resetGuest(NodeConditionBuilder guest, Primitive launcher) {
+        var activity = builder.of(launcher);
+        if (activity.failed || !activity.managed) return;
+        guest.needsReset = true;
+        activity.failToStop();
+    }
+
+    /// Whether it is the remaining connection of a guest node whose container is no longer known.
+    private boolean hasLostItsLauncher(Primitive connection) {
+        return connection.isRemoved()
+                && builder.of(connection).removedWithLauncher
+                && connection.launcher().isEmpty();
+    }
+
+    private void record(NodeConditionBuilder node, FencingDemand demand) {
+        builder.findings.add(
+                new RecoveryNeed.FencingWanted(
+                        node.node, demand.reason(), demand.considerPriorityDelay()));
+        if (node.fencing.isEmpty()) node.fencing = Optional.of(demand);
+    }
+
+    boolean isPossible(Node node) {
+        return isPossible(node, new BitSet());
+    }
+
+    /// @param inside guests visited so far. A guest that is recorded as running inside itself can't be fenced
+    private boolean isPossible(Node node, BitSet inside) {
+        if (node.isGuest() && node.launcher().isPresent()) {
+            if (inside.get(node.index())) return false;
+            inside.set(node.index());
+            return isPossibleForGuest(node.launcher().get(), inside);
+        }
+        var inventoryBuilder = builder.inventoryBuilder;
+        var options = inventoryBuilder.options();
+        if (!options.fencingEnabled() || !inventoryBuilder.hasFenceDevice()) return false;
+        if (inventoryBuilder.cib().hasQuorum() || options.noQuorum() == NoQuorum.IGNORE)
+            return true;
+        if (!builder.of(node).online) return false;
+        return !node.isPacemakerRemote()
+                || options.fenceRemoteWithoutQuorum()
+                || allHostsAreOnline(node);
+    }
+
+    private boolean isPossibleForGuest(Primitive launcher, BitSet inside) {
+        for (Node host : builder.of(launcher).active) {
+            if (!builder.of(host).online && !isPossible(host, inside)) return false;
+        }
+        return true;
+    }
+
+    /// Whether every node that may run the connection is online. In an asymmetric cluster these nodes aren't known
+    /// here.
+    private boolean allHostsAreOnline(Node remote) {
+        var connection = remote.connection();
+        if (connection.isEmpty() || !builder.inventoryBuilder.options().symmetric()) return true;
+        for (Node host : builder.inventoryBuilder.nodes()) {
+            boolean mayHost =
+                    host.index() < connection.get().nodesAtCreation()
+                            && host.kind() != Node.Kind.BUNDLE;
+            if (mayHost && !builder.of(host).online) return false;
+        }
+        return true;
+    }
+}

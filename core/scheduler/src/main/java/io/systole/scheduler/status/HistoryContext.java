@@ -1,0 +1,11 @@
+package io.systole.scheduler.status;
+
+import io.systole.scheduler.migrationhistory.StatusIndex;
+
+/// What is needed to read any history: the state so far, what is known of other nodes, and the rules.
+record HistoryContext(
+        SituationBuilder builder,
+        StatusIndex status,
+        RecoveryRequests requests,
+        FailureExpiry expiry,
+        MigrationPolicy migrationPolicy) {}

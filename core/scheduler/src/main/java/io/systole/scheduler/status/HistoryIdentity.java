@@ -1,0 +1,231 @@
+package io.systole.scheduler.status;
+
+import io.systole.cib.status.NodeState;
+import io.systole.cib.status.ResourceHistory;
+import io.systole.scheduler.inventory.Bundle;
+import io.systole.scheduler.inventory.Clone;
+import io.systole.scheduler.inventory.Group;
+import io.systole.scheduler.inventory.Node;
+import io.systole.scheduler.inventory.Primitive;
+import io.systole.scheduler.inventory.Resource;
+import io.systole.scheduler.migrationhistory.MigrationEndpoints;
+import io.systole.scheduler.situation.Activity;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+
+/// Finds the resource that a history belongs to. Nodes have their own names for instances of anonymous clones.
+final class HistoryIdentity {
+    private final SituationBuilder builder;
+    private final MigrationEndpoints endpoints;
+    private final Map<String, List<Primitive>> byHistoryId = new HashMap<>();
+
+    private final List<Migration> migrations = new ArrayList<>();
+
+    /// An instance, or a member of it, is migrating between two nodes, and both report on it.
+    private record Migration(Clone owner, Resource instance, Set<Node> ends) {}
+
+    HistoryIdentity(SituationBuilder builder, MigrationEndpoints endpoints) {
+        this.builder = builder;
+        this.endpoints = endpoints;
+    }
+
+    /// The first resource in the tree that has this id or is known to history by it. Only instances of the same clone
+    /// can share such a name, so any of them will do.
+    Optional<Resource> find(String id) {
+        var byId = builder.inventoryBuilder.resource(id);
+        var known = byHistoryId.get(id);
+        if (known == null || known.isEmpty()) return byId;
+        Resource candidate = known.getFirst();
+        return byId.isEmpty() || builder.inventoryBuilder.precedes(candidate, byId.get())
+                ? Optional.of(candidate)
+                : byId;
+    }
+
+    /// Every primitive that has this id or is known to history by it.
+    List<Primitive> all(String id) {
+        var found = new ArrayList<Primitive>(byHistoryId.getOrDefault(id, List.of()));
+        for (Resource resource : builder.inventoryBuilder.resources(id)) {
+            if (resource instanceof Primitive primitive && !found.contains(primitive))
+                found.add(primitive);
+        }
+        return found;
+    }
+
+    /// The resource of this history; empty if it no longer exists.
+    Optional<Primitive> resourceOf(ResourceHistory history, NodeConditionBuilder node) {
+        String id = history.id();
+        var found =
+                find(id).or(() ->
+                        builder.inventoryBuilder
+                                .resource(InstanceName.base(id) + ":0")
+                                .filter(instance -> !instance.isUnique()));
+        if (found.isEmpty() || !(found.get() instanceof Primitive primitive))
+            return Optional.empty();
+
+        Optional<Primitive> result = Optional.of(primitive);
+        if (primitive.top() instanceof Clone clone && !clone.isUnique()) {
+            result =
+                    primitive.isBundled()
+                            ? insideOf(clone, node.node)
+                            : Optional.of(instanceFor(clone, id, node));
+        }
+        result.ifPresent(it -> remember(it, id));
+        return result;
+    }
+
+    private void remember(Primitive resource, String id) {
+        var activity = builder.of(resource);
+        if (resource.id().equals(id) || activity.historyId.filter(id::equals).isPresent()) return;
+        forget(resource);
+        activity.historyId = Optional.of(id);
+        byHistoryId.computeIfAbsent(id, _ -> new ArrayList<>(1)).add(resource);
+    }
+
+    void forget(Primitive resource) {
+        var activity = builder.of(resource);
+        activity.historyId.ifPresent(
+                id -> byHistoryId.getOrDefault(id, new ArrayList<>()).remove(resource));
+        activity.historyId = Optional.empty();
+    }
+
+    /// In a bundle each replica's node has its own instance.
+    private static Optional<Primitive> insideOf(Clone inner, Node node) {
+        if (!(inner.parent().orElse(null) instanceof Bundle bundle)) return Optional.empty();
+        return bundle.replicas().stream()
+                .filter(replica -> replica.node().filter(node::equals).isPresent())
+                .findFirst()
+                .flatMap(Bundle.Replica::instance);
+    }
+
+    private Primitive instanceFor(Clone clone, String id, NodeConditionBuilder node) {
+        String base = InstanceName.base(id);
+        var instance =
+                migratingInstance(clone, base, node.node)
+                        .or(() -> choose(clone, base, node))
+                        .filter(chosen -> mayTakePlace(chosen, clone, node))
+                        .orElseGet(() ->
+                                member(builder.inventoryBuilder.addInstance(clone), base)
+                                        .orElseThrow(() ->
+                                                new IllegalStateException(
+                                                        clone + " has no member " + base)));
+        // Some histories contain a migration from a node to itself, which is ignored.
+        endpoints
+                .otherEnd(id, node.node.name().value())
+                .flatMap(builder.inventoryBuilder::node)
+                .filter(otherEnd -> otherEnd != node.node)
+                .ifPresent(otherEnd -> noteMigration(clone, instance, node.node, otherEnd));
+        return instance;
+    }
+
+    private void noteMigration(Clone clone, Primitive instance, Node here, Node otherEnd) {
+        Resource migrating =
+                instance.parent()
+                        .filter(Group.class::isInstance)
+                        .<Resource>map(Function.identity())
+                        .orElse(instance);
+        var migration = new Migration(clone, migrating, Set.of(here, otherEnd));
+        if (!migrations.contains(migration)) migrations.add(migration);
+    }
+
+    /// The instance that the other end of a migration has already reported, unless it has turned out to be elsewhere.
+    private Optional<Primitive> migratingInstance(Clone clone, String base, Node here) {
+        if (migrations.isEmpty()) return Optional.empty();
+        return migrations.stream()
+                .filter(migration -> migration.owner() == clone && migration.ends().contains(here))
+                .flatMap(migration ->
+                        member(migration.instance(), base)
+                                .filter(it -> migration.ends().containsAll(builder.of(it).active))
+                                .stream())
+                .findFirst();
+    }
+
+    private boolean isExpected(Resource instance) {
+        for (Migration migration : migrations) if (migration.instance() == instance) return true;
+        return false;
+    }
+
+    /// An instance that is already on this node, otherwise the first that is nowhere. If the node turns out to have two
+    /// of them, no unused instance is taken for the second. An instance that the other end of its migration has yet to
+    /// report is taken only if there is no other.
+    private Optional<Primitive> choose(Clone clone, String base, NodeConditionBuilder node) {
+        Optional<Primitive> candidate = Optional.empty();
+        Optional<Primitive> expected = Optional.empty();
+        boolean duplicate = false;
+        for (Resource instance : clone.children()) {
+            var where = whereIs(instance);
+            if (where.isEmpty()) {
+                if (candidate.isPresent() || duplicate || builder.of(instance).blocked) continue;
+                var member = member(instance, base);
+                if (isExpected(instance)) {
+                    if (expected.isEmpty()) expected = member;
+                    continue;
+                }
+                candidate = member.filter(it -> !isPendingElsewhere(it, node.node));
+            } else if (where.get() == node.node) {
+                var member = member(instance, base);
+                if (member.isEmpty()) continue;
+                if (builder.of(member.get()).active.isEmpty()) return member;
+                duplicate = true;
+            }
+        }
+        if (duplicate) return Optional.empty();
+        return candidate.isPresent() ? candidate : expected;
+    }
+
+    private boolean isPendingElsewhere(Primitive member, Node node) {
+        return builder.of(member).pending.filter(it -> it.node() != node).isPresent();
+    }
+
+    /// The first node where it, or a member of it, is active or has a pending operation.
+    private Optional<Node> whereIs(Resource instance) {
+        if (instance instanceof Primitive primitive) {
+            var activity = builder.of(primitive);
+            if (!activity.active.isEmpty()) return Optional.of(activity.active.getFirst());
+            return activity.pending.map(Activity.Pending::node);
+        }
+        for (Resource member : instance.children()) {
+            var where = whereIs(member);
+            if (where.isPresent()) return where;
+        }
+        return Optional.empty();
+    }
+
+    private static Optional<Primitive> member(Resource instance, String base) {
+        if (instance instanceof Primitive primitive)
+            return Optional.of(primitive).filter(it -> it.baseId().equals(base));
+        for (Resource member : instance.children()) {
+            if (member instanceof Primitive primitive && primitive.baseId().equals(base))
+                return Optional.of(primitive);
+        }
+        return Optional.empty();
+    }
+
+    /// An instance that needn't wait for fencing must not be assigned to a lost node, unless there is one for every
+    /// node.
+    private boolean mayTakePlace(Primitive chosen, Clone clone, NodeConditionBuilder node) {
+        if (chosen.options().requires().needsFencing()) return true;
+        if (node.isClean() || node.node.isGuest()) return true;
+        return clone.copies().max() == builder.inventoryBuilder.nodes().size();
+    }
+
+    /// Sets the containers of resources that are no longer configured, as far as both are known.
+    void findLaunchers(NodeState state) {
+        for (ResourceHistory history : state.resources()) {
+            var container = history.attribute("container");
+            if (container.isEmpty() || history.id().isEmpty()) continue;
+            var resource = find(history.id());
+            var launcher = find(container.get());
+            if (resource.orElse(null) instanceof Primitive inside
+                    && launcher.orElse(null) instanceof Primitive outside
+                    && inside.launcher().isEmpty()
+                    && builder.of(inside).removedWithLauncher) {
+                builder.inventoryBuilder.setLauncher(inside, outside);
+            }
+        }
+    }
+}

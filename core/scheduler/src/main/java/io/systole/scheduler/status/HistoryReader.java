@@ -1,0 +1,95 @@
+package io.systole.scheduler.status;
+
+import io.systole.cib.status.HistoryEntry;
+import io.systole.cib.status.ResourceHistory;
+import io.systole.model.ExecutionStatus;
+import io.systole.model.LenientParser;
+import io.systole.model.Role;
+import io.systole.scheduler.inventory.Node;
+import io.systole.scheduler.inventory.Primitive;
+import io.systole.scheduler.migrationhistory.ArrivalCheck;
+import io.systole.scheduler.migrationhistory.HistoryOrder;
+import io.systole.scheduler.situation.Activity.Lock;
+import io.systole.scheduler.situation.OperationHistory;
+import io.systole.scheduler.situation.RecoveryNeed;
+import java.util.HashSet;
+import java.util.Optional;
+import java.util.Set;
+
+/// Reads what one node has recorded of one resource: finds the resource, sorts and replays the entries, and handles
+/// failures.
+final class HistoryReader {
+    private final HistoryContext context;
+    private final SituationBuilder builder;
+    private final HistoryIdentity identity;
+    private final FailureHandling failureHandling;
+
+    HistoryReader(
+            HistoryContext context, HistoryIdentity identity, FailureHandling failureHandling) {
+        this.context = context;
+        this.builder = context.builder();
+        this.identity = identity;
+        this.failureHandling = failureHandling;
+    }
+
+    /// @return whether the history belongs to a removed resource that was contained in another
+    boolean read(NodeConditionBuilder node, ResourceHistory history) {
+        if (history.id().isEmpty()) return false;
+        boolean locks = builder.inventoryBuilder.options().shutdownLock();
+        if (history.entries().isEmpty() && !locks) return false;
+        var found = identity.resourceOf(history, node);
+        boolean leftBehind = false;
+        if (found.isEmpty()) {
+            if (history.entries().isEmpty()) return false;
+            found = Optional.of(new RemovedResources(builder).add(history));
+            leftBehind = history.attribute("container").isPresent();
+        }
+        Primitive resource = found.get();
+        var activity = builder.of(resource);
+        if (locks) readLock(activity, resource, node.node, history);
+
+        Role before = activity.role;
+        activity.role = Role.UNKNOWN;
+        var entries = HistoryOrder.sorted(context.migrationPolicy().relevant(history.entries()));
+        Set<HistoryEntry> rescheduled = new HashSet<>();
+        var replay = new HistoryReplay(context, resource, node, rescheduled);
+        for (HistoryEntry entry : entries) replay.read(entry);
+
+        if (ArrivalCheck.isDue(entries)) activity.uncheckedOn = Optional.of(node.node);
+        entries = ArrivalCheck.withoutResults(entries);
+        var recorded = OperationHistory.of(resource, node.node, history, entries, rescheduled);
+        node.histories.add(recorded);
+        if (node.online) noteRecurring(recorded);
+        failureHandling.handle(
+                resource,
+                node,
+                context.migrationPolicy().apply(resource, node, replay.strategy()),
+                replay.lastFailureAt());
+        activity.limitNextRole();
+        if (before.above(activity.role)) activity.role = before;
+        return leftBehind;
+    }
+
+    private void readLock(
+            ActivityBuilder activity, Primitive resource, Node node, ResourceHistory history) {
+        long since = LenientParser.integer(history.attribute("shutdown-lock", "0")).orElse(0);
+        if (since == 0) return;
+        long limit = builder.inventoryBuilder.options().shutdownLockLimit().roundedSeconds();
+        if (limit > 0 && builder.inventoryBuilder.now().getEpochSecond() > since + limit) {
+            builder.findings.add(new RecoveryNeed.HistoryObsolete(resource, node));
+        } else {
+            activity.lock = Optional.of(new Lock(node, since));
+        }
+    }
+
+    /// Recurring operations since the last start are still active there.
+    private void noteRecurring(OperationHistory history) {
+        for (HistoryEntry entry : history.sinceStart()) {
+            if (!entry.interval().isRecurring() || entry.status() == ExecutionStatus.PENDING.code())
+                continue;
+            builder.findings.add(
+                    new RecoveryNeed.RecurringActive(
+                            history.resource(), history.node(), entry.task(), entry.interval()));
+        }
+    }
+}

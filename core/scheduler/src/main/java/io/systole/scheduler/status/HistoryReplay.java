@@ -1,0 +1,374 @@
+package io.systole.scheduler.status;
+
+import io.systole.cib.status.HistoryEntry;
+import io.systole.model.ExecutionStatus;
+import io.systole.model.ExitCode;
+import io.systole.model.Role;
+import io.systole.model.Score;
+import io.systole.model.Task;
+import io.systole.scheduler.inventory.OnFail;
+import io.systole.scheduler.inventory.OperationOptions;
+import io.systole.scheduler.inventory.Primitive;
+import io.systole.scheduler.migrationhistory.ArrivalCheck;
+import io.systole.scheduler.migrationhistory.StatusIndex;
+import io.systole.scheduler.situation.Activity.Pending;
+import io.systole.scheduler.situation.ScoreChange;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/// Replays the operations of one resource on one node to find its current role and the failures that still count.
+final class HistoryReplay {
+    private final SituationBuilder builder;
+    private final RecoveryRequests requests;
+    private final FailureExpiry expiry;
+    private final Primitive resource;
+    private final ActivityBuilder activity;
+    private final NodeConditionBuilder node;
+    private final StatusIndex status;
+    private final MigrationPolicy migrationPolicy;
+    private final Set<HistoryEntry> rescheduled;
+    private OnFail strategy = OnFail.IGNORE;
+    private @Nullable HistoryEntry lastFailure;
+
+    HistoryReplay(
+            HistoryContext context,
+            Primitive resource,
+            NodeConditionBuilder node,
+            Set<HistoryEntry> rescheduled) {
+        this.builder = context.builder();
+        this.requests = context.requests();
+        this.expiry = context.expiry();
+        this.resource = resource;
+        this.activity = builder.of(resource);
+        this.node = node;
+        this.status = context.status();
+        this.migrationPolicy = context.migrationPolicy();
+        this.rescheduled = rescheduled;
+    }
+
+    /// The most severe consequence of the failures that still count.
+    OnFail strategy() {
+        return strategy;
+    }
+
+    /// When the last failure happened, in epoch seconds, or −1.
+    long lastFailureAt() {
+        return lastFailure == null ? -1 : lastFailure.lastChange();
+    }
+
+    void read(HistoryEntry entry) {
+        if (!isUsable(entry)) return;
+        boolean expired = expiry.hasExpired(resource, node, entry);
+        if (migrationPolicy.isEvaluatedByPolicy(resource, node.node, entry)) {
+            noteWithoutEvaluation(entry);
+            return;
+        }
+        if (isUnanswered(entry)) {
+            rescheduled.add(entry);
+            return;
+        }
+        if (ArrivalCheck.isResult(entry) && isOnlyReported(entry)) {
+            if (!expired) noteWithoutEvaluation(entry);
+            return;
+        }
+        boolean masked = OperationResult.isMaskedProbe(entry) && !resource.isBundled();
+        var result = OperationResult.of(entry, expired, activity.managed, masked);
+        note(entry, result, expired);
+        if (expired && isForgotten(entry, result, masked)) return;
+        if (masked) {
+            update(entry, entry.expectedExitCode(), true);
+            builder.list(resource, node, entry, true);
+            builder.banOwner(resource, node.node, "not installed there");
+            return;
+        }
+        evaluate(entry, result);
+    }
+
+    /// Whether a monitor has no result because the executor on its node ended. The resource need not have failed, so under
+    /// `continuity` it is monitored again instead of being restarted.
+    private boolean isUnanswered(HistoryEntry entry) {
+        return switch (builder.inventoryBuilder.policy()) {
+            case PACEMAKER -> false;
+            case CONTINUITY ->
+                    entry.status() == ExecutionStatus.NOT_CONNECTED.code()
+                            && entry.task().equals(Task.MONITOR)
+                            && entry.interval().isRecurring()
+                            && node.isClean()
+                            && !node.node.isPacemakerRemote();
+        };
+    }
+
+    /// The result of the migration doesn't show where the resource runs; probes do. What failed there before it left or
+    /// came back no longer counts.
+    private void noteWithoutEvaluation(HistoryEntry entry) {
+        boolean left = entry.task().equals(Task.MIGRATE_TO) && entry.exitCode() == ExitCode.OK;
+        if (left || entry.task().equals(Task.MIGRATE_FROM)) forgetFailure();
+        boolean failed =
+                entry.status() != ExecutionStatus.PENDING.code() && entry.exitCode() != ExitCode.OK;
+        if (failed) builder.list(resource, node, entry, false);
+    }
+
+    /// Whether an additional check after migration found the resource running but failed, and failures are only
+    /// reported.
+    private boolean isOnlyReported(HistoryEntry entry) {
+        if (entry.status() == ExecutionStatus.PENDING.code()) return true;
+        return entry.exitCode() != ExitCode.NOT_RUNNING
+                && ArrivalCheck.answerOf(resource) == ArrivalCheck.Answer.ALERT;
+    }
+
+    private static boolean isUsable(HistoryEntry entry) {
+        if (entry.id().isEmpty()) return false;
+        boolean relevant =
+                switch (entry.task()) {
+                    case Task.MONITOR,
+                            Task.START,
+                            Task.STOP,
+                            Task.PROMOTE,
+                            Task.DEMOTE,
+                            Task.MIGRATE_TO,
+                            Task.MIGRATE_FROM,
+                            Task.ASYNC_MONITOR ->
+                            true;
+                    default -> false;
+                };
+        if (!relevant || entry.status() == ExecutionStatus.CANCELLED.code()) return false;
+        return ExecutionStatus.of(entry.status()).isPresent()
+                && entry.exitCode() >= 0
+                && entry.exitCode() <= 255;
+    }
+
+    /// Records what the result shows regardless of the operation's purpose.
+    private void note(HistoryEntry entry, OperationResult result, boolean expired) {
+        boolean leaving = node.shuttingDown && !node.online;
+        if (result.degraded() && !expired && !leaving) builder.list(resource, node, entry, false);
+        switch (result.observed()) {
+            case NOTHING -> {}
+            case PROMOTED -> activity.role = Role.PROMOTED;
+            case STOPPED -> {
+                activity.role = Role.STOPPED;
+                strategy = OnFail.IGNORE;
+                activity.requestedRole = Role.UNKNOWN;
+            }
+        }
+        if (result.denied() && !expired) blockIfUnrecoverable(entry);
+    }
+
+    private void blockIfUnrecoverable(HistoryEntry entry) {
+        if (entry.task().equals(Task.STOP) && !requests.fencing().isPossible(node.node))
+            activity.block();
+    }
+
+    /// Whether an entry with an expired failure can be ignored entirely.
+    private boolean isForgotten(HistoryEntry entry, OperationResult result, boolean masked) {
+        if (masked && entry.exitCode() != entry.expectedExitCode()) {
+            if (!activity.role.above(Role.STOPPED)) activity.role = Role.UNKNOWN;
+            return true;
+        }
+        if (result.exitCode() == entry.expectedExitCode()) return false;
+        if (!entry.interval().isRecurring()) return true;
+        if (!node.isClean()) return false;
+        rescheduled.add(entry);
+        return true;
+    }
+
+    private void evaluate(HistoryEntry entry, OperationResult result) {
+        switch (result.status()) {
+            case PENDING -> notePending(entry);
+            case DONE -> update(entry, result.exitCode(), false);
+            case NOT_INSTALLED -> {
+                var options = options(entry);
+                OnFail onFail = options.onFail(activity.managed);
+                Role after = options.roleAfter(onFail);
+                if (onFail == OnFail.IGNORE) strategy = OnFail.BAN;
+                builder.banOwner(resource, node.node, "not installed there");
+                fail(entry, result, onFail, after);
+            }
+            case NOT_CONNECTED -> {
+                failConnection();
+                handleFailure(entry, result);
+            }
+            case CANCELLED,
+                    TIMED_OUT,
+                    UNSUPPORTED,
+                    ERROR,
+                    HARD_ERROR,
+                    FATAL_ERROR,
+                    INVALID,
+                    NO_FENCE_DEVICE,
+                    NO_SECRETS ->
+                    handleFailure(entry, result);
+        }
+    }
+
+    private void failConnection() {
+        if (!node.node.isPacemakerRemote()) return;
+        node.node
+                .connection()
+                .map(builder::of)
+                .filter(it -> it.managed)
+                .ifPresent(ActivityBuilder::failToStop);
+    }
+
+    private OperationOptions options(HistoryEntry entry) {
+        return OperationOptions.of(
+                builder.inventoryBuilder,
+                resource,
+                entry.task(),
+                entry.interval(),
+                Optional.of(node.node));
+    }
+
+    private void handleFailure(HistoryEntry entry, OperationResult result) {
+        var options = options(entry);
+        OnFail onFail = options.onFail(activity.managed);
+        boolean ignored =
+                onFail == OnFail.IGNORE
+                        || (onFail == OnFail.RESTART_CONTAINER && entry.task().equals(Task.STOP));
+        if (ignored) {
+            update(entry, entry.expectedExitCode(), false);
+            activity.failureIgnored = true;
+            builder.list(resource, node, entry, false);
+            if (onFail == OnFail.RESTART_CONTAINER && !strategy.isSeverer(OnFail.RESTART))
+                strategy = onFail;
+            return;
+        }
+        fail(entry, result, onFail, options.roleAfter(onFail));
+        if (result.status() == ExecutionStatus.HARD_ERROR) {
+            builder.banOwner(resource, node.node, "hard error");
+        } else if (result.status() == ExecutionStatus.FATAL_ERROR) {
+            builder.scoreChanges.add(
+                    new ScoreChange.AddEverywhere(
+                            resource.uniqueOwner(), Score.MINUS_INFINITY, "fatal error"));
+        }
+    }
+
+    private void notePending(HistoryEntry entry) {
+        if (lastFailure != null
+                && isSameOperation(lastFailure, entry)
+                && isNoOlder(lastFailure, entry)) return;
+        switch (entry.task()) {
+            case Task.START -> {
+                activity.startPending = true;
+                activity.role = activity.activeRole();
+            }
+            case Task.PROMOTE -> activity.role = Role.PROMOTED;
+            case Task.MIGRATE_TO -> {
+                if (node.unclean && !node.isBeingEvacuated()) {
+                    entry.attribute("migrate_target")
+                            .flatMap(builder.inventoryBuilder::node)
+                            .ifPresent(target -> requests.stop(resource, builder.of(target)));
+                }
+            }
+            default -> {}
+        }
+        if (activity.pending.isEmpty() && !entry.isProbe()) {
+            activity.pending = Optional.of(new Pending(entry.task(), node.node));
+        }
+    }
+
+    /// A missing time counts as the oldest possible one.
+    private static boolean isNoOlder(HistoryEntry failure, HistoryEntry pending) {
+        return Math.max(failure.lastChange(), 0) >= Math.max(pending.lastChange(), 0);
+    }
+
+    private static boolean isSameOperation(HistoryEntry failure, HistoryEntry pending) {
+        return pending.attribute("interval").isPresent()
+                && failure.task().equals(pending.task())
+                && failure.interval().equals(pending.interval());
+    }
+
+    /// Updates the resource's state after an operation with this exit code.
+    private void update(HistoryEntry entry, int exitCode, boolean masked) {
+        if (exitCode == ExitCode.NOT_INSTALLED || masked) {
+            activity.role = Role.STOPPED;
+        } else if (exitCode == ExitCode.NOT_RUNNING) {
+            forgetFailure();
+        } else {
+            updateByTask(entry);
+        }
+    }
+
+    private void updateByTask(HistoryEntry entry) {
+        switch (entry.task()) {
+            case Task.MONITOR -> {
+                raiseToActive();
+                boolean repeated = lastFailure != null && lastFailure.key().equals(entry.key());
+                if (repeated || migrationPolicy.isSuccessfulProbe(entry)) forgetFailure();
+            }
+            case Task.START, Task.MIGRATE_FROM -> {
+                activity.role = Role.STARTED;
+                forgetFailure();
+            }
+            case Task.STOP -> {
+                activity.role = Role.STOPPED;
+                forgetFailure();
+            }
+            case Task.PROMOTE -> {
+                activity.role = Role.PROMOTED;
+                forgetFailure();
+            }
+            case Task.DEMOTE -> {
+                activity.role = Role.UNPROMOTED;
+                if (strategy == OnFail.DEMOTE) forgetFailure();
+            }
+            case Task.MIGRATE_TO -> migrations().readSuccessfulDeparture(entry);
+            default -> raiseToActive();
+        }
+    }
+
+    private MigrationReader migrations() {
+        return new MigrationReader(builder, status, resource, node);
+    }
+
+    private void raiseToActive() {
+        if (activity.role.below(Role.STARTED)) activity.role = activity.activeRole();
+    }
+
+    /// A success cancels less severe failures before it.
+    private void forgetFailure() {
+        boolean forgiven =
+                switch (strategy) {
+                    case STOP, BAN, STANDBY, FENCE -> false;
+                    case RESET_REMOTE -> resource.options().reconnectInterval().isEmpty();
+                    case IGNORE, DEMOTE, RESTART, RESTART_CONTAINER, BLOCK -> true;
+                };
+        if (!forgiven) return;
+        strategy = OnFail.IGNORE;
+        activity.requestedRole = Role.UNKNOWN;
+    }
+
+    private void fail(HistoryEntry entry, OperationResult result, OnFail onFail, Role after) {
+        lastFailure = entry;
+        boolean notInstalled = result.exitCode() == ExitCode.NOT_INSTALLED;
+        if (!notInstalled || builder.inventoryBuilder.options().symmetric())
+            builder.list(resource, node, entry, false);
+        strategy = strategy.orSeverer(onFail);
+        switch (entry.task()) {
+            case Task.STOP -> builder.ban(resource, node.node, "failed stop");
+            case Task.MIGRATE_TO -> migrations().readFailedDeparture(entry);
+            case Task.MIGRATE_FROM -> migrations().readFailedArrival(entry);
+            case Task.PROMOTE -> activity.role = Role.PROMOTED;
+            case Task.DEMOTE -> {
+                if (onFail == OnFail.BLOCK) {
+                    activity.role = Role.PROMOTED;
+                    activity.requestedRole = Role.STOPPED;
+                } else {
+                    activity.role =
+                            result.exitCode() == ExitCode.NOT_RUNNING
+                                    ? Role.STOPPED
+                                    : Role.UNPROMOTED;
+                }
+            }
+            default -> {}
+        }
+        if (entry.isProbe() && notInstalled) activity.role = Role.STOPPED;
+        else raiseToActive();
+        if (after != Role.STARTED && activity.requestedRole.below(after))
+            activity.requestedRole = after;
+        if (after == Role.STOPPED) {
+            builder.scoreChanges.add(
+                    new ScoreChange.BanFromAll(resource.uniqueOwner(), "on-fail=stop"));
+        }
+    }
+}

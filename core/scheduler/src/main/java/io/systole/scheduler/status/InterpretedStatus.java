@@ -1,0 +1,229 @@
+package io.systole.scheduler.status;
+
+import io.systole.cib.rule.RuleContext.Changes;
+import io.systole.cib.status.TicketState;
+import io.systole.scheduler.inventory.Inventory;
+import io.systole.scheduler.inventory.InventoryBuilder;
+import io.systole.scheduler.inventory.Node;
+import io.systole.scheduler.inventory.Primitive;
+import io.systole.scheduler.inventory.Resource;
+import io.systole.scheduler.migrationhistory.MigrationEndpoints;
+import io.systole.scheduler.migrationhistory.StatusIndex;
+import io.systole.scheduler.situation.Activity;
+import io.systole.scheduler.situation.DeferredFailureCheck;
+import io.systole.scheduler.situation.FailedOperation;
+import io.systole.scheduler.situation.NodeCondition;
+import io.systole.scheduler.situation.OperationDigests;
+import io.systole.scheduler.situation.OperationHistory;
+import io.systole.scheduler.situation.RecoveryNeed;
+import io.systole.scheduler.situation.ScoreChange;
+import io.systole.scheduler.situation.Situation;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// The situation that the status section of a document describes.
+public final class InterpretedStatus implements Situation {
+    private final Inventory inventory;
+    private final InventoryBuilder inventoryBuilder;
+    private final SituationBuilder builder;
+    private final FailureCounts counts;
+    private final OperationDigests digests;
+    private final HistoryIdentity identity;
+    private final List<NodeCondition> conditions;
+    private final List<Activity> activities;
+    private final List<OperationHistory> histories;
+    private final Map<String, TicketState> tickets;
+    private final Map<Resource, Integer> positions;
+    private final Map<String, List<Primitive>> knownAs = new HashMap<>();
+
+    private InterpretedStatus(
+            SituationBuilder builder,
+            FailureCounts counts,
+            OperationDigests digests,
+            HistoryIdentity identity) {
+        this.builder = builder;
+        this.inventoryBuilder = builder.inventoryBuilder;
+        this.counts = counts;
+        this.digests = digests;
+        this.identity = identity;
+        this.inventory = inventoryBuilder.freeze();
+        this.conditions = conditions();
+        this.activities =
+                inventory.all().stream()
+                        .map(resource -> builder.of(resource).freeze(builder::of))
+                        .toList();
+        this.histories =
+                inventory.nodes().stream()
+                        .flatMap(node -> builder.of(node).histories.stream())
+                        .toList();
+        var states = new LinkedHashMap<String, TicketState>();
+        for (TicketState ticket : inventoryBuilder.cib().status().tickets())
+            states.put(ticket.id(), ticket);
+        this.tickets = Collections.unmodifiableMap(states);
+        this.positions = positions(inventory);
+    }
+
+    public static Situation read(InventoryBuilder inventoryBuilder) {
+        var builder = new SituationBuilder(inventoryBuilder);
+        var status = new StatusIndex(inventoryBuilder.cib().status());
+        var counts = new FailureCounts(builder, status);
+        var digests = new OperationDigests(inventoryBuilder);
+        var identity =
+                new HistoryIdentity(
+                        builder, MigrationEndpoints.under(inventoryBuilder.policy(), status));
+        new StatusReading(builder, status, counts, digests, identity).read();
+        return new InterpretedStatus(builder, counts, digests, identity);
+    }
+
+    private List<NodeCondition> conditions() {
+        return inventory.nodes().stream()
+                .sorted(Comparator.comparingInt(Node::index))
+                .map(node -> builder.of(node).freeze())
+                .toList();
+    }
+
+    @Override
+    public Inventory inventory() {
+        return inventory;
+    }
+
+    @Override
+    public boolean quorate() {
+        return inventoryBuilder.cib().hasQuorum();
+    }
+
+    @Override
+    public Optional<Node> coordinator() {
+        return inventoryBuilder.coordinator();
+    }
+
+    @Override
+    public NodeCondition of(Node node) {
+        return conditions.get(node.index());
+    }
+
+    @Override
+    public boolean isShutdownRequested(Node node) {
+        return Membership.isShutdown(node.attribute("shutdown"));
+    }
+
+    @Override
+    public Activity of(Resource resource) {
+        return activities.get(resource.index());
+    }
+
+    @Override
+    public Optional<Node> currentNode(Resource resource) {
+        return builder.currentNode(resource);
+    }
+
+    @Override
+    public Optional<Node> currentNodeIgnoringMigration(Resource resource) {
+        return builder.currentNodeIgnoringMigration(resource);
+    }
+
+    @Override
+    public List<Primitive> runningOn(Node node) {
+        return Collections.unmodifiableList(builder.of(node).running);
+    }
+
+    @Override
+    public boolean hasFailCounts(Node node) {
+        return counts.existOn(node);
+    }
+
+    @Override
+    public int failCount(Primitive resource, Node node) {
+        return counts.withLaunched(resource, node).failures();
+    }
+
+    @Override
+    public int ownFailCount(Primitive resource, Node node) {
+        return counts.effective(resource, node, Optional.empty()).failures();
+    }
+
+    @Override
+    public boolean canFence(Node node) {
+        return new FencingDemands(builder).isPossible(node);
+    }
+
+    @Override
+    public List<RecoveryNeed> findings() {
+        return Collections.unmodifiableList(builder.findings);
+    }
+
+    @Override
+    public List<ScoreChange> scoreChanges() {
+        return Collections.unmodifiableList(builder.scoreChanges);
+    }
+
+    @Override
+    public List<OperationHistory> histories() {
+        return histories;
+    }
+
+    @Override
+    public List<Primitive> knownAs(String historyId) {
+        return knownAs.computeIfAbsent(
+                historyId,
+                id -> {
+                    var all = identity.all(id);
+                    all.sort(Comparator.comparing(positions::get));
+                    return Collections.unmodifiableList(all);
+                });
+    }
+
+    private static Map<Resource, Integer> positions(Inventory inventory) {
+        var positions = new HashMap<Resource, Integer>();
+        for (Resource resource : inventory.topLevel()) {
+            resource.forEachDownwards(it -> positions.put(it, positions.size()));
+        }
+        return positions;
+    }
+
+    @Override
+    public List<FailedOperation> failedOperations() {
+        return Collections.unmodifiableList(builder.failedOperations);
+    }
+
+    @Override
+    public List<DeferredFailureCheck> deferredChecks() {
+        return Collections.unmodifiableList(builder.deferredChecks);
+    }
+
+    @Override
+    public OperationDigests digests() {
+        return digests;
+    }
+
+    @Override
+    public Map<String, TicketState> tickets() {
+        return tickets;
+    }
+
+    @Override
+    public Changes changes() {
+        return inventoryBuilder.changes();
+    }
+
+    @Override
+    public Changes ruleChanges() {
+        return inventoryBuilder.ruleChanges();
+    }
+
+    @Override
+    public Optional<Instant> recheckBy() {
+        return inventoryBuilder.nextChange();
+    }
+
+    @Override
+    public Optional<Instant> nextRetry() {
+        return inventoryBuilder.nextRetry();
+    }
+}

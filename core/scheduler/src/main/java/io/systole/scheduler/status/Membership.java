@@ -1,0 +1,155 @@
+package io.systole.scheduler.status;
+
+import io.systole.cib.status.NodeState;
+import io.systole.model.LenientParser;
+import io.systole.scheduler.inventory.ClusterOptions;
+import io.systole.scheduler.situation.NodeCondition;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/// What the state of a cluster node says about its membership.
+///
+/// @param member   since when it has been a member (epoch seconds); 0: it isn't one, −1: it has never been seen
+/// @param online   positive if its controller is in the process group
+/// @param join     how far it has joined, as written
+/// @param expected its expected state, as written
+record Membership(
+        long member,
+        long online,
+        String join,
+        String expected,
+        boolean shuttingDown,
+        boolean terminate,
+        long now) {
+
+    /// @param pending   still joining, so nothing may run there yet
+    /// @param fencing   why it must be fenced, if it must
+    /// @param expectedUp it was a member and did not leave cleanly
+    /// @param recheckAt when the result changes without a new document (epoch seconds)
+    record Assessment(
+            boolean online,
+            boolean pending,
+            Optional<NodeCondition.FencingDemand> fencing,
+            boolean expectedUp,
+            OptionalLong recheckAt) {}
+
+    static Membership of(
+            NodeState state, Optional<String> shutdown, Optional<String> terminate, long now) {
+        return new Membership(
+                member(state, now),
+                online(state),
+                state.attribute("join", ""),
+                state.attribute("expected", ""),
+                isShutdown(shutdown),
+                isTerminated(terminate),
+                now);
+    }
+
+    static boolean isShutdown(Optional<String> attribute) {
+        return attribute.filter(value -> !value.equals("0")).isPresent();
+    }
+
+    private static boolean isTerminated(Optional<String> attribute) {
+        if (attribute.isEmpty()) return false;
+        return LenientParser.bool(attribute.get())
+                .orElseGet(() -> LenientParser.integer(attribute.get()).orElse(0) > 0);
+    }
+
+    private static long member(NodeState state, long now) {
+        var text = state.attribute("in_ccm");
+        if (text.isEmpty()) return -1;
+        return LenientParser.bool(text.get())
+                .map(is -> is ? now : 0L)
+                .orElseGet(() -> Math.max(LenientParser.integer(text.get()).orElse(-1), -1));
+    }
+
+    private static long online(NodeState state) {
+        String text = state.attribute("crmd", "offline");
+        if (text.equalsIgnoreCase("online")) return 1;
+        return Math.max(LenientParser.integer(text).orElse(0), 0);
+    }
+
+    Assessment judge(ClusterOptions options) {
+        return options.fencingEnabled() ? judgeWithFencing(options) : judgeWithoutFencing();
+    }
+
+    private boolean isExpectedUp() {
+        return !shuttingDown && expected.equalsIgnoreCase("member");
+    }
+
+    private Assessment judgeWithoutFencing() {
+        if (member <= 0) return clean(false);
+        if (online > 0) return clean(join.equalsIgnoreCase("member"));
+        if (!isExpectedUp()) return clean(false);
+        return new Assessment(
+                false,
+                false,
+                demand("peer is unexpectedly down", false),
+                true,
+                OptionalLong.empty());
+    }
+
+    /// The first condition that holds decides.
+    private Assessment judgeWithFencing(ClusterOptions options) {
+        if (shuttingDown) return clean(online > 0);
+        if (member < 0) {
+            return new Assessment(
+                    false,
+                    false,
+                    demand("peer has not been seen by the cluster", false),
+                    isExpectedUp(),
+                    OptionalLong.empty());
+        }
+        if (join.equals("banned")) return fence("peer failed Pacemaker membership criteria");
+        if (terminate) {
+            boolean gone = member <= 0 && online <= 0 && join.equals("down");
+            return gone ? clean(false) : fence("fencing was requested");
+        }
+        if (expected.isEmpty() || expected.equals("down")) return judgeUnexpected(options);
+        if (member <= 0) {
+            return new Assessment(
+                    false,
+                    false,
+                    demand("peer is no longer part of the cluster", true),
+                    isExpectedUp(),
+                    OptionalLong.empty());
+        }
+        if (online <= 0) return fence("peer process is no longer available");
+        return switch (join) {
+            case "member" -> clean(true);
+            case "pending", "down" -> pending(OptionalLong.empty());
+            default -> fence("peer was in an unknown state");
+        };
+    }
+
+    /// It isn't expected to be a member: it is joining, or gone for good.
+    private Assessment judgeUnexpected(ClusterOptions options) {
+        long timeout = options.nodePendingTimeout().roundedSeconds();
+        var recheckAt = OptionalLong.empty();
+        if (timeout > 0 && member > 0 && online <= 0) {
+            if (now >= member + timeout)
+                return fence("peer pending timed out on joining the process group");
+            recheckAt = OptionalLong.of(member + timeout);
+        }
+        return member > 0 || online > 0 ? pending(recheckAt) : clean(false);
+    }
+
+    private Assessment clean(boolean isOnline) {
+        return new Assessment(
+                isOnline, false, Optional.empty(), isExpectedUp(), OptionalLong.empty());
+    }
+
+    private Assessment pending(OptionalLong recheckAt) {
+        return new Assessment(member > 0, true, Optional.empty(), isExpectedUp(), recheckAt);
+    }
+
+    private Assessment fence(String reason) {
+        return new Assessment(
+                member > 0, false, demand(reason, false), isExpectedUp(), OptionalLong.empty());
+    }
+
+    private static Optional<NodeCondition.FencingDemand> demand(
+            String reason, boolean considerPriorityDelay) {
+        return Optional.of(new NodeCondition.FencingDemand(reason, considerPriorityDelay));
+    }
+}

@@ -1,0 +1,68 @@
+package io.systole.scheduler.status;
+
+import io.systole.model.Score;
+import io.systole.scheduler.inventory.Node;
+import io.systole.scheduler.inventory.Primitive;
+import io.systole.scheduler.situation.NodeCondition;
+import io.systole.scheduler.situation.NodeCondition.FencingDemand;
+import io.systole.scheduler.situation.OperationHistory;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/// The condition of a node while the status is being read.
+final class NodeConditionBuilder {
+    final Node node;
+    final List<Primitive> running = new ArrayList<>();
+    final List<OperationHistory> histories = new ArrayList<>();
+    boolean online;
+    boolean unclean;
+    boolean pending;
+    boolean standby;
+    boolean standbyOnFail;
+    boolean maintenance;
+    boolean shuttingDown;
+    boolean expectedUp;
+    boolean seen;
+    boolean fenced;
+    boolean needsReset;
+    boolean recordedMaintenance;
+    boolean probesAllowed = true;
+    boolean historyRead;
+    Score recordScore;
+    int priority;
+    Optional<FencingDemand> fencing = Optional.empty();
+
+    NodeConditionBuilder(Node node) {
+        this.node = node;
+        this.recordScore = node.configuredScore();
+    }
+
+    boolean isClean() {
+        return online && !unclean;
+    }
+
+    boolean isBeingEvacuated() {
+        return online && fencing.flatMap(FencingDemand::evacuateUntil).isPresent();
+    }
+
+    NodeCondition freeze() {
+        return new NodeCondition(
+                online,
+                unclean,
+                pending,
+                standby,
+                standbyOnFail,
+                maintenance,
+                shuttingDown,
+                expectedUp,
+                seen,
+                fenced,
+                needsReset,
+                recordedMaintenance,
+                probesAllowed,
+                node.isInsideBundle() ? Score.MINUS_INFINITY : recordScore,
+                priority,
+                fencing);
+    }
+}

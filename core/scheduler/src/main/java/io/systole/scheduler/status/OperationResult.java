@@ -1,0 +1,117 @@
+package io.systole.scheduler.status;
+
+import io.systole.cib.status.HistoryEntry;
+import io.systole.model.ExecutionStatus;
+import io.systole.model.ExitCode;
+
+/// The meaning of an entry: its exit code compared with the expected one.
+///
+/// @param observed what the exit code shows about the resource, whatever the operation was
+/// @param degraded it works, but may fail soon
+/// @param denied   the agent can't run the operation on this node at all
+record OperationResult(
+        ExecutionStatus status,
+        int exitCode,
+        ObservedState observed,
+        boolean degraded,
+        boolean denied) {
+    enum ObservedState {
+        NOTHING,
+        STOPPED,
+        PROMOTED
+    }
+
+    /// @param expired whether a failure no longer counts
+    /// @param managed whether the cluster may act on the resource
+    static OperationResult of(
+            HistoryEntry entry, boolean expired, boolean managed, boolean masked) {
+        var status =
+                masked ? ExecutionStatus.DONE : ExecutionStatus.of(entry.status()).orElseThrow();
+        int exitCode = masked ? ExitCode.NOT_RUNNING : withoutDegradation(entry.exitCode());
+        var result =
+                new OperationResult(
+                        status, exitCode, ObservedState.NOTHING, isDegraded(entry), false);
+        return switch (status) {
+            case NO_FENCE_DEVICE, NO_SECRETS -> result.as(ExecutionStatus.HARD_ERROR);
+            case DONE, ERROR -> result.evaluated(entry, expired, managed);
+            case PENDING,
+                    CANCELLED,
+                    TIMED_OUT,
+                    UNSUPPORTED,
+                    HARD_ERROR,
+                    FATAL_ERROR,
+                    NOT_INSTALLED,
+                    NOT_CONNECTED,
+                    INVALID ->
+                    result;
+        };
+    }
+
+    /// A probe that fails because the agent, or its configuration, doesn't exist on the node shows that the resource
+    /// doesn't run there.
+    static boolean isMaskedProbe(HistoryEntry entry) {
+        return entry.isProbe()
+                && (entry.exitCode() == ExitCode.NOT_INSTALLED
+                        || entry.exitCode() == ExitCode.INVALID_PARAMETER
+                        || entry.status() == ExecutionStatus.NOT_INSTALLED.code());
+    }
+
+    private static boolean isDegraded(HistoryEntry entry) {
+        return entry.exitCode() != withoutDegradation(entry.exitCode());
+    }
+
+    private static int withoutDegradation(int exitCode) {
+        return switch (exitCode) {
+            case ExitCode.DEGRADED -> ExitCode.OK;
+            case ExitCode.DEGRADED_PROMOTED -> ExitCode.PROMOTED;
+            default -> exitCode;
+        };
+    }
+
+    private OperationResult evaluated(HistoryEntry entry, boolean expired, boolean managed) {
+        int expected = entry.expectedExitCode();
+        boolean asExpected = exitCode == expected;
+        var result = as(asExpected ? ExecutionStatus.DONE : ExecutionStatus.ERROR);
+        return switch (exitCode) {
+            case ExitCode.OK ->
+                    entry.isProbe() && expected == ExitCode.NOT_RUNNING
+                            ? result.as(ExecutionStatus.DONE)
+                            : result;
+            case ExitCode.NOT_RUNNING ->
+                    entry.isProbe() || asExpected || !managed
+                            ? result.as(ExecutionStatus.DONE).showing(ObservedState.STOPPED)
+                            : result;
+            case ExitCode.PROMOTED -> {
+                if (entry.isProbe()) result = result.as(ExecutionStatus.DONE);
+                yield expired && !asExpected ? result : result.showing(ObservedState.PROMOTED);
+            }
+            case ExitCode.FAILED_PROMOTED -> {
+                result = result.as(ExecutionStatus.ERROR);
+                yield expired ? result : result.showing(ObservedState.PROMOTED);
+            }
+            case ExitCode.NOT_CONFIGURED -> result.as(ExecutionStatus.FATAL_ERROR);
+            case ExitCode.UNIMPLEMENTED ->
+                    entry.interval().isRecurring()
+                            ? result.as(ExecutionStatus.UNSUPPORTED)
+                            : result.refused();
+            case ExitCode.NOT_INSTALLED,
+                    ExitCode.INVALID_PARAMETER,
+                    ExitCode.INSUFFICIENT_PRIVILEGES ->
+                    result.refused();
+            // Unknown exit codes are errors, even if they were expected.
+            default -> result.as(ExecutionStatus.ERROR);
+        };
+    }
+
+    private OperationResult as(ExecutionStatus other) {
+        return new OperationResult(other, exitCode, observed, degraded, denied);
+    }
+
+    private OperationResult showing(ObservedState seen) {
+        return new OperationResult(status, exitCode, seen, degraded, denied);
+    }
+
+    private OperationResult refused() {
+        return new OperationResult(ExecutionStatus.HARD_ERROR, exitCode, observed, degraded, true);
+    }
+}

@@ -1,0 +1,33 @@
+package io.systole.scheduler.status;
+
+import io.systole.scheduler.inventory.Node;
+import io.systole.scheduler.inventory.Primitive;
+import io.systole.scheduler.situation.RecoveryNeed;
+
+/// Requests the stops and demotions that recovery needs.
+final class RecoveryRequests {
+    private final SituationBuilder builder;
+    private final FencingDemands fencing;
+
+    RecoveryRequests(SituationBuilder builder, FencingDemands fencing) {
+        this.builder = builder;
+        this.fencing = fencing;
+    }
+
+    FencingDemands fencing() {
+        return fencing;
+    }
+
+    /// If the node can no longer run the stop, it must be fenced.
+    void stop(Primitive resource, NodeConditionBuilder node) {
+        builder.findings.add(new RecoveryNeed.StopWanted(resource, node.node));
+        boolean unreachable = !node.online && (!node.node.isGuest() || node.needsReset);
+        if (unreachable && builder.of(resource).managed && !node.unclean) {
+            fencing.request(node.node, "stop is unrunnable");
+        }
+    }
+
+    void demote(Primitive resource, Node node) {
+        builder.findings.add(new RecoveryNeed.DemoteWanted(resource, node));
+    }
+}

@@ -1,0 +1,85 @@
+package io.systole.scheduler.status;
+
+import io.systole.cib.status.NodeState;
+import io.systole.model.LenientParser;
+import io.systole.model.Role;
+import io.systole.scheduler.inventory.Node;
+import io.systole.scheduler.inventory.Primitive;
+import java.util.Optional;
+
+/// Determines the condition of remote and guest nodes from the resources that connect to them.
+final class RemoteNodeConditions {
+    private final SituationBuilder builder;
+
+    RemoteNodeConditions(SituationBuilder builder) {
+        this.builder = builder;
+    }
+
+    void judge(NodeConditionBuilder node) {
+        if (node.node.connection().isEmpty()) {
+            node.online = false;
+            return;
+        }
+        var connection = builder.of(node.node.connection().get());
+        var launcher = node.node.launcher().map(builder::of);
+        if (connection.role == Role.STARTED) {
+            node.online = true;
+            if (connection.requestedRole == Role.STOPPED) node.shuttingDown = true;
+        }
+        if (launcher.filter(it -> it.failed).isPresent()) {
+            node.online = false;
+            node.needsReset = true;
+        } else if (connection.failed) {
+            node.online = false;
+        } else if (connection.role == Role.STOPPED
+                || launcher.filter(it -> it.role == Role.STOPPED).isPresent()) {
+            node.online = false;
+            node.needsReset = false;
+        } else if (launcher.isPresent() && isOnlyOnLostHost(connection)) {
+            node.online = false;
+            node.needsReset = true;
+        }
+    }
+
+    private boolean isOnlyOnLostHost(ActivityBuilder connection) {
+        if (connection.active.size() != 1) return false;
+        var host = builder.of(connection.active.getFirst());
+        return !host.online && host.unclean;
+    }
+
+    void readAttributes(NodeConditionBuilder node, NodeState state) {
+        node.recordedMaintenance =
+                LenientParser.atLeast(state.attribute("node_in_maintenance").orElse("0"), 0) != 0;
+        if (!node.needsReset) {
+            node.unclean = false;
+            node.seen = true;
+        }
+        builder.inventoryBuilder.addTransient(
+                node.node, state.transientAttributes(), state.transientUtilization());
+        if (Membership.isShutdown(node.node.attribute("shutdown"))) node.shuttingDown = true;
+        if (StatusReading.isTrue(node.node, "standby")) node.standby = true;
+        boolean unmanaged =
+                node.node.connection().filter(it -> !builder.of(it).managed).isPresent();
+        if (StatusReading.isTrue(node.node, "maintenance") || unmanaged) node.maintenance = true;
+
+        boolean noDiscovery =
+                node.node
+                        .attribute("resource-discovery-enabled")
+                        .filter(value -> !LenientParser.isTrue(value))
+                        .isPresent();
+        if (noDiscovery
+                && (node.node.isGuest() || builder.inventoryBuilder.options().fencingEnabled())) {
+            node.probesAllowed = false;
+        }
+    }
+
+    /// Call this after everything has been read. A node that shuts down stops its connection, too.
+    void settle(Node node) {
+        Optional<Primitive> connection = node.connection();
+        if (!node.isPacemakerRemote()) return;
+        var condition = builder.of(node);
+        if (condition.shuttingDown)
+            connection.ifPresent(it -> builder.of(it).requestedRole = Role.STOPPED);
+        if (!condition.historyRead) judge(condition);
+    }
+}

@@ -1,0 +1,36 @@
+package io.systole.scheduler.status;
+
+import io.systole.cib.status.ResourceHistory;
+import io.systole.model.Score;
+import io.systole.scheduler.inventory.Primitive;
+import io.systole.scheduler.situation.ScoreChange;
+
+/// Resources that were removed from the configuration, but have run on a node: they are stopped, or left alone if
+/// `stop-orphan-resources` is false.
+final class RemovedResources {
+    private final SituationBuilder builder;
+
+    RemovedResources(SituationBuilder builder) {
+        this.builder = builder;
+    }
+
+    Primitive add(ResourceHistory history) {
+        var resource = builder.inventoryBuilder.addRemoved(history);
+        var activity = builder.of(resource);
+        activity.removedWithLauncher = history.attribute("container").isPresent();
+        resource.remoteNode()
+                .map(builder::of)
+                .ifPresent(node -> {
+                    var options = builder.inventoryBuilder.options();
+                    if (options.fencingEnabled()) node.unclean = options.startupFencing();
+                    node.shuttingDown = true;
+                });
+        if (builder.inventoryBuilder.options().stopRemoved()) {
+            builder.scoreChanges.add(
+                    new ScoreChange.AddEverywhere(resource, Score.MINUS_INFINITY, "removed"));
+        } else {
+            activity.managed = false;
+        }
+        return resource;
+    }
+}

@@ -1,0 +1,94 @@
+package io.systole.scheduler.status;
+
+import io.systole.cib.status.HistoryEntry;
+import io.systole.model.Policy;
+import io.systole.model.Score;
+import io.systole.scheduler.inventory.InventoryBuilder;
+import io.systole.scheduler.inventory.Node;
+import io.systole.scheduler.inventory.Primitive;
+import io.systole.scheduler.inventory.Resource;
+import io.systole.scheduler.situation.Activity.PartialMigration;
+import io.systole.scheduler.situation.DeferredFailureCheck;
+import io.systole.scheduler.situation.FailedOperation;
+import io.systole.scheduler.situation.RecoveryNeed;
+import io.systole.scheduler.situation.ScoreChange;
+import io.systole.scheduler.situation.Situation;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/// The shared state of all classes that read the status: a builder for each node and resource, and lists of what was
+/// found.
+final class SituationBuilder {
+    final InventoryBuilder inventoryBuilder;
+    final List<RecoveryNeed> findings = new ArrayList<>();
+    final List<ScoreChange> scoreChanges = new ArrayList<>();
+    final List<FailedOperation> failedOperations = new ArrayList<>();
+    final List<DeferredFailureCheck> deferredChecks = new ArrayList<>();
+    private final Set<FailureName> listedFailures = new HashSet<>();
+    private final List<@Nullable NodeConditionBuilder> nodes = new ArrayList<>();
+    private final List<@Nullable ActivityBuilder> resources = new ArrayList<>();
+
+    private record FailureName(String key, Node node) {}
+
+    SituationBuilder(InventoryBuilder inventoryBuilder) {
+        this.inventoryBuilder = inventoryBuilder;
+    }
+
+    NodeConditionBuilder of(Node node) {
+        while (nodes.size() <= node.index()) nodes.add(null);
+        var builder = nodes.get(node.index());
+        if (builder == null) {
+            builder = new NodeConditionBuilder(node);
+            nodes.set(node.index(), builder);
+        }
+        return builder;
+    }
+
+    ActivityBuilder of(Resource resource) {
+        while (resources.size() <= resource.index()) resources.add(null);
+        var builder = resources.get(resource.index());
+        if (builder == null) {
+            builder = new ActivityBuilder(resource);
+            if (inventoryBuilder.policy() == Policy.CONTINUITY) builder.followUnmanagedParent();
+            resources.set(resource.index(), builder);
+        }
+        return builder;
+    }
+
+    /// Bans this resource and all its descendants.
+    void ban(Resource resource, Node node, String reason) {
+        scoreChanges.add(new ScoreChange.Add(resource, node, Score.MINUS_INFINITY, reason));
+    }
+
+    /// Bans the resource, or the whole clone if its instances are anonymous.
+    void banOwner(Resource resource, Node node, String reason) {
+        ban(resource.uniqueOwner(), node, reason);
+    }
+
+    /// Lists a failure once per operation and node. Failures on offline nodes are ignored.
+    void list(Primitive resource, NodeConditionBuilder node, HistoryEntry entry, boolean masked) {
+        if (!node.online || !listedFailures.add(new FailureName(entry.key(), node.node))) return;
+        failedOperations.add(new FailedOperation(resource, node.node, entry, masked));
+    }
+
+    /// See {@link Situation#currentNode(Resource)}.
+    Optional<Node> currentNode(Resource resource) {
+        var builder = of(resource);
+        var source = builder.partialMigration.map(PartialMigration::source);
+        if (source.isPresent() && builder.active.contains(source.get())) return source;
+        return currentNodeIgnoringMigration(resource);
+    }
+
+    /// Ignores a half-finished migration.
+    Optional<Node> currentNodeIgnoringMigration(Resource resource) {
+        var builder = of(resource);
+        if (!resource.options().requires().needsFencing()) {
+            for (Node node : builder.active) if (of(node).isClean()) return Optional.of(node);
+        }
+        return builder.active.isEmpty() ? Optional.empty() : Optional.of(builder.active.getFirst());
+    }
+}

@@ -1,0 +1,187 @@
+package io.systole.scheduler.status;
+
+import io.systole.cib.status.NodeState;
+import io.systole.cib.status.ResourceHistory;
+import io.systole.model.LenientParser;
+import io.systole.model.Role;
+import io.systole.model.Score;
+import io.systole.scheduler.inventory.ClusterOptions.NoQuorum;
+import io.systole.scheduler.inventory.InventoryBuilder;
+import io.systole.scheduler.inventory.Node;
+import io.systole.scheduler.inventory.Primitive;
+import io.systole.scheduler.migrationhistory.StatusIndex;
+import io.systole.scheduler.situation.OperationDigests;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Optional;
+
+/// Reads the status in this order: the states of cluster nodes; the histories of all nodes, those of remote and guest
+/// nodes as soon as their hosts' histories show that they are up; finally what was deferred.
+final class StatusReading {
+    private final InventoryBuilder inventoryBuilder;
+    private final SituationBuilder builder;
+    private final FencingDemands fencing;
+    private final RemoteNodeConditions remoteNodes;
+    private final HistoryIdentity identity;
+    private final HistoryReader histories;
+    private final MigrationPolicy migrationPolicy;
+    private final DisconnectedGuests guests;
+    private final RecoveryRequests requests;
+    private final Deque<Primitive> containersToStop = new ArrayDeque<>();
+
+    StatusReading(
+            SituationBuilder builder,
+            StatusIndex status,
+            FailureCounts counts,
+            OperationDigests digests,
+            HistoryIdentity identity) {
+        this.builder = builder;
+        this.inventoryBuilder = builder.inventoryBuilder;
+        this.fencing = new FencingDemands(builder);
+        this.remoteNodes = new RemoteNodeConditions(builder);
+        this.identity = identity;
+        this.requests = new RecoveryRequests(builder, fencing);
+        var expiry = new FailureExpiry(builder, counts, digests);
+        this.migrationPolicy = MigrationPolicy.under(inventoryBuilder.policy(), builder, status);
+        this.guests = DisconnectedGuests.under(inventoryBuilder.policy(), builder, migrationPolicy);
+        var failureHandling =
+                new FailureHandling(builder, requests, identity, guests, containersToStop);
+        this.histories =
+                new HistoryReader(
+                        new HistoryContext(builder, status, requests, expiry, migrationPolicy),
+                        identity,
+                        failureHandling);
+    }
+
+    void read() {
+        for (Node node : inventoryBuilder.nodes()) assumeUnclean(node);
+        for (NodeState state : inventoryBuilder.cib().status().nodes()) readState(state);
+        while (readHistories(false)) {}
+        readHistories(true);
+        for (Primitive container : containersToStop) {
+            builder.currentNode(container)
+                    .ifPresent(node -> requests.stop(container, builder.of(node)));
+        }
+        for (Node node : inventoryBuilder.nodes()) remoteNodes.settle(node);
+        migrationPolicy.settle();
+        guests.settle();
+    }
+
+    /// A node without any state may run anything, unless `startup-fencing` is disabled.
+    private void assumeUnclean(Node node) {
+        boolean reachable =
+                node.isClusterNode()
+                        || node.connection().filter(it -> it.launcher().isEmpty()).isPresent();
+        var options = inventoryBuilder.options();
+        builder.of(node).unclean =
+                reachable && options.fencingEnabled() && options.startupFencing();
+    }
+
+    private Optional<Node> nodeOf(NodeState state) {
+        return state.id()
+                .flatMap(inventoryBuilder::nodeWithId)
+                .or(() -> state.name().flatMap(inventoryBuilder::node));
+    }
+
+    private void readState(NodeState state) {
+        if (state.id().isEmpty()) return;
+        var found = nodeOf(state);
+        if (found.isEmpty()) return;
+        var node = builder.of(found.get());
+        if (node.node.isPacemakerRemote()) {
+            node.fenced = LenientParser.atLeast(state.attribute("node_fenced").orElse("0"), 0) != 0;
+            return;
+        }
+        inventoryBuilder.addTransient(
+                node.node, state.transientAttributes(), state.transientUtilization());
+        if (isTrue(node.node, "standby")) node.standby = true;
+        if (isTrue(node.node, "maintenance")) node.maintenance = true;
+        node.unclean = false;
+        node.seen = true;
+        judgeMembership(node, state);
+        if (!inventoryBuilder.cib().hasQuorum()
+                && node.online
+                && inventoryBuilder.options().noQuorum() == NoQuorum.FENCE) {
+            fencing.request(node.node, "cluster does not have quorum");
+        }
+    }
+
+    static boolean isTrue(Node node, String attribute) {
+        return node.attribute(attribute).filter(LenientParser::isTrue).isPresent();
+    }
+
+    private void judgeMembership(NodeConditionBuilder node, NodeState state) {
+        var membership =
+                Membership.of(
+                        state,
+                        node.node.attribute("shutdown"),
+                        node.node.attribute("terminate"),
+                        inventoryBuilder.now().getEpochSecond());
+        var assessment = membership.judge(inventoryBuilder.options());
+        node.shuttingDown = membership.shuttingDown();
+        node.expectedUp = assessment.expectedUp();
+        node.online = assessment.online();
+        if (assessment.pending()) {
+            node.standby = true;
+            node.pending = true;
+        }
+        assessment
+                .recheckAt()
+                .ifPresent(at -> inventoryBuilder.changes().at(Instant.ofEpochSecond(at)));
+        assessment.fencing().ifPresent(demand -> fencing.request(node.node, demand));
+        if (!node.online || node.shuttingDown) node.recordScore = Score.MINUS_INFINITY;
+    }
+
+    /// @param all also read nodes that have waited in vain for their hosts
+    /// @return whether anything was read
+    private boolean readHistories(boolean all) {
+        boolean any = false;
+        for (NodeState state : inventoryBuilder.cib().status().nodes()) {
+            if (state.id().isEmpty() || state.name().isEmpty()) continue;
+            var found = nodeOf(state);
+            if (found.isEmpty()) continue;
+            var node = builder.of(found.get());
+            if (node.historyRead) continue;
+            boolean regardless =
+                    all
+                            && (inventoryBuilder.options().fencingEnabled()
+                                    || guests.isAlive(node.node));
+            if (!regardless && mustWait(node)) continue;
+            readHistory(node, state);
+            any = true;
+        }
+        return any;
+    }
+
+    private boolean mustWait(NodeConditionBuilder node) {
+        var options = inventoryBuilder.options();
+        return switch (node.node.kind()) {
+            case CLUSTER -> !options.fencingEnabled() && !options.shutdownLock() && !node.online;
+            case REMOTE ->
+                    node.node.connection().isEmpty()
+                            || (!options.shutdownLock()
+                                    && !isStarted(node.node.connection().get()));
+            case GUEST, BUNDLE ->
+                    node.node.connection().filter(this::isStarted).isEmpty()
+                            || node.node.launcher().filter(this::isStarted).isEmpty();
+        };
+    }
+
+    private boolean isStarted(Primitive resource) {
+        return builder.of(resource).role == Role.STARTED;
+    }
+
+    private void readHistory(NodeConditionBuilder node, NodeState state) {
+        if (node.node.isPacemakerRemote()) {
+            remoteNodes.judge(node);
+            remoteNodes.readAttributes(node, state);
+        }
+        node.historyRead = true;
+        boolean leftBehind = false;
+        for (ResourceHistory history : state.resources()) {
+            leftBehind |= histories.read(node, history);
+        }
+        if (leftBehind) identity.findLaunchers(state);
+    }
+}
