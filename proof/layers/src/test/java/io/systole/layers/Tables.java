@@ -53,14 +53,15 @@ final class Tables {
                     promotion    | inventory situation constraint placement colocation
                     assignment   | inventory migrationhistory situation constraint placement capacity colocation promotion
                     plan         | inventory
-                    probe        | inventory migrationhistory situation placement plan
+                    planning     | inventory situation constraint drift placement plan
+                    probe        | inventory migrationhistory situation placement plan planning
                     migration    | inventory migrationhistory situation placement plan
-                    operation    | inventory migrationhistory situation placement plan drift migration
-                    recurring    | inventory situation placement plan drift
-                    notification | inventory situation placement plan
-                    remote       | inventory situation placement plan
-                    fencing      | inventory situation placement plan drift
-                    ordering     | inventory migrationhistory situation constraint need placement plan
+                    recurring    | inventory situation drift placement plan planning
+                    notification | inventory situation placement plan planning
+                    operation    | inventory migrationhistory situation constraint drift placement plan planning migration recurring notification
+                    remote       | inventory situation placement plan planning
+                    fencing      | inventory situation placement plan planning notification
+                    ordering     | inventory migrationhistory situation constraint need placement plan planning notification
                     graph        | inventory situation placement plan
                     outage       | inventory migrationhistory situation constraint drift placement plan
                     hold         | inventory migrationhistory situation constraint need drift placement plan outage

@@ -6,15 +6,15 @@ import io.systole.model.Task;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.inventory.Resource;
+import io.systole.scheduler.notification.Notifications;
 import io.systole.scheduler.placement.Assignment;
 import io.systole.scheduler.plan.Action;
 import io.systole.scheduler.plan.Action.Prerequisite;
-import io.systole.scheduler.plan.ImpliedStop;
 import io.systole.scheduler.plan.OrderFlag;
 import io.systole.scheduler.plan.PlanDraft;
+import io.systole.scheduler.planning.Planning;
 import io.systole.scheduler.situation.Situation;
 import java.util.List;
-import java.util.function.Consumer;
 
 /// Plans what the fencing of a node means for resources: it stops everything that runs there, and starts that need
 /// fencing wait for it, on any node.
@@ -22,20 +22,16 @@ final class FencingConsequences {
     private final PlanDraft draft;
     private final Situation situation;
     private final Assignment assignment;
-    private final Consumer<ImpliedStop> stopped;
+    private final Planning planning;
 
-    FencingConsequences(
-            PlanDraft draft,
-            Situation situation,
-            Assignment assignment,
-            Consumer<ImpliedStop> stopped) {
-        this.draft = draft;
-        this.situation = situation;
-        this.assignment = assignment;
-        this.stopped = stopped;
+    FencingConsequences(Planning planning) {
+        this.draft = planning.draft();
+        this.situation = planning.situation();
+        this.assignment = planning.assignment();
+        this.planning = planning;
     }
 
-    void draw(Node node, Action fence) {
+    void plan(Node node, Action fence) {
         for (Resource resource : assignment.topLevel()) {
             resource.forEachPrimitive(primitive -> {
                 if (!assignment.isManaged(primitive)) return;
@@ -83,7 +79,7 @@ final class FencingConsequences {
             stop.setPseudo(true);
             stop.setRunnable(true);
             if (isOrdered(resource, node)) delayStop(stop, resource, fence);
-            stopped.accept(new ImpliedStop(resource, node, fence));
+            Notifications.planAfterFencing(planning, resource, node, fence);
         }
     }
 

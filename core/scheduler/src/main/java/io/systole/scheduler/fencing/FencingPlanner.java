@@ -10,72 +10,40 @@ import io.systole.scheduler.inventory.Resource;
 import io.systole.scheduler.placement.Assignment;
 import io.systole.scheduler.plan.Action;
 import io.systole.scheduler.plan.ActionReason;
-import io.systole.scheduler.plan.FencingRequests;
-import io.systole.scheduler.plan.ImpliedStop;
 import io.systole.scheduler.plan.MoveKind;
 import io.systole.scheduler.plan.OrderFlag;
 import io.systole.scheduler.plan.PlanDraft;
+import io.systole.scheduler.planning.FencingRequests;
+import io.systole.scheduler.planning.Planning;
 import io.systole.scheduler.situation.NodeCondition;
-import io.systole.scheduler.situation.RecoveryNeed;
 import io.systole.scheduler.situation.Situation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
 
 /// Plans fencings and shutdowns, node by node.
 public final class FencingPlanner {
     private final PlanDraft draft;
-    private final FencingActions fencingRequests;
+    private final FencingRequests fencingRequests;
     private final Situation situation;
     private final Assignment assignment;
     private final ClusterOptions options;
     private final FencingConsequences consequences;
 
-    private FencingPlanner(
-            PlanDraft draft,
-            FencingActions fencingRequests,
-            Situation situation,
-            Assignment assignment,
-            Consumer<ImpliedStop> stopped) {
-        this.draft = draft;
-        this.fencingRequests = fencingRequests;
-        this.situation = situation;
-        this.assignment = assignment;
+    private FencingPlanner(Planning planning) {
+        this.draft = planning.draft();
+        this.fencingRequests = planning.fencingRequests();
+        this.situation = planning.situation();
+        this.assignment = planning.assignment();
         this.options = situation.inventory().options();
-        this.consequences = new FencingConsequences(draft, situation, assignment, stopped);
+        this.consequences = new FencingConsequences(planning);
     }
 
-    /// Adds an optional fencing for each demand. The first reason for a node counts.
-    public static void note(
-            FencingRequests fencingRequests,
-            Situation situation,
-            List<? extends RecoveryNeed> findings) {
-        for (RecoveryNeed finding : findings) {
-            if (finding
-                    instanceof
-                    RecoveryNeed.FencingWanted(
-                            Node node,
-                            String reason,
-                            boolean considerPriorityDelay)) {
-                Action fence = fencingRequests.fencing(node);
-                fence.suggestReason(new ActionReason.Remark(reason));
-                if (considerPriorityDelay) PriorityDelay.apply(fence, node, situation);
-            }
-        }
+    public static void plan(Planning planning) {
+        new FencingPlanner(planning).plan();
     }
 
-    /// @param stopped called for every stop that a fencing brings about, as soon as it is known
-    public static void draw(
-            PlanDraft draft,
-            FencingActions fencingRequests,
-            Situation situation,
-            Assignment assignment,
-            Consumer<ImpliedStop> stopped) {
-        new FencingPlanner(draft, fencingRequests, situation, assignment, stopped).draw();
-    }
-
-    private void draw() {
+    private void plan() {
         boolean anyManaged = anyManaged();
         Optional<Action> coordinatorDown = Optional.empty();
         var fencings = new ArrayList<Action>();
@@ -133,13 +101,9 @@ public final class FencingPlanner {
     }
 
     private Action fenceNode(Node node) {
-        Action fence = fencingRequests.fencing(node);
-        fence.require();
-        fence.suggestReason(new ActionReason.Remark("node is unclean"));
-        if (fence.meta().containsKey("priority-fencing-delay"))
-            PriorityDelay.apply(fence, node, situation);
+        Action fence = fencingRequests.require(node);
         if (assignment.of(node).isBeingEvacuated()) awaitEvacuation(node, fence);
-        consequences.draw(node, fence);
+        consequences.plan(node, fence);
         return fence;
     }
 
@@ -176,7 +140,7 @@ public final class FencingPlanner {
             node.connection()
                     .flatMap(connection -> draft.newest(connection, Task.STOP))
                     .ifPresent(leave -> draft.order(of(leave), of(reset), OrderFlag.PLAIN));
-        consequences.draw(node, reset);
+        consequences.plan(node, reset);
     }
 
     /// Pacemaker waits for one stop. But a VM that is stopped on two hosts may run on either, and resources inside may

@@ -1,4 +1,4 @@
-/// Plans fencing, unfencing and shutdown of nodes. Only this package makes such actions.
+/// Decides which nodes are fenced or shut down, and in which order.
 ///
 /// Reads the situation, the assignment, and the demands for fencing with their reasons; adds what a fencing implies for
 /// all that runs on the node.

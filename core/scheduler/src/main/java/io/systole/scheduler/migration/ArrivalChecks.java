@@ -24,17 +24,17 @@ import java.util.Optional;
 public final class ArrivalChecks {
     private ArrivalChecks() {}
 
-    public static void draw(
+    public static void plan(
             PlanDraft draft, Primitive resource, MoveKind move, Activity activity, Policy policy) {
         switch (policy) {
             case PACEMAKER -> {}
             case CONTINUITY ->
                     ArrivalCheck.of(resource)
-                            .ifPresent(check -> draw(draft, resource, move, activity, check));
+                            .ifPresent(check -> plan(draft, resource, move, activity, check));
         }
     }
 
-    private static void draw(
+    private static void plan(
             PlanDraft draft,
             Primitive resource,
             MoveKind move,

@@ -34,12 +34,12 @@ public final class LiveMigrationActions {
     }
 
     /// @param failures how many live migrations to the same node have failed in a row
-    public static void draw(
+    public static void plan(
             PlanDraft draft, Primitive resource, MoveKind.Live move, int failures, Policy policy) {
-        new LiveMigrationActions(draft, resource, move, failures, policy).draw();
+        new LiveMigrationActions(draft, resource, move, failures, policy).plan();
     }
 
-    private void draw() {
+    private void plan() {
         Action start = draft.obtain(resource, Task.START, move.to(), Necessity.OPTIONAL);
         Action stop = draft.obtain(resource, Task.STOP, move.from(), Necessity.OPTIONAL);
         start.setPseudo(true);

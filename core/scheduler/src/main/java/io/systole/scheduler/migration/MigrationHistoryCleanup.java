@@ -27,15 +27,16 @@ public final class MigrationHistoryCleanup {
     /// To be called when nothing else is to be done.
     ///
     /// @return the deletions, which are independent of each other
-    public static List<Action> draw(PlanDraft draft, Situation situation) {
+    public static List<Action> planDeletions(PlanDraft draft, Situation situation) {
         var deletions = new ArrayList<Action>();
         for (Resource resource : situation.inventory().topLevel())
             resource.forEachPrimitive(
-                    primitive -> deletions.addAll(draw(draft, situation, primitive)));
+                    primitive -> deletions.addAll(planDeletions(draft, situation, primitive)));
         return List.copyOf(deletions);
     }
 
-    private static List<Action> draw(PlanDraft draft, Situation situation, Primitive resource) {
+    private static List<Action> planDeletions(
+            PlanDraft draft, Situation situation, Primitive resource) {
         var activity = situation.of(resource);
         boolean isSettled =
                 activity.managed()

@@ -3,15 +3,14 @@ package io.systole.scheduler.notification;
 import io.systole.model.Task;
 import io.systole.model.TaskName;
 import io.systole.scheduler.inventory.Clone;
+import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.inventory.Resource;
-import io.systole.scheduler.placement.Assignment;
 import io.systole.scheduler.plan.Action;
-import io.systole.scheduler.plan.ImpliedStop;
 import io.systole.scheduler.plan.Necessity;
 import io.systole.scheduler.plan.OrderFlag;
 import io.systole.scheduler.plan.PlanDraft;
-import io.systole.scheduler.situation.Situation;
+import io.systole.scheduler.planning.Planning;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -28,7 +27,7 @@ public final class Notifications {
 
     /// Adds four points in time around each of these operations of the clone: before, before-confirmed, after,
     /// after-confirmed.
-    public static void draw(PlanDraft draft, Clone clone, List<TaskName> tasks) {
+    public static void planMilestones(PlanDraft draft, Clone clone, List<TaskName> tasks) {
         if (!clone.options().notifies()) return;
         for (TaskName task : tasks) around(draft, clone, task);
         for (TaskName task : tasks) across(draft, clone, task);
@@ -105,11 +104,11 @@ public final class Notifications {
 
     /// If a fencing stops the instance, nothing is announced before. The other instances are notified when the node is
     /// down.
-    public static void drawImplied(
-            PlanDraft draft, Situation situation, Assignment assignment, ImpliedStop implied) {
-        Primitive instance = implied.resource();
+    public static void planAfterFencing(
+            Planning planning, Primitive instance, Node node, Action fence) {
+        var draft = planning.draft();
         if (!instance.options().notifies()) return;
-        Action fence = implied.fence();
+
         Action post =
                 milestone(draft, instance, NotificationPhase.POST, Task.STOP, Task.FENCE, fence);
         Action confirmed =
@@ -135,19 +134,21 @@ public final class Notifications {
                                 confirmed));
         var pairs = new LinkedHashMap<String, String>();
         pairs.put("notify_stop_resource", instance.id());
-        pairs.put("notify_stop_uname", implied.node().name().value());
-        new NotifyWriter(draft, situation, assignment, instance.top())
+        pairs.put("notify_stop_uname", node.name().value());
+        new NotifyWriter(planning, instance.top())
                 .write(Task.STOP, new NotificationPhases(points), pairs, true);
     }
 
     /// Adds the notifications of the single instances. Called when the clone's actions get into the transition, because
     /// all operations are known only then.
-    public static void complete(
-            PlanDraft draft, Situation situation, Assignment assignment, Clone clone) {
+    public static void planForInstances(Planning planning, Clone clone) {
+        var draft = planning.draft();
         if (!clone.options().notifies()) return;
-        var writer = new NotifyWriter(draft, situation, assignment, clone);
+        var writer = new NotifyWriter(planning, clone);
         for (TaskName task : clone.isPromotable() ? ROLE_TASKS : TASKS) {
-            var content = NotificationContent.of(draft, situation, assignment, clone);
+            var content =
+                    NotificationContent.of(
+                            draft, planning.situation(), planning.assignment(), clone);
             var phases = NotificationPhases.around(draft, clone, task);
             boolean isPlanned = content.isAbout(task);
             if (isPlanned) phases.points().values().forEach(Action::require);

@@ -12,6 +12,7 @@ import io.systole.scheduler.plan.Action;
 import io.systole.scheduler.plan.Necessity;
 import io.systole.scheduler.plan.OrderFlag;
 import io.systole.scheduler.plan.PlanDraft;
+import io.systole.scheduler.planning.Planning;
 import io.systole.scheduler.situation.Situation;
 import java.util.List;
 import java.util.Map;
@@ -26,10 +27,10 @@ final class NotifyWriter {
     private final Assignment assignment;
     private final Resource topLevel;
 
-    NotifyWriter(PlanDraft draft, Situation situation, Assignment assignment, Resource topLevel) {
-        this.draft = draft;
-        this.situation = situation;
-        this.assignment = assignment;
+    NotifyWriter(Planning planning, Resource topLevel) {
+        this.draft = planning.draft();
+        this.situation = planning.situation();
+        this.assignment = planning.assignment();
         this.topLevel = topLevel;
     }
 

@@ -23,7 +23,7 @@ final class BundleOrders {
         this.lifecycle = lifecycle;
     }
 
-    void draw(Bundle bundle) {
+    void add(Bundle bundle) {
         for (Bundle.Replica replica : bundle.replicas()) ofReplica(bundle, replica);
         bundle.inner().ifPresent(inner -> ofInner(bundle, inner));
     }

@@ -3,36 +3,37 @@ package io.systole.scheduler.operation;
 import io.systole.model.Task;
 import io.systole.scheduler.inventory.Clone;
 import io.systole.scheduler.inventory.Resource;
+import io.systole.scheduler.notification.Notifications;
 import io.systole.scheduler.plan.Action;
 import io.systole.scheduler.plan.Necessity;
 import io.systole.scheduler.plan.PlanDraft;
+import io.systole.scheduler.planning.Planning;
 import java.util.List;
 
 /// Plans the operations of a clone's instances, and the milestones that follow from them.
 final class CloneOperations {
     private CloneOperations() {}
 
-    static void draw(OperationContext context, Clone clone) {
-        var instances = context.assignment().instances(clone);
-        for (Resource instance : instances) OperationPlanner.draw(context, instance);
-        milestones(context, clone, instances);
-        context.accompanying().notifications().accept(clone, List.of(Task.START, Task.STOP));
-        if (clone.isPromotable()) roles(context, clone, instances);
+    static void plan(Planning planning, Clone clone) {
+        var instances = planning.assignment().instances(clone);
+        for (Resource instance : instances) OperationPlanner.plan(planning, instance);
+        milestones(planning, clone, instances);
+        Notifications.planMilestones(planning.draft(), clone, List.of(Task.START, Task.STOP));
+        if (clone.isPromotable()) roles(planning, clone, instances);
     }
 
     /// Adds start and stop of a clone (or of a bundle, whose instances are its containers) and their completion.
     ///
     /// The stop of a clone that only loses instances is *migratable*: resources that depend on it may migrate live. If
     /// an instance moves or restarts anywhere, it is not.
-    static void milestones(
-            OperationContext context, Resource collective, List<Resource> instances) {
-        var planned = new PlannedTasks(context.draft());
+    static void milestones(Planning planning, Resource collective, List<Resource> instances) {
+        var planned = new PlannedTasks(planning.draft());
         boolean active = false;
         for (Resource instance : instances) {
             planned.add(instance);
-            active |= context.isActive(instance);
+            active |= planning.situation().of(instance).isActive();
         }
-        PlanDraft draft = context.draft();
+        PlanDraft draft = planning.draft();
         draft.milestone(collective, Task.START, need(planned.starting));
         Action running = draft.milestone(collective, Task.RUNNING, need(planned.starting));
         running.setRunnable(active || planned.starting);
@@ -43,21 +44,21 @@ final class CloneOperations {
                 .setPriority(OperationPlanner.INFINITY);
     }
 
-    private static void roles(OperationContext context, Clone clone, List<Resource> instances) {
-        var planned = new PlannedTasks(context.draft());
+    private static void roles(Planning planning, Clone clone, List<Resource> instances) {
+        var planned = new PlannedTasks(planning.draft());
         for (Resource instance : instances) {
-            OperationPlanner.draw(context, instance);
+            OperationPlanner.plan(planning, instance);
             planned.add(instance);
         }
-        PlanDraft draft = context.draft();
+        PlanDraft draft = planning.draft();
         draft.milestone(clone, Task.PROMOTE, need(planned.promoting));
         draft.milestone(clone, Task.PROMOTED, need(planned.promoting))
                 .setPriority(OperationPlanner.INFINITY);
-        context.accompanying().notifications().accept(clone, List.of(Task.PROMOTE));
+        Notifications.planMilestones(planning.draft(), clone, List.of(Task.PROMOTE));
         draft.milestone(clone, Task.DEMOTE, need(planned.demoting));
         draft.milestone(clone, Task.DEMOTED, need(planned.demoting))
                 .setPriority(OperationPlanner.INFINITY);
-        context.accompanying().notifications().accept(clone, List.of(Task.DEMOTE));
+        Notifications.planMilestones(planning.draft(), clone, List.of(Task.DEMOTE));
     }
 
     private static Necessity need(boolean required) {

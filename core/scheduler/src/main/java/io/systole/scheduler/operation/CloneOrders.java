@@ -25,7 +25,7 @@ final class CloneOrders {
         this.lifecycle = lifecycle;
     }
 
-    void draw(Clone clone) {
+    void add(Clone clone) {
         lifecycle.stopsBeforeStarting(clone);
         lifecycle.stopBeforeOthersStart(clone);
         lifecycle.order(clone, START, clone, RUNNING, OrderFlag.GATE);

@@ -5,16 +5,15 @@ import static io.systole.scheduler.plan.ActionOrder.of;
 import io.systole.model.Task;
 import io.systole.scheduler.drift.DeferredComparison;
 import io.systole.scheduler.drift.Difference;
-import io.systole.scheduler.drift.Drift;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.placement.Assignment;
 import io.systole.scheduler.plan.Action;
 import io.systole.scheduler.plan.ActionReason;
-import io.systole.scheduler.plan.FencingRequests;
 import io.systole.scheduler.plan.Necessity;
 import io.systole.scheduler.plan.OrderFlag;
 import io.systole.scheduler.plan.PlanDraft;
+import io.systole.scheduler.planning.Planning;
 import io.systole.scheduler.situation.Situation;
 import java.util.Optional;
 
@@ -22,52 +21,39 @@ import java.util.Optional;
 public final class ConfigurationChanges {
 
     private final PlanDraft draft;
-    private final FencingRequests fencingRequests;
+    private final Planning planning;
     private final Situation situation;
     private final Assignment assignment;
 
-    private ConfigurationChanges(
-            PlanDraft draft,
-            FencingRequests fencingRequests,
-            Situation situation,
-            Assignment assignment) {
-        this.draft = draft;
-        this.fencingRequests = fencingRequests;
-        this.situation = situation;
-        this.assignment = assignment;
+    private ConfigurationChanges(Planning planning) {
+        this.draft = planning.draft();
+        this.planning = planning;
+        this.situation = planning.situation();
+        this.assignment = planning.assignment();
     }
 
-    public static void draw(
-            PlanDraft draft,
-            FencingRequests fencingRequests,
-            Situation situation,
-            Assignment assignment,
-            Drift drift) {
-        var changes = new ConfigurationChanges(draft, fencingRequests, situation, assignment);
-        for (Difference difference : drift.differences()) changes.draw(difference);
+    public static void plan(Planning planning) {
+        var changes = new ConfigurationChanges(planning);
+        for (Difference difference : planning.drift().differences()) changes.plan(difference);
     }
 
     /// Does the same for definitions that could be compared only after containers had got their hosts.
-    public static void drawOpen(
-            PlanDraft draft,
-            FencingRequests fencingRequests,
-            Situation situation,
-            Assignment assignment,
-            Drift drift) {
-        var changes = new ConfigurationChanges(draft, fencingRequests, situation, assignment);
+    public static void planDeferred(Planning planning) {
+        var drift = planning.drift();
+        var changes = new ConfigurationChanges(planning);
         for (DeferredComparison open : drift.open()) {
             var host =
                     open.connection()
                             .launcher()
                             .flatMap(container ->
-                                    assignment
+                                    planning.assignment()
                                             .node(container)
-                                            .or(() -> situation.currentNode(container)));
-            for (Difference difference : drift.settle(open, host)) changes.draw(difference);
+                                            .or(() -> planning.situation().currentNode(container)));
+            for (Difference difference : drift.settle(open, host)) changes.plan(difference);
         }
     }
 
-    private void draw(Difference difference) {
+    private void plan(Difference difference) {
         switch (difference) {
             case Difference.AgentChanged(var resource, var node) ->
                     draft.obtain(resource, Task.STOP, node, Necessity.REQUIRED);
@@ -83,10 +69,9 @@ public final class ConfigurationChanges {
                             .reschedule();
             case Difference.Cancel cancel -> cancel(cancel);
             case Difference.ClearFailures(var resource, var node, var _, var afterFencingOf) ->
-                    RecoveryActions.clearFailures(
-                            draft, fencingRequests, resource, node, afterFencingOf);
+                    RecoveryActions.clearFailures(planning, resource, node, afterFencingOf);
             case Difference.Unfence(var device, var node, var reason) ->
-                    fencingRequests.unfenceAnew(device, node, reason);
+                    planning.fencingRequests().unfenceAnew(device, node, reason);
         }
     }
 

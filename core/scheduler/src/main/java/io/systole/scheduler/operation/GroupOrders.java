@@ -26,7 +26,7 @@ final class GroupOrders {
         this.lifecycle = lifecycle;
     }
 
-    void draw(Group group) {
+    void add(Group group) {
         lifecycle.order(group, STOP, group, STOPPED, OrderFlag.GATE);
         lifecycle.stopsBeforeStarting(group);
         lifecycle.order(group, START, group, RUNNING, OrderFlag.GATE);

@@ -11,6 +11,7 @@ import static io.systole.model.Task.STOPPED;
 
 import io.systole.model.Role;
 import io.systole.model.TaskName;
+import io.systole.scheduler.constraint.Constraints;
 import io.systole.scheduler.inventory.Bundle;
 import io.systole.scheduler.inventory.Clone;
 import io.systole.scheduler.inventory.ClusterOptions.PlacementStrategy;
@@ -23,15 +24,15 @@ import io.systole.scheduler.placement.Assignment;
 import io.systole.scheduler.placement.InstanceHandover;
 import io.systole.scheduler.plan.Action;
 import io.systole.scheduler.plan.ActionOrder;
-import io.systole.scheduler.plan.FencingRequests;
 import io.systole.scheduler.plan.OrderFlag;
 import io.systole.scheduler.plan.OrderFlags;
 import io.systole.scheduler.plan.PlanDraft;
+import io.systole.scheduler.planning.FencingRequests;
+import io.systole.scheduler.planning.Planning;
 import io.systole.scheduler.situation.Situation;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Predicate;
 
 /// Adds the orders that every resource has by its kind: it stops before it starts, a group starts member by member, an
 /// instance starts between its clone's start and "running".
@@ -42,47 +43,35 @@ public final class LifecycleOrders {
     private final FencingRequests fencingRequests;
     private final Situation situation;
     private final Assignment assignment;
-    private final Predicate<Primitive> isManaged;
+    private final Constraints constraints;
     private final InstanceHandover handover;
     private final boolean capacityMatters;
     private final Map<Node, Action> freedByNode = new HashMap<>();
 
-    private LifecycleOrders(
-            PlanDraft draft,
-            FencingRequests fencingRequests,
-            Situation situation,
-            Assignment assignment,
-            Predicate<Primitive> isManaged) {
-        this.draft = draft;
-        this.fencingRequests = fencingRequests;
-        this.situation = situation;
-        this.assignment = assignment;
-        this.isManaged = isManaged;
+    private LifecycleOrders(Planning planning) {
+        this.draft = planning.draft();
+        this.fencingRequests = planning.fencingRequests();
+        this.situation = planning.situation();
+        this.assignment = planning.assignment();
+        this.constraints = planning.constraints();
         this.handover = new InstanceHandover(situation, assignment);
         this.capacityMatters =
                 situation.inventory().options().placement() != PlacementStrategy.DEFAULT;
     }
 
     /// Adds the orders of every top-level resource, in the order of the configuration.
-    ///
-    /// @param isManaged whether the resource was managed as far as that was known before placement; an unmanaged
-    ///      resource has no orders of its own
-    public static void draw(
-            PlanDraft draft,
-            FencingRequests fencingRequests,
-            Situation situation,
-            Assignment assignment,
-            Predicate<Primitive> isManaged) {
-        var orders = new LifecycleOrders(draft, fencingRequests, situation, assignment, isManaged);
-        for (Resource resource : situation.inventory().topLevel()) orders.of(resource);
+    /// An unmanaged resource has no orders of its own.
+    public static void add(Planning planning) {
+        var orders = new LifecycleOrders(planning);
+        for (Resource resource : planning.situation().inventory().topLevel()) orders.of(resource);
     }
 
     void of(Resource resource) {
         switch (resource) {
             case Primitive primitive -> ofPrimitive(primitive);
-            case Group group -> new GroupOrders(situation, this).draw(group);
-            case Clone clone -> new CloneOrders(this).draw(clone);
-            case Bundle bundle -> new BundleOrders(this).draw(bundle);
+            case Group group -> new GroupOrders(situation, this).add(group);
+            case Clone clone -> new CloneOrders(this).add(clone);
+            case Bundle bundle -> new BundleOrders(this).add(bundle);
         }
     }
 
@@ -118,7 +107,8 @@ public final class LifecycleOrders {
     }
 
     private void ofPrimitive(Primitive resource) {
-        if (!isManaged.test(resource)) return;
+        // Only what was known before placement counts here.
+        if (!situation.of(resource).managed() || constraints.isFrozen(resource)) return;
         if (!handover.startsBeforeStop(resource))
             order(
                     resource,

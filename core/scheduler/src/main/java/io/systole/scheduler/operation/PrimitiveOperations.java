@@ -8,12 +8,16 @@ import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.migration.ArrivalChecks;
 import io.systole.scheduler.migration.LiveMigrationActions;
 import io.systole.scheduler.migration.MigrationDecision;
+import io.systole.scheduler.placement.Assignment;
 import io.systole.scheduler.plan.Action;
 import io.systole.scheduler.plan.ActionReason;
 import io.systole.scheduler.plan.MoveKind;
 import io.systole.scheduler.plan.Necessity;
 import io.systole.scheduler.plan.PlanDraft;
+import io.systole.scheduler.planning.Planning;
+import io.systole.scheduler.recurring.RecurringMonitors;
 import io.systole.scheduler.situation.Activity;
+import io.systole.scheduler.situation.RecoveryNeed.FencingWanted;
 import java.util.List;
 import java.util.Optional;
 
@@ -22,7 +26,7 @@ import java.util.Optional;
 /// A resource that stays where it is gets an optional stop and start all the same, which orders can turn into a
 /// restart.
 final class PrimitiveOperations {
-    private final OperationContext context;
+    private final Planning planning;
     private final PlanDraft draft;
     private final Primitive resource;
     private final Activity activity;
@@ -33,52 +37,53 @@ final class PrimitiveOperations {
     private final MoveKind move;
     private final boolean onlyUnexpected;
 
-    private PrimitiveOperations(OperationContext context, Primitive resource) {
-        this.context = context;
-        this.draft = context.draft();
+    private PrimitiveOperations(Planning planning, Primitive resource) {
+        this.planning = planning;
+        this.draft = planning.draft();
         this.resource = resource;
-        this.activity = context.activity(resource);
-        this.role = context.role(resource);
-        this.nextRole = context.nextRole(resource);
-        this.current = context.situation().currentNode(resource);
-        this.assigned = context.assignment().node(resource);
-        boolean agentChanged = context.drift().agentChanged(resource);
+        this.activity = planning.situation().of(resource);
+        this.role = planning.assignment().currentRole(resource);
+        this.nextRole = nextRole(planning.assignment(), resource);
+        this.current = planning.situation().currentNode(resource);
+        this.assigned = planning.assignment().node(resource);
+        boolean agentChanged = planning.drift().agentChanged(resource);
         this.move =
-                new MigrationDecision(context.situation(), context.assignment())
+                new MigrationDecision(planning.situation(), planning.assignment())
                         .of(resource, agentChanged);
         this.onlyUnexpected =
                 isMultiplyActive()
                         && resource.options().multipleActive() == MultipleActive.STOP_UNEXPECTED;
     }
 
-    static void draw(OperationContext context, Primitive resource) {
-        new PrimitiveOperations(context, resource).draw();
+    static void plan(Planning planning, Primitive resource) {
+        new PrimitiveOperations(planning, resource).plan();
     }
 
-    private void draw() {
+    private void plan() {
         draft.moves(resource, move);
         for (Node source : activity.danglingSources()) {
             Action cleanUp = draft.obtain(resource, Task.STOP, source, Necessity.REQUIRED);
-            context.lost().addIfUnreachable(cleanUp);
+            fenceIfUnreachable(cleanUp);
             cleanUp.markAsAbortingMigration();
             if (activity.requiredNode().isPresent()) cleanUp.markAsCleanUp();
         }
         boolean stopNeeded = needsStop();
-        if (activity.startPending() || context.drift().agentChanged(resource)) {
+        if (activity.startPending() || planning.drift().agentChanged(resource)) {
             draft.obtain(resource, Task.START, assigned, Necessity.OPTIONAL).show();
         }
         planRestart(stopNeeded || startAlreadyRequired());
         for (var change : RoleSteps.from(role, nextRole))
             step(change.step(), assigned, Necessity.REQUIRED, false);
-        context.accompanying().monitors().accept(resource);
+        RecurringMonitors.plan(planning, resource);
         if (move instanceof MoveKind.Live live)
-            LiveMigrationActions.draw(
+            LiveMigrationActions.plan(
                     draft,
                     resource,
                     live,
                     activity.migrationFailures(live.to()),
-                    context.inventory().policy());
-        ArrivalChecks.draw(draft, resource, move, activity, context.inventory().policy());
+                    planning.situation().inventory().policy());
+        ArrivalChecks.plan(
+                draft, resource, move, activity, planning.situation().inventory().policy());
     }
 
     private boolean isMoving() {
@@ -102,7 +107,7 @@ final class PrimitiveOperations {
 
     /// A resource that is unmanaged only until it is known where it runs doesn't count as blocked.
     private boolean isBlocked() {
-        return context.assignment().isBlocked(resource) && !activity.isLocationUncertain();
+        return planning.assignment().isBlocked(resource) && !activity.isLocationUncertain();
     }
 
     /// A partial migration doesn't count, because the resource is expected on both nodes.
@@ -110,7 +115,7 @@ final class PrimitiveOperations {
         if (activity.partialMigration().isPresent()) return false;
         if (resource.options().requires().needsFencing()) return activity.active().size() > 1;
         int clean = 0;
-        for (Node node : activity.active()) if (context.assignment().of(node).isClean()) clean++;
+        for (Node node : activity.active()) if (planning.assignment().of(node).isClean()) clean++;
         return clean > 1;
     }
 
@@ -119,7 +124,7 @@ final class PrimitiveOperations {
         boolean mayRestart =
                 !isMoving()
                         && !activity.failed()
-                        && !context.assignment().isBlocked(resource)
+                        && !planning.assignment().isBlocked(resource)
                         && role.above(Role.STARTED)
                         && current.isPresent()
                         && assigned.isPresent();
@@ -177,17 +182,17 @@ final class PrimitiveOperations {
                             Task.STOP,
                             node,
                             target.isPresent() ? Necessity.REQUIRED : need);
-            context.lost().addIfUnreachable(stop);
+            fenceIfUnreachable(stop);
             if (assigned.isEmpty()) stop.setReason(ActionReason.Own.NO_NODE);
             else if (restarting && onlyUnexpected) stop.setReason(ActionReason.Own.ACTIVE_TWICE);
-            if (!context.assignment().isManaged(resource)) stop.setRunnable(false);
-            context.fencingRequests().unfenceAfter(stop);
+            if (!planning.assignment().isManaged(resource)) stop.setRunnable(false);
+            planning.fencingRequests().unfenceAfter(stop);
         }
     }
 
     private void start(Optional<Node> node, Necessity need, boolean restarting) {
         Action start = draft.obtain(resource, Task.START, node, Necessity.OPTIONAL);
-        context.fencingRequests().unfenceBefore(start, need);
+        planning.fencingRequests().unfenceBefore(start, need);
         if (start.isRunnable() && need == Necessity.REQUIRED) {
             draft.obtain(resource, Task.START, node, need);
         }
@@ -213,5 +218,21 @@ final class PrimitiveOperations {
         for (Node node : List.copyOf(activity.active())) {
             if (!isExpected(node, restarting)) draft.obtain(resource, Task.DEMOTE, node, need);
         }
+    }
+
+    /// Never UNKNOWN: without a decision, it follows from whether the resource has a node.
+    private static Role nextRole(Assignment assignment, Primitive resource) {
+        Role next = assignment.nextRole(resource);
+        if (next != Role.UNKNOWN) return next;
+        return assignment.node(resource).isPresent() ? Role.STARTED : Role.STOPPED;
+    }
+
+    /// A node is lost if a resource has to be stopped there, and the node is offline.
+    private void fenceIfUnreachable(Action stop) {
+        Node node = stop.node().orElseThrow();
+        var condition = planning.assignment().of(node);
+        if (condition.online() || condition.unclean() || node.isGuest()) return;
+        if (!planning.assignment().isManaged(stop.resource().orElseThrow())) return;
+        planning.markLost(List.of(new FencingWanted(node, "stop is unrunnable", false)));
     }
 }

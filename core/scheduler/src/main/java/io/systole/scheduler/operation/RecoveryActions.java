@@ -6,21 +6,25 @@ import io.systole.model.Task;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.plan.Action;
-import io.systole.scheduler.plan.FencingRequests;
 import io.systole.scheduler.plan.Necessity;
 import io.systole.scheduler.plan.OrderFlag;
-import io.systole.scheduler.plan.PlanDraft;
+import io.systole.scheduler.planning.Planning;
 import io.systole.scheduler.situation.RecoveryNeed;
+import java.util.List;
 import java.util.Optional;
 
 /// Adds the actions that the status has shown to be necessary, before anything else is planned.
 public final class RecoveryActions {
     private RecoveryActions() {}
 
-    public static void draw(
-            PlanDraft draft, FencingRequests fencingRequests, RecoveryNeed finding) {
+    public static void plan(Planning planning, List<? extends RecoveryNeed> findings) {
+        for (RecoveryNeed finding : findings) plan(planning, finding);
+    }
+
+    private static void plan(Planning planning, RecoveryNeed finding) {
+        var draft = planning.draft();
         switch (finding) {
-            case RecoveryNeed.FencingWanted _ -> {} // added by the package `fencing`
+            case RecoveryNeed.FencingWanted demand -> planning.fencingRequests().request(demand);
             case RecoveryNeed.StopWanted(var resource, var node) ->
                     draft.obtain(resource, Task.STOP, node, Necessity.REQUIRED);
             case RecoveryNeed.DemoteWanted(var resource, var node) ->
@@ -31,7 +35,7 @@ public final class RecoveryActions {
             case RecoveryNeed.RecurringActive(var resource, var node, var task, var interval) ->
                     draft.obtain(resource, task, interval, Optional.of(node), Necessity.OPTIONAL);
             case RecoveryNeed.FailuresExpired(var resource, var node, var _, var afterFencingOf) ->
-                    clearFailures(draft, fencingRequests, resource, node, afterFencingOf);
+                    clearFailures(planning, resource, node, afterFencingOf);
             case RecoveryNeed.HistoryObsolete(var resource, var node) ->
                     draft.obtain(resource, Task.FORGET_HISTORY, node, Necessity.REQUIRED);
         }
@@ -39,15 +43,15 @@ public final class RecoveryActions {
 
     /// Clears the fail count. For a connection whose remote node has to be fenced, this happens after the fencing.
     static Action clearFailures(
-            PlanDraft draft,
-            FencingRequests fencingRequests,
-            Primitive resource,
-            Node node,
-            Optional<Node> afterFencingOf) {
+            Planning planning, Primitive resource, Node node, Optional<Node> afterFencingOf) {
+        var draft = planning.draft();
         Action clear = draft.obtain(resource, Task.CLEAR_FAILCOUNT, node, Necessity.REQUIRED);
         clear.setMeta("op_no_wait", "true");
         afterFencingOf.ifPresent(remote ->
-                draft.order(of(fencingRequests.fencing(remote)), of(clear), OrderFlag.PULLS_THEN));
+                draft.order(
+                        of(planning.fencingRequests().fencing(remote)),
+                        of(clear),
+                        OrderFlag.PULLS_THEN));
         return clear;
     }
 }

@@ -6,23 +6,18 @@ import io.systole.model.Task;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.inventory.Resource;
-import io.systole.scheduler.placement.Assignment;
 import io.systole.scheduler.plan.Action;
-import io.systole.scheduler.plan.FencingRequests;
 import io.systole.scheduler.plan.OrderFlag;
-import io.systole.scheduler.plan.PlanDraft;
-import io.systole.scheduler.situation.Situation;
+import io.systole.scheduler.planning.Planning;
 import java.util.Optional;
 
 /// Clears the fail counts of resources that were removed from the configuration.
 public final class RemovedFailCounts {
     private RemovedFailCounts() {}
 
-    public static void draw(
-            PlanDraft draft,
-            FencingRequests fencingRequests,
-            Situation situation,
-            Assignment assignment) {
+    public static void clear(Planning planning) {
+        var situation = planning.situation();
+        var assignment = planning.assignment();
         if (!situation.inventory().options().stopRemoved()) return;
         for (Resource resource : assignment.topLevel()) {
             if (!(resource instanceof Primitive primitive) || !primitive.isRemoved()) continue;
@@ -30,9 +25,8 @@ public final class RemovedFailCounts {
                 if (!assignment.of(node).online() || situation.ownFailCount(primitive, node) == 0)
                     continue;
                 Action clear =
-                        RecoveryActions.clearFailures(
-                                draft, fencingRequests, primitive, node, Optional.empty());
-                draft.order(of(clear), of(primitive, Task.STOP), OrderFlag.PLAIN);
+                        RecoveryActions.clearFailures(planning, primitive, node, Optional.empty());
+                planning.draft().order(of(clear), of(primitive, Task.STOP), OrderFlag.PLAIN);
             }
         }
     }

@@ -7,18 +7,19 @@ import io.systole.scheduler.inventory.Group;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.inventory.Resource;
+import io.systole.scheduler.notification.Notifications;
 import io.systole.scheduler.placement.Assignment;
 import io.systole.scheduler.plan.Action;
 import io.systole.scheduler.plan.ActionInputs;
 import io.systole.scheduler.plan.PlanDraft;
 import io.systole.scheduler.plan.Relation;
+import io.systole.scheduler.planning.Planning;
 import io.systole.scheduler.situation.NodeCondition;
 import io.systole.scheduler.situation.Situation;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
 
 /// Chooses the actions of the transition, and the actions that each of them waits for: resource by resource, newest
 /// action first, then the actions without a resource.
@@ -29,18 +30,17 @@ public final class ActionSelection {
     private final PlanDraft draft;
     private final Situation situation;
     private final Assignment assignment;
-    private final Consumer<Clone> onClone;
+    private final Planning planning;
     private final EffectiveAction.Calculator calculator;
     private final ActionInputs inputs;
     private final List<Action> chosen = new ArrayList<>();
     private final BitSet seen = new BitSet();
 
-    private ActionSelection(
-            PlanDraft draft, Situation situation, Assignment assignment, Consumer<Clone> onClone) {
-        this.draft = draft;
-        this.situation = situation;
-        this.assignment = assignment;
-        this.onClone = onClone;
+    private ActionSelection(Planning planning) {
+        this.draft = planning.draft();
+        this.situation = planning.situation();
+        this.assignment = planning.assignment();
+        this.planning = planning;
         this.calculator = new EffectiveAction.Calculator(draft, assignment);
         this.inputs =
                 ActionInputs.under(
@@ -49,15 +49,13 @@ public final class ActionSelection {
                                 situation.of(resource).failed() && !assignment.isManaged(resource));
     }
 
-    /// @param onClone called for each clone before its actions are chosen
     /// @return the chosen actions, in the order of choosing
-    public static List<Action> choose(
-            PlanDraft draft, Situation situation, Assignment assignment, Consumer<Clone> onClone) {
-        var selection = new ActionSelection(draft, situation, assignment, onClone);
-        for (Resource resource : assignment.topLevel()) selection.consider(resource);
+    public static List<Action> choose(Planning planning) {
+        var selection = new ActionSelection(planning);
+        for (Resource resource : planning.assignment().topLevel()) selection.consider(resource);
         selection.showMaintenance();
-        selection.considerAll(draft.actions());
-        switch (situation.inventory().policy()) {
+        selection.considerAll(planning.draft().actions());
+        switch (planning.situation().inventory().policy()) {
             case PACEMAKER -> {}
             case CONTINUITY -> selection.waiveUnreachable();
         }
@@ -95,7 +93,7 @@ public final class ActionSelection {
             }
             case Clone clone -> {
                 for (Action milestone : draft.actionsOf(clone)) calculator.of(milestone);
-                onClone.accept(clone);
+                Notifications.planForInstances(planning, clone);
                 for (Resource instance : assignment.instances(clone)) consider(instance);
                 considerAll(draft.actionsOf(clone));
             }

@@ -27,18 +27,18 @@ final class ColocatedMigrations {
         this.needs = needs;
     }
 
-    void draw(Assignment assignment) {
-        for (Resource resource : assignment.topLevel()) resource.forEachPrimitive(this::draw);
+    void add(Assignment assignment) {
+        for (Resource resource : assignment.topLevel()) resource.forEachPrimitive(this::add);
     }
 
-    private void draw(Primitive user) {
+    private void add(Primitive user) {
         if (!(draft.moveOf(user) instanceof MoveKind.Live(var from, var to, _))) return;
         for (Need need : needs.of(user))
             if (need.kind() == Need.Kind.COLOCATION && !need.whenPromoted())
-                need.resource().forEachPrimitive(partner -> draw(user, from, to, partner, need));
+                need.resource().forEachPrimitive(partner -> add(user, from, to, partner, need));
     }
 
-    private void draw(Primitive user, Node from, Node to, Primitive partner, Need need) {
+    private void add(Primitive user, Node from, Node to, Primitive partner, Need need) {
         relate(
                 on(from, user, Task.STOP),
                 on(from, partner, need.promoted() ? Task.DEMOTE : Task.STOP),

@@ -11,6 +11,7 @@ import io.systole.scheduler.placement.Assignment;
 import io.systole.scheduler.plan.Action;
 import io.systole.scheduler.plan.ActionReason;
 import io.systole.scheduler.plan.PlanDraft;
+import io.systole.scheduler.planning.Planning;
 import io.systole.scheduler.situation.Situation;
 import java.util.Collections;
 import java.util.List;
@@ -22,12 +23,11 @@ final class ColocationBlocking {
     private final Situation situation;
     private final Assignment assignment;
 
-    ColocationBlocking(
-            PlanDraft draft, Constraints constraints, Situation situation, Assignment assignment) {
-        this.draft = draft;
-        this.constraints = constraints;
-        this.situation = situation;
-        this.assignment = assignment;
+    ColocationBlocking(Planning planning) {
+        this.draft = planning.draft();
+        this.constraints = planning.constraints();
+        this.situation = planning.situation();
+        this.assignment = planning.assignment();
     }
 
     /// If a start or promotion is impossible, makes it impossible for all dependents with a mandatory colocation, too.

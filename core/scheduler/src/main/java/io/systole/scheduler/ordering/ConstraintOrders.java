@@ -2,17 +2,15 @@ package io.systole.scheduler.ordering;
 
 import io.systole.model.Task;
 import io.systole.model.TaskName;
-import io.systole.scheduler.constraint.Constraints;
 import io.systole.scheduler.constraint.Ordering;
 import io.systole.scheduler.constraint.Ordering.Event;
 import io.systole.scheduler.constraint.Ordering.Force;
-import io.systole.scheduler.placement.Assignment;
 import io.systole.scheduler.plan.Action;
 import io.systole.scheduler.plan.ActionOrder;
 import io.systole.scheduler.plan.OrderFlag;
 import io.systole.scheduler.plan.OrderFlags;
 import io.systole.scheduler.plan.PlanDraft;
-import io.systole.scheduler.situation.Situation;
+import io.systole.scheduler.planning.Planning;
 import java.util.List;
 import java.util.Optional;
 
@@ -22,32 +20,35 @@ public final class ConstraintOrders {
 
     /// Under `pacemaker` a dependant depends on the whole first resource, under `continuity` only on the instances it
     /// uses.
-    public static void draw(
-            PlanDraft draft, Constraints constraints, Situation situation, Assignment assignment) {
+    public static void add(Planning planning) {
+        var situation = planning.situation();
+        var constraints = planning.constraints();
+        var draft = planning.draft();
+        var assignment = planning.assignment();
         switch (situation.inventory().policy()) {
-            case PACEMAKER -> drawWhole(draft, constraints.orderings());
+            case PACEMAKER -> addWhole(draft, constraints.orderings());
             case CONTINUITY ->
                     new DependencyOrders(
                                     draft,
                                     situation,
                                     assignment,
                                     new KeptDuringMove(situation, constraints, assignment))
-                            .draw(constraints.orderings());
+                            .add(constraints.orderings());
         }
     }
 
-    private static void drawWhole(PlanDraft draft, List<Ordering> orderings) {
+    private static void addWhole(PlanDraft draft, List<Ordering> orderings) {
         for (Ordering ordering : orderings) {
             switch (ordering) {
                 case Ordering.Pair(var _, var first, var then, var force) ->
                         draft.order(end(first), end(then), flags(force, first.task()));
-                case Ordering.AtLeast atLeast -> drawGate(draft, atLeast, atLeast.thens());
+                case Ordering.AtLeast atLeast -> addGate(draft, atLeast, atLeast.thens());
             }
         }
     }
 
     /// @param thens events that wait for the gate
-    static void drawGate(PlanDraft draft, Ordering.AtLeast ordering, List<Event> thens) {
+    static void addGate(PlanDraft draft, Ordering.AtLeast ordering, List<Event> thens) {
         Action gate = draft.clusterAction(ordering.gate(), Optional.empty());
         gate.setPseudo(true);
         gate.needsAtLeast(ordering.minimum());

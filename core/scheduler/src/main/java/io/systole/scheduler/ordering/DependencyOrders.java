@@ -71,27 +71,27 @@ final class DependencyOrders {
         this.rollingRestart = new RollingRestart(draft, situation, assignment, serving, handover);
     }
 
-    void draw(List<Ordering> orderings) {
+    void add(List<Ordering> orderings) {
         for (Ordering ordering : orderings) {
             if (ordering instanceof Ordering.AtLeast atLeast)
                 minima.computeIfAbsent(atLeast.constraintId(), _ -> new ArrayList<>()).add(atLeast);
         }
         for (Ordering ordering : orderings) {
             switch (ordering) {
-                case Ordering.Pair pair -> draw(pair);
-                case Ordering.AtLeast atLeast -> draw(atLeast);
+                case Ordering.Pair pair -> add(pair);
+                case Ordering.AtLeast atLeast -> add(atLeast);
             }
         }
     }
 
-    private void draw(Ordering.Pair pair) {
+    private void add(Ordering.Pair pair) {
         Event first = pair.first();
         Event then = pair.then();
         var remaining = keptDuringMove.flags(pair);
         if (remaining.isPresent()) {
             order(first, then, remaining.get());
         } else if (isBundled(first.resource()) || isBundled(then.resource())) {
-            drawForBundle(pair);
+            addForBundle(pair);
         } else if (pair.force() == Force.LEAVE_BEFORE_COME) {
             for (Event leaving : parts(first))
                 for (Event coming : parts(then))
@@ -115,7 +115,7 @@ final class DependencyOrders {
                 OrderFlags.of(OrderFlag.PLAIN, OrderFlag.YIELDS));
     }
 
-    private void drawForBundle(Ordering.Pair pair) {
+    private void addForBundle(Ordering.Pair pair) {
         Event first = pair.first();
         Event then = pair.then();
         OrderFlags flags = ConstraintOrders.flags(pair.force(), first.task());
@@ -337,7 +337,7 @@ final class DependencyOrders {
 
     /// If enough instances stay up, a running dependant waits only for an instance that starts on its target. If the
     /// order is optional, a missing minimum doesn't stop it.
-    private void draw(Ordering.AtLeast ordering) {
+    private void add(Ordering.AtLeast ordering) {
         var waiting = new ArrayList<Event>();
         var kept = new ArrayList<Event>();
         boolean needsRollingRestart = false;
@@ -354,8 +354,8 @@ final class DependencyOrders {
                 needsRollingRestart |= relies && !enoughStayUp(ordering);
             }
         }
-        if (needsRollingRestart) rollingRestart.draw(ordering);
-        if (!waiting.isEmpty()) ConstraintOrders.drawGate(draft, ordering, waiting);
+        if (needsRollingRestart) rollingRestart.add(ordering);
+        if (!waiting.isEmpty()) ConstraintOrders.addGate(draft, ordering, waiting);
         for (Event dependant : waiting)
             for (Event first : ordering.firsts()) awaitEnd(first, dependant);
         for (Event dependant : kept)

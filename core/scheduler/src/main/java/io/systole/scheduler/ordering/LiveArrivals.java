@@ -26,11 +26,11 @@ final class LiveArrivals {
         this.assignment = assignment;
     }
 
-    void draw() {
-        for (Resource resource : assignment.topLevel()) resource.forEachPrimitive(this::draw);
+    void add() {
+        for (Resource resource : assignment.topLevel()) resource.forEachPrimitive(this::add);
     }
 
-    private void draw(Primitive resource) {
+    private void add(Primitive resource) {
         if (!(draft.moveOf(resource) instanceof MoveKind.Live(var from, var to, var _))) return;
         var leave = draft.newest(resource, Task.MIGRATE_TO, from);
         var start = draft.newest(resource, Task.START, to);

@@ -1,41 +1,41 @@
 package io.systole.scheduler.ordering;
 
 import io.systole.model.Policy;
-import io.systole.scheduler.constraint.Constraints;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.need.Needs;
-import io.systole.scheduler.placement.Assignment;
 import io.systole.scheduler.plan.Action;
 import io.systole.scheduler.plan.ActionInputs;
 import io.systole.scheduler.plan.OrderFlag;
 import io.systole.scheduler.plan.PlanDraft;
 import io.systole.scheduler.plan.Relation;
-import io.systole.scheduler.situation.Situation;
+import io.systole.scheduler.planning.Planning;
 import java.util.List;
 
 /// Settles the draft: turns orders into relations, and derives from them which actions are required and possible.
 public final class PlanSettler {
     private PlanSettler() {}
 
-    public static void settle(
-            PlanDraft draft, Situation situation, Constraints constraints, Assignment assignment) {
+    public static void settle(Planning planning) {
+        var situation = planning.situation();
+        var draft = planning.draft();
+        var assignment = planning.assignment();
         Policy policy = situation.inventory().policy();
         var relations = new OrderRelations(draft, assignment);
         var orders = new LiveEquivalents(situation).expand(draft.orders());
         for (var order : orders) relations.apply(order);
         if (policy == Policy.CONTINUITY) {
-            new LiveArrivals(draft, assignment).draw();
-            var needs = new Needs(constraints);
-            new ColocatedMigrations(draft, needs).draw(assignment);
-            ProbesOfUsers.draw(draft, needs);
+            new LiveArrivals(draft, assignment).add();
+            var needs = new Needs(planning.constraints());
+            new ColocatedMigrations(draft, needs).add(assignment);
+            ProbesOfUsers.add(draft, needs);
         }
 
-        var blocking = new ColocationBlocking(draft, constraints, situation, assignment);
+        var blocking = new ColocationBlocking(planning);
         var propagation = new RequirementPropagation(draft, situation, assignment, blocking);
         for (Action action : List.copyOf(draft.actions()).reversed())
             blocking.spread(action, propagation);
 
-        new ProbeOrders(draft, situation, assignment, relations).draw(orders);
+        new ProbeOrders(draft, situation, assignment, relations).add(orders);
         switch (policy) {
             case PACEMAKER -> propagation.run();
             case CONTINUITY -> propagation.runUntilSettled();

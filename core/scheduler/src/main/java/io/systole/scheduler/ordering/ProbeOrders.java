@@ -34,7 +34,7 @@ final class ProbeOrders {
         this.relations = relations;
     }
 
-    void draw(List<ActionOrder> orders) {
+    void add(List<ActionOrder> orders) {
         for (Resource resource : assignment.topLevel())
             resource.forEachPrimitive(this::afterProbes);
         for (ActionOrder order : orders) afterProbesInsteadOfStop(order);

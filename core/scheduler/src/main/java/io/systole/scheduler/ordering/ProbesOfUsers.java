@@ -16,7 +16,7 @@ import java.util.List;
 final class ProbesOfUsers {
     private ProbesOfUsers() {}
 
-    static void draw(PlanDraft draft, Needs needs) {
+    static void add(PlanDraft draft, Needs needs) {
         var ends = new HashMap<Node, List<Action>>();
         for (Action action : draft.actions())
             if ((action.is(Task.STOP) || action.is(Task.DEMOTE))

@@ -42,7 +42,7 @@ final class RollingRestart {
     }
 
     /// Adds nothing if the minimum can't be met.
-    void draw(Ordering.AtLeast ordering) {
+    void add(Ordering.AtLeast ordering) {
         var movers = movers(ordering);
         int spare = spare(ordering, movers);
         if (spare <= 0) return;

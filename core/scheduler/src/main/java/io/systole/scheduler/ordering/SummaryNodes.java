@@ -13,6 +13,7 @@ import io.systole.scheduler.inventory.Resource;
 import io.systole.scheduler.placement.Assignment;
 import io.systole.scheduler.plan.Action;
 import io.systole.scheduler.plan.PlanDraft;
+import io.systole.scheduler.planning.Planning;
 import io.systole.scheduler.situation.Situation;
 import java.util.List;
 import java.util.Optional;
@@ -27,15 +28,15 @@ public final class SummaryNodes {
     private final Situation situation;
     private final Assignment assignment;
 
-    private SummaryNodes(PlanDraft draft, Situation situation, Assignment assignment) {
-        this.draft = draft;
-        this.situation = situation;
-        this.assignment = assignment;
+    private SummaryNodes(Planning planning) {
+        this.draft = planning.draft();
+        this.situation = planning.situation();
+        this.assignment = planning.assignment();
     }
 
-    public static void run(PlanDraft draft, Situation situation, Assignment assignment) {
-        var summary = new SummaryNodes(draft, situation, assignment);
-        for (Resource resource : assignment.topLevel()) summary.visit(resource);
+    public static void fillIn(Planning planning) {
+        var summary = new SummaryNodes(planning);
+        for (Resource resource : planning.assignment().topLevel()) summary.visit(resource);
     }
 
     private void visit(Resource resource) {

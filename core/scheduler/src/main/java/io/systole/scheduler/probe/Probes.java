@@ -15,11 +15,12 @@ import io.systole.scheduler.inventory.ResourceDiscovery;
 import io.systole.scheduler.placement.Assignment;
 import io.systole.scheduler.placement.DiscoveryLimits;
 import io.systole.scheduler.plan.Action;
-import io.systole.scheduler.plan.FencingRequests;
 import io.systole.scheduler.plan.MigrationMeta;
 import io.systole.scheduler.plan.Necessity;
 import io.systole.scheduler.plan.OrderFlag;
 import io.systole.scheduler.plan.PlanDraft;
+import io.systole.scheduler.planning.FencingRequests;
+import io.systole.scheduler.planning.Planning;
 import io.systole.scheduler.situation.NodeCondition;
 import io.systole.scheduler.situation.Situation;
 import java.util.ArrayList;
@@ -40,29 +41,21 @@ public final class Probes {
     private final Set<Clone> probedClones = new LinkedHashSet<>();
     private final Map<Clone, List<Node>> excludedNodes = new LinkedHashMap<>();
 
-    private Probes(
-            PlanDraft draft,
-            FencingRequests fencingRequests,
-            Situation situation,
-            Assignment assignment) {
-        this.draft = draft;
-        this.fencingRequests = fencingRequests;
-        this.situation = situation;
-        this.assignment = assignment;
+    private Probes(Planning planning) {
+        this.draft = planning.draft();
+        this.fencingRequests = planning.fencingRequests();
+        this.situation = planning.situation();
+        this.assignment = planning.assignment();
     }
 
-    public static DiscoveryLimits draw(
-            PlanDraft draft,
-            FencingRequests fencingRequests,
-            Situation situation,
-            Assignment assignment) {
-        var probes = new Probes(draft, fencingRequests, situation, assignment);
-        if (situation.inventory().options().startupProbes()) probes.draw();
+    public static void plan(Planning planning) {
+        var probes = new Probes(planning);
+        if (planning.situation().inventory().options().startupProbes()) probes.plan();
         probes.probeAfterMigrations();
-        return new DiscoveryLimits(probes.probedClones, probes.excludedNodes);
+        planning.noteProbes(new DiscoveryLimits(probes.probedClones, probes.excludedNodes));
     }
 
-    private void draw() {
+    private void plan() {
         for (Node node : situation.inventory().nodes()) {
             NodeCondition condition = assignment.of(node);
             if (!condition.online() || condition.unclean()) continue;

@@ -14,6 +14,7 @@ import io.systole.scheduler.plan.Action;
 import io.systole.scheduler.plan.Necessity;
 import io.systole.scheduler.plan.OrderFlag;
 import io.systole.scheduler.plan.PlanDraft;
+import io.systole.scheduler.planning.Planning;
 import io.systole.scheduler.situation.Situation;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -37,18 +38,17 @@ public final class RecurringMonitors {
     private final Situation situation;
     private final Assignment assignment;
 
-    private RecurringMonitors(PlanDraft draft, Situation situation, Assignment assignment) {
-        this.draft = draft;
-        this.situation = situation;
-        this.assignment = assignment;
+    private RecurringMonitors(Planning planning) {
+        this.draft = planning.draft();
+        this.situation = planning.situation();
+        this.assignment = planning.assignment();
     }
 
-    public static void draw(
-            PlanDraft draft, Primitive resource, Situation situation, Assignment assignment) {
-        new RecurringMonitors(draft, situation, assignment).draw(resource);
+    public static void plan(Planning planning, Primitive resource) {
+        new RecurringMonitors(planning).plan(resource);
     }
 
-    private void draw(Primitive resource) {
+    private void plan(Primitive resource) {
         if (assignment.isBlocked(resource) || situation.of(resource).maintenance()) return;
         Optional<Action> start = startOf(resource);
         for (OperationDefinition operation : wanted(resource)) {

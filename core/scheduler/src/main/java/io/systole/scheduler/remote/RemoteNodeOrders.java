@@ -12,6 +12,7 @@ import io.systole.scheduler.plan.Action;
 import io.systole.scheduler.plan.OrderFlag;
 import io.systole.scheduler.plan.OrderFlags;
 import io.systole.scheduler.plan.PlanDraft;
+import io.systole.scheduler.planning.Planning;
 import io.systole.scheduler.situation.RecoveryNeed;
 import io.systole.scheduler.situation.Situation;
 import java.util.ArrayList;
@@ -26,16 +27,17 @@ public final class RemoteNodeOrders {
     private final Assignment assignment;
     private final Map<Node, RecoveryNeed.FencingWanted> demands = new LinkedHashMap<>();
 
-    private RemoteNodeOrders(PlanDraft draft, Situation situation, Assignment assignment) {
-        this.draft = draft;
-        this.situation = situation;
-        this.assignment = assignment;
+    private RemoteNodeOrders(Planning planning) {
+        this.draft = planning.draft();
+        this.situation = planning.situation();
+        this.assignment = planning.assignment();
     }
 
-    /// Remote nodes whose connection is unrecoverable. Checked only if start-up probes are enabled.
-    public static List<RecoveryNeed.FencingWanted> unreachable(
-            Situation situation, Assignment assignment) {
-        if (!situation.inventory().options().startupProbes()) return List.of();
+    /// Requests fencing of remote nodes whose connection is unrecoverable. Checked only if start-up probes are enabled.
+    public static void fenceUnreachable(Planning planning) {
+        var situation = planning.situation();
+        var assignment = planning.assignment();
+        if (!situation.inventory().options().startupProbes()) return;
         var lost = new ArrayList<RecoveryNeed.FencingWanted>();
         for (Node node : situation.inventory().nodes()) {
             boolean remote = node.kind() == Node.Kind.REMOTE && node.connection().isPresent();
@@ -47,16 +49,16 @@ public final class RemoteNodeOrders {
                                 node, "the connection is unrecoverable", false));
             }
         }
-        return lost;
+        planning.markLost(lost);
     }
 
-    /// @return nodes that have to be fenced because something on them can't be reached any more
-    public static List<RecoveryNeed.FencingWanted> draw(
-            PlanDraft draft, Situation situation, Assignment assignment) {
-        var remotes = new RemoteNodeOrders(draft, situation, assignment);
-        if (!situation.inventory().hasRemoteNodes()) return List.of();
-        for (Action action : List.copyOf(draft.actions()).reversed()) remotes.order(action);
-        return new ArrayList<>(remotes.demands.values());
+    /// Also requests fencing of nodes on which something can't be reached any more.
+    public static void add(Planning planning) {
+        var remotes = new RemoteNodeOrders(planning);
+        if (!planning.situation().inventory().hasRemoteNodes()) return;
+        for (Action action : List.copyOf(planning.draft().actions()).reversed())
+            remotes.order(action);
+        planning.markLost(List.copyOf(remotes.demands.values()));
     }
 
     private void demand(Node node, String reason) {

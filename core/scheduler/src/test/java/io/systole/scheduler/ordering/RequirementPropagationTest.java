@@ -17,9 +17,7 @@ import org.junit.jupiter.api.Test;
 class RequirementPropagationTest {
     private static void settle(Sheet sheet) {
         var placed = sheet.cluster;
-        var blocking =
-                new ColocationBlocking(
-                        sheet.draft, placed.constraints(), placed.situation(), placed.assignment());
+        var blocking = new ColocationBlocking(sheet.planning());
         new RequirementPropagation(sheet.draft, placed.situation(), placed.assignment(), blocking)
                 .run();
     }

@@ -6,8 +6,10 @@ import io.systole.model.Interval;
 import io.systole.model.TaskName;
 import io.systole.scheduler.PlacedCluster;
 import io.systole.scheduler.SmallCluster;
+import io.systole.scheduler.drift.Drift;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Resource;
+import io.systole.scheduler.planning.Planning;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
@@ -35,6 +37,12 @@ public final class Sheet {
         var cluster = new SmallCluster("n1", "n2");
         for (String resource : resources) cluster.resource(dummy(resource));
         return new Sheet(cluster);
+    }
+
+    public Planning planning() {
+        var drift = Drift.detect(cluster.situation(), Drift.Secrets.MASKED);
+        return new Planning(
+                cluster.situation(), cluster.constraints(), drift, cluster.assignment(), draft);
     }
 
     public Resource resource(String id) {

@@ -15,12 +15,8 @@ class RecurringMonitorsTest {
         var cluster = new SmallCluster("n1");
         cluster.resource(primitive("web", "<operations>" + operations + "</operations>"));
         var sheet = Sheet.of(cluster);
-        var placed = sheet.cluster;
-        RecurringMonitors.draw(
-                sheet.draft,
-                (Primitive) sheet.resource("web"),
-                placed.situation(),
-                placed.assignment());
+
+        RecurringMonitors.plan(sheet.planning(), (Primitive) sheet.resource("web"));
         return sheet.draft.actions().stream()
                 .filter(Action::isRecurring)
                 .map(Action::toString)

@@ -1,4 +1,4 @@
-package io.systole.scheduler.fencing;
+package io.systole.scheduler.planning;
 
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.plan.Action;

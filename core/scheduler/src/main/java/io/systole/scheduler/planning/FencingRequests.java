@@ -1,4 +1,4 @@
-package io.systole.scheduler.fencing;
+package io.systole.scheduler.planning;
 
 import static io.systole.scheduler.plan.ActionOrder.of;
 
@@ -9,16 +9,18 @@ import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.placement.Assignment;
 import io.systole.scheduler.plan.Action;
 import io.systole.scheduler.plan.ActionReason;
-import io.systole.scheduler.plan.FencingRequests;
 import io.systole.scheduler.plan.Necessity;
 import io.systole.scheduler.plan.OrderFlag;
 import io.systole.scheduler.plan.PlanDraft;
+import io.systole.scheduler.situation.RecoveryNeed.FencingWanted;
 import io.systole.scheduler.situation.Situation;
 import java.util.List;
 import java.util.Optional;
 
 /// Makes fencing and unfencing actions on request.
-public final class FencingActions implements FencingRequests {
+///
+/// Requests for unfencing do nothing if the cluster doesn't use it, or if the resource doesn't need it.
+public final class FencingRequests {
     private static final String ON = "on";
 
     private final PlanDraft draft;
@@ -28,7 +30,7 @@ public final class FencingActions implements FencingRequests {
     private final Optional<UnfencingDigests> digests;
     private final boolean unfences;
 
-    public FencingActions(PlanDraft draft, Situation situation, Assignment assignment) {
+    FencingRequests(PlanDraft draft, Situation situation, Assignment assignment) {
         this.draft = draft;
         this.situation = situation;
         this.assignment = assignment;
@@ -41,12 +43,29 @@ public final class FencingActions implements FencingRequests {
         this.unfences = options.unfencing() && options.fencingEnabled();
     }
 
-    @Override
+    /// The fencing of a node, optional until something requires it.
     public Action fencing(Node node) {
         return fencing(node, operation);
     }
 
-    Action fencing(Node node, String how) {
+    /// Adds an optional fencing. The first reason for a node counts.
+    public void request(FencingWanted demand) {
+        Action fence = fencing(demand.node());
+        fence.suggestReason(new ActionReason.Remark(demand.reason()));
+        if (demand.considerPriorityDelay()) PriorityDelay.apply(fence, demand.node(), situation);
+    }
+
+    /// The fencing of an unclean node.
+    public Action require(Node node) {
+        Action fence = fencing(node);
+        fence.require();
+        fence.suggestReason(new ActionReason.Remark("node is unclean"));
+        if (fence.meta().containsKey("priority-fencing-delay"))
+            PriorityDelay.apply(fence, node, situation);
+        return fence;
+    }
+
+    public Action fencing(Node node, String how) {
         String key = "stonith-" + node.name() + "-" + how;
         var known = draft.knownClusterAction(key);
         if (known.isPresent()) return known.get();
@@ -65,7 +84,8 @@ public final class FencingActions implements FencingRequests {
         if (fence.isUnfencing() && summary.isOutdated()) fence.require();
     }
 
-    @Override
+    /// Unfences the node before this probe or start, unless it is known to be unfenced. Under `continuity`, the
+    /// optional start of a resource that already runs there requires no unfencing.
     public void unfenceBefore(Action action, Necessity need) {
         if (!unfences || action.node().isEmpty()) return;
         Primitive resource = action.primitive().orElseThrow();
@@ -104,7 +124,7 @@ public final class FencingActions implements FencingRequests {
         return node.attribute("#node-unfenced").filter(since -> !since.equals("0")).isPresent();
     }
 
-    @Override
+    /// Orders the stop before the unfencing of its node.
     public void unfenceAfter(Action stop) {
         boolean concerned =
                 unfences && stop.primitive().orElseThrow().options().requires().needsUnfencing();
@@ -118,7 +138,7 @@ public final class FencingActions implements FencingRequests {
         }
     }
 
-    @Override
+    /// On every node where the resource may run, its stop comes before unfencing and its start afterwards.
     public void unfenceBetween(Primitive resource) {
         boolean concerned =
                 unfences
@@ -136,7 +156,8 @@ public final class FencingActions implements FencingRequests {
         }
     }
 
-    @Override
+    /// The device has changed, so unfencing must be repeated: on this node or, if that is impossible, wherever the
+    /// device may run.
     public void unfenceAnew(Primitive device, Node node, String reason) {
         if (!unfences) return;
         var nodes = canBeUnfenced(node) ? List.of(node) : assignment.allowedNodes(device);

@@ -1,0 +1,69 @@
+package io.systole.scheduler.planning;
+
+import io.systole.scheduler.constraint.Constraints;
+import io.systole.scheduler.drift.Drift;
+import io.systole.scheduler.placement.Assignment;
+import io.systole.scheduler.placement.DiscoveryLimits;
+import io.systole.scheduler.plan.PlanDraft;
+import io.systole.scheduler.situation.RecoveryNeed.FencingWanted;
+import io.systole.scheduler.situation.Situation;
+import java.util.List;
+
+/// One plan in the making: the facts, the node of each resource, and the draft to which the stages add actions and orders.
+public final class Planning {
+    private final Situation situation;
+    private final Constraints constraints;
+    private final Drift drift;
+    private final PlanDraft draft;
+    private final FencingRequests fencingRequests;
+    private Assignment assignment;
+
+    public Planning(
+            Situation situation,
+            Constraints constraints,
+            Drift drift,
+            Assignment assignment,
+            PlanDraft draft) {
+        this.situation = situation;
+        this.constraints = constraints;
+        this.drift = drift;
+        this.assignment = assignment;
+        this.draft = draft;
+        this.fencingRequests = new FencingRequests(draft, situation, assignment);
+    }
+
+    public Situation situation() {
+        return situation;
+    }
+
+    public Constraints constraints() {
+        return constraints;
+    }
+
+    public Drift drift() {
+        return drift;
+    }
+
+    public PlanDraft draft() {
+        return draft;
+    }
+
+    public FencingRequests fencingRequests() {
+        return fencingRequests;
+    }
+
+    /// With the nodes lost and the probes planned so far. The nodes of the resources never change.
+    public Assignment assignment() {
+        return assignment;
+    }
+
+    /// Requests fencing of nodes that turn out to be lost. From here on they count as unclean.
+    public void markLost(List<FencingWanted> demands) {
+        demands.forEach(fencingRequests::request);
+        assignment = assignment.withLostNodes(demands);
+    }
+
+    public void noteProbes(DiscoveryLimits limits) {
+        assignment = assignment.withProbeResults(limits);
+    }
+}
