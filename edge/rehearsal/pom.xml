@@ -34,6 +34,10 @@
     </dependency>
     <dependency>
       <groupId>io.systole</groupId>
+      <artifactId>systole-simulator</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.systole</groupId>
       <artifactId>systole-control</artifactId>
     </dependency>
   </dependencies>

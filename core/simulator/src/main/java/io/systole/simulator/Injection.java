@@ -4,9 +4,9 @@ import io.systole.model.AgentName;
 import io.systole.model.ExitCode;
 import io.systole.model.Task;
 import io.systole.scheduler.observe.Observation;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -14,15 +14,15 @@ import java.util.function.Supplier;
 final class Injection {
     private final SimulatedDocument document;
     private final Supplier<Observation> before;
-    private final HistoryWriter histories;
+    private final Instant now;
     private final List<String> lines = new ArrayList<>();
     private final List<String> complaints = new ArrayList<>();
 
     /// @param before the status before the modifications; needed only for results of operations
-    Injection(SimulatedDocument document, Supplier<Observation> before, HistoryWriter histories) {
+    Injection(SimulatedDocument document, Supplier<Observation> before, Instant now) {
         this.document = document;
         this.before = before;
-        this.histories = histories;
+        this.now = now;
     }
 
     /// A line for each change that was made.
@@ -102,22 +102,13 @@ final class Injection {
                     operation.task().equals(Task.STOP)
                             || (operation.task().equals(Task.START)
                                     && before.get().startFailureIsFatal());
-            histories.countFailure(node, operation, fatal, lines::add);
+            node.countFailure(operation, fatal, now, lines::add);
         }
-        var result =
-                new HistoryWriter.Result(
-                        operation,
-                        operation.task().isMigration()
-                                ? Optional.of(operation.toString())
-                                : Optional.empty(),
-                        specification.node(),
-                        specification.exitCode(),
-                        ExitCode.OK,
-                        "Simulated action result",
-                        Map.of());
+        var result = AgentResult.atOnce(specification.exitCode(), "Simulated action result", now);
         node.record(
                 List.of(resource),
-                HistoryWriter.begin(resource, agent.get()),
-                history -> histories.write(history, result));
+                RecordedOperation.of(operation, agent.get()),
+                ExitCode.OK,
+                result);
     }
 }

@@ -1,6 +1,5 @@
 package io.systole.simulator;
 
-import io.systole.model.AgentName;
 import io.systole.model.OperationKey;
 import io.systole.model.Policy;
 import io.systole.model.Task;
@@ -12,8 +11,8 @@ import io.systole.transition.MigrationLimit;
 import io.systole.transition.Step;
 import io.systole.transition.TransitionGraph;
 import io.systole.transition.TransitionRun;
+import java.time.Instant;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 
@@ -21,12 +20,11 @@ import java.util.Optional;
 /// written to the document.
 final class SimulatedRun {
     private static final TaskName META_DATA = TaskName.of("meta-data");
-    private static final TaskName OLD_RELOAD = TaskName.of("reload");
 
     private final TransitionGraph graph;
     private final SimulatedDocument document;
     private final Observation observation;
-    private final HistoryWriter histories;
+    private final Instant now;
     private final List<String> failures;
     private final MigrationLimit migrations;
     private final List<Line> lines = new ArrayList<>();
@@ -38,13 +36,13 @@ final class SimulatedRun {
             TransitionGraph graph,
             SimulatedDocument document,
             Observation observation,
-            HistoryWriter histories,
+            Instant now,
             List<String> failures,
             Policy policy) {
         this.graph = graph;
         this.document = document;
         this.observation = observation;
-        this.histories = histories;
+        this.now = now;
         this.failures = failures;
         this.migrations =
                 switch (policy) {
@@ -147,14 +145,17 @@ final class SimulatedRun {
                                     + " failed with rc="
                                     + forced.exitCode()));
             var failed = new OperationKey(forced.name(), step.operation(), step.intervalMillis());
-            histories.countFailure(node, failed, isFatal(step), this::log);
+            node.countFailure(failed, isFatal(step), now, this::log);
         });
-        var agent = new AgentName(resource.standard(), resource.provider(), resource.type());
-        var result = result(step, resource, failure);
+        var recorded = RecordedOperation.of(step);
+        var check = step.meta("migration_check");
+        if (check.isPresent())
+            recorded = recorded.inEntry("migration-check").with("migration-check", check);
         node.record(
                 List.of(shown, resource.id()),
-                HistoryWriter.begin(resource.id(), agent),
-                history -> histories.write(history, result));
+                recorded,
+                step.expectedExitCode(),
+                result(step, failure));
         return failure.isEmpty();
     }
 
@@ -204,40 +205,9 @@ final class SimulatedRun {
         };
     }
 
-    private HistoryWriter.Result result(
-            Step step, Step.ResourceName resource, Optional<ForcedFailure> failure) {
-        boolean reloads =
-                step.operation().equals(OLD_RELOAD) || step.operation().equals(Task.RELOAD);
-        TaskName task = reloads ? Task.START : step.operation();
-        var key = new OperationKey(resource.id(), task, step.intervalMillis());
-        var extra = new LinkedHashMap<String, String>();
-        Optional<String> entryId = Optional.empty();
-        if (task.isMigration()) {
-            entryId = Optional.of(key.toString());
-            step.meta("migrate_source").ifPresent(node -> extra.put("migrate_source", node));
-            step.meta("migrate_target").ifPresent(node -> extra.put("migrate_target", node));
-        }
-        var check = step.meta("migration_check");
-        if (check.isPresent()) {
-            entryId = Optional.of(resource.id() + "_migration-check_0");
-            extra.put("migration-check", check.get());
-        }
-        int expected = step.expectedExitCode();
-        int exitCode = failure.map(ForcedFailure::exitCode).orElse(expected);
-        if (task.equals(Task.NOTIFY)) {
-            entryId =
-                    Optional.of(
-                            resource.id()
-                                    + "_"
-                                    + step.meta("notify_type").orElse("n/a")
-                                    + "_notify_"
-                                    + step.meta("notify_operation").orElse("n/a")
-                                    + "_0");
-            exitCode = 0;
-        }
-        extra.put("op-digest", step.parameterDigest());
-        String reason = failure.isPresent() ? "User-injected result" : "";
-        return new HistoryWriter.Result(
-                key, entryId, nodeOf(step), exitCode, expected, reason, extra);
+    private AgentResult result(Step step, Optional<ForcedFailure> failure) {
+        int exitCode = failure.map(ForcedFailure::exitCode).orElse(step.expectedExitCode());
+        if (step.operation().equals(Task.NOTIFY)) exitCode = 0;
+        return AgentResult.atOnce(exitCode, failure.isPresent() ? "User-injected result" : "", now);
     }
 }

@@ -43,7 +43,7 @@ public final class Simulation {
                         schedule.graph(),
                         document,
                         schedule.explanation().observation(),
-                        new HistoryWriter(input.now()),
+                        input.now(),
                         List.of(),
                         input.policy())
                 .run();
@@ -54,17 +54,13 @@ public final class Simulation {
         if (modifications.isEmpty()) return cib;
         Instant instant = cib.executionDate().orElse(present);
         var document = new SimulatedDocument(cib.root());
-        var injection =
-                new Injection(
-                        document,
-                        () -> Scheduler.observe(cib, instant),
-                        new HistoryWriter(present));
+        var injection = new Injection(document, () -> Scheduler.observe(cib, instant), present);
         modifications.forEach(injection::apply);
         return document.read(cib.pacemaker());
     }
 
     private SimulationReport play() {
-        var histories = new HistoryWriter(request.present());
+
         if (isUntouched() && request.depth() != Depth.STATUS) {
             // The schedule includes the status it was made from, so there is no need to read it
             // separately.
@@ -74,18 +70,15 @@ public final class Simulation {
                     List.of(),
                     List.of(),
                     request.cib(),
-                    schedule,
-                    histories);
+                    schedule);
         }
         var before = Scheduler.observe(request.cib(), request.instant());
-        if (isUntouched())
-            return report(before, List.of(), List.of(), request.cib(), null, histories);
-        var injection = new Injection(document, () -> before, histories);
+        if (isUntouched()) return report(before, List.of(), List.of(), request.cib(), null);
+        var injection = new Injection(document, () -> before, request.present());
         request.modifications().forEach(injection::apply);
         var input = document.read(request.cib().pacemaker());
         var schedule = request.depth() == Depth.STATUS ? null : schedule(input);
-        return report(
-                before, injection.lines(), injection.complaints(), input, schedule, histories);
+        return report(before, injection.lines(), injection.complaints(), input, schedule);
     }
 
     private boolean isUntouched() {
@@ -101,8 +94,7 @@ public final class Simulation {
             List<String> changed,
             List<String> complaints,
             Cib input,
-            @Nullable Schedule schedule,
-            HistoryWriter histories) {
+            @Nullable Schedule schedule) {
         if (schedule == null || request.depth() != Depth.EXECUTION) {
             return new SimulationReport(
                     remarks(),
@@ -122,7 +114,7 @@ public final class Simulation {
                                 schedule.graph(),
                                 document,
                                 observation,
-                                histories,
+                                request.present(),
                                 request.failures(),
                                 request.policy())
                         .run();

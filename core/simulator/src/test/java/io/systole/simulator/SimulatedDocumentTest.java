@@ -73,8 +73,8 @@ class SimulatedDocumentTest {
     void attributesGetIdsThatAreXmlNames() {
         var document = new SimulatedDocument(ROOT);
         var node = document.node("xen1", Optional.of("1"));
-        node.setAttribute("fail-count-web#start_0", "1");
-        node.setAttribute("fail-count-web#start_0", "2");
+        node.setAttribute("fail-count-web#start_0", "1", _ -> {});
+        node.setAttribute("fail-count-web#start_0", "2", _ -> {});
         assertEquals(Optional.of("2"), node.attribute("fail-count-web#start_0"));
         assertEquals(
                 """

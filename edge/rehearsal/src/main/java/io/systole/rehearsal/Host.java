@@ -4,6 +4,7 @@ import io.systole.model.ExecutionStatus;
 import io.systole.model.ExitCode;
 import io.systole.model.NodeName;
 import io.systole.model.Task;
+import io.systole.simulator.AgentResult;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

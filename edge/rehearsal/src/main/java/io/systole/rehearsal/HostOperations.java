@@ -3,10 +3,11 @@ package io.systole.rehearsal;
 import io.systole.cib.status.TransitionKey;
 import io.systole.control.CibDocument;
 import io.systole.control.ConfiguredResources;
-import io.systole.model.ExecutionStatus;
 import io.systole.model.LenientParser;
 import io.systole.model.NodeName;
 import io.systole.model.Task;
+import io.systole.simulator.AgentResult;
+import io.systole.simulator.RecordedOperation;
 import io.systole.transition.Step;
 import java.time.Duration;
 import java.util.function.Function;
@@ -43,8 +44,7 @@ final class HostOperations {
                 !step.operation().equals(Task.CANCEL) && !step.operation().equals(Task.DELETE);
         if (!isAgentCall) {
             if (step.operation().equals(Task.CANCEL))
-                host.cancelMonitor(
-                        HistoryRecorder.name(step), Duration.ofMillis(step.intervalMillis()));
+                host.cancelMonitor(name(step), Duration.ofMillis(step.intervalMillis()));
             time.after(
                     Duration.ofMillis(100),
                     () ->
@@ -52,19 +52,12 @@ final class HostOperations {
                                     node,
                                     key,
                                     step,
-                                    new AgentResult(
-                                            ExecutionStatus.DONE,
-                                            key.expectedExitCode(),
-                                            "",
-                                            time.now(),
-                                            Duration.ZERO),
+                                    AgentResult.atOnce(key.expectedExitCode(), "", time.now()),
                                     controller));
             return;
         }
         AgentCall call = AgentCall.of(step);
-        document.write(
-                HistoryRecorder.written(
-                        document.now(), node, key, step, AgentResult.pending(time.now())));
+        write(node, key, step, AgentResult.pending(time.now()));
         host.call(
                 call,
                 result -> {
@@ -81,7 +74,7 @@ final class HostOperations {
             NodeRef node, TransitionKey key, Step step, AgentResult result, Controller controller) {
         boolean worked =
                 result.isAsExpected(key.expectedExitCode()) || step.operation().equals(Task.NOTIFY);
-        document.write(HistoryRecorder.written(document.now(), node, key, step, result));
+        write(node, key, step, result);
         if (!worked) countFailure(node, step);
         else {
             setPromotionScore(node, step);
@@ -90,11 +83,38 @@ final class HostOperations {
         controller.ended(key, step, worked);
     }
 
+    private void write(NodeRef node, TransitionKey key, Step step, AgentResult result) {
+        var operation = RecordedOperation.of(step);
+        var history = operation.emptyHistory();
+        var before = document.now();
+        document.write(
+                switch (step.operation()) {
+                    case Task.CANCEL ->
+                            NodeStates.withoutEntry(before, node, history, cancelled(step));
+                    case Task.DELETE -> NodeStates.withoutHistory(before, node, name(step));
+                    default -> {
+                        long call = NodeStates.nextCall(before, node);
+                        var entries = operation.entries(node.name().value(), key, call, result);
+                        yield NodeStates.recorded(before, node, history, entries);
+                    }
+                });
+    }
+
+    private static String cancelled(Step step) {
+        String task = step.meta("operation").orElse("monitor");
+        return name(step) + "_" + task + "_" + step.intervalMillis();
+    }
+
+    /// The resource's id in the histories.
+    private static String name(Step step) {
+        return step.resource().orElseThrow().id();
+    }
+
     /// The result of a recurring monitor has changed.
     private void recordMonitor(
             NodeRef node, TransitionKey key, Step step, AgentResult result, Controller controller) {
         if (result.isAsExpected(key.expectedExitCode())) return;
-        document.write(HistoryRecorder.written(document.now(), node, key, step, result));
+        write(node, key, step, result);
         countFailure(node, step);
         controller.changed();
     }
@@ -104,11 +124,7 @@ final class HostOperations {
         boolean isProbe = step.operation().equals(Task.MONITOR) && step.intervalMillis() == 0;
         if (isProbe || step.operation().isMigration()) return;
         String operation =
-                "%s#%s_%d"
-                        .formatted(
-                                HistoryRecorder.name(step),
-                                step.operation(),
-                                step.intervalMillis());
+                "%s#%s_%d".formatted(name(step), step.operation(), step.intervalMillis());
         boolean isFatal =
                 step.operation().equals(Task.STOP)
                         || (step.operation().equals(Task.START) && isStartFailureFatal());
@@ -123,7 +139,7 @@ final class HostOperations {
 
     /// Agents of promotable clones set promotion scores; here every host gets the same one.
     private void setPromotionScore(NodeRef node, Step step) {
-        String resource = HistoryRecorder.name(step);
+        String resource = name(step);
         if (step.operation().equals(Task.START) && resources.promotable().contains(resource))
             document.write(
                     NodeStates.withAttribute(document.now(), node, "master-" + resource, "10"));
@@ -143,7 +159,6 @@ final class HostOperations {
 
     void forgetFailures(Step step) {
         NodeRef node = document.node(new NodeName(step.target().orElseThrow().name()));
-        document.write(
-                NodeStates.withoutFailures(document.now(), node, HistoryRecorder.name(step)));
+        document.write(NodeStates.withoutFailures(document.now(), node, name(step)));
     }
 }

@@ -84,6 +84,20 @@ final class NodeStates {
                 });
     }
 
+    static long nextCall(Element document, NodeRef node) {
+        return document.child("status").stream()
+                        .flatMap(status -> status.children("node_state"))
+                        .filter(state -> state.id().equals(node.id()))
+                        .flatMap(state -> state.children("lrm"))
+                        .flatMap(Element::everything)
+                        .filter(entry -> entry.is("lrm_rsc_op"))
+                        .mapToLong(entry ->
+                                LenientParser.integer(entry.attribute("call-id", "0")).orElse(0))
+                        .max()
+                        .orElse(0)
+                + 1;
+    }
+
     static Element withoutEntry(Element document, NodeRef node, Element resource, String entryId) {
         return inHistory(
                 document,

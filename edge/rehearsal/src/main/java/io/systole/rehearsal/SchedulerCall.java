@@ -10,6 +10,8 @@ import java.time.Instant;
 /// How the controller calls the scheduler; tests can replace it.
 @FunctionalInterface
 public interface SchedulerCall {
+    String FEATURE_SET = "3.19.0";
+
     /// @param transition the number of the transition
     TransitionGraph decide(Cib cib, Instant now, int transition);
 
@@ -23,7 +25,7 @@ public interface SchedulerCall {
                                 now,
                                 Scheduler.policyOf(cib, now).orElse(fallback),
                                 transition,
-                                HistoryRecorder.FEATURE_SET)
+                                FEATURE_SET)
                         .graph();
     }
 }

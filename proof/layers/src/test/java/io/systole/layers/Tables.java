@@ -20,7 +20,7 @@ final class Tables {
                     scheduler  | model cib transition
                     simulator  | model cib transition scheduler
                     control    | model cib transition scheduler simulator
-                    rehearsal  | model cib transition scheduler control
+                    rehearsal  | model cib transition scheduler simulator control
                     pacemaker  | model cib transition scheduler control
                     http       | model cib scheduler control
                     schedulerd | model cib transition scheduler control pacemaker

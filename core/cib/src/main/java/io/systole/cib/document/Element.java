@@ -55,6 +55,10 @@ public final class Element implements Attributed {
         return of(name, map, List.of());
     }
 
+    public static Element pair(String id, String name, String value) {
+        return of("nvpair", "id", id, "name", name, "value", value);
+    }
+
     public static Element comment(String text, int line) {
         return new Element(COMMENT, Attributes.NONE, List.of(), text, line);
     }

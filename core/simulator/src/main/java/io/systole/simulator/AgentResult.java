@@ -1,4 +1,4 @@
-package io.systole.rehearsal;
+package io.systole.simulator;
 
 import io.systole.model.ExecutionStatus;
 import io.systole.model.ExitCode;
@@ -6,14 +6,19 @@ import java.time.Duration;
 import java.time.Instant;
 
 /// How an operation ended.
-record AgentResult(
+public record AgentResult(
         ExecutionStatus status, int exitCode, String reason, Instant began, Duration took) {
-    static AgentResult pending(Instant began) {
+    public static AgentResult pending(Instant began) {
         return new AgentResult(
                 ExecutionStatus.PENDING, ExitCode.NONE_YET, "", began, Duration.ZERO);
     }
 
-    boolean isAsExpected(int expected) {
+    /// The operation took no time.
+    public static AgentResult atOnce(int exitCode, String reason, Instant now) {
+        return new AgentResult(ExecutionStatus.DONE, exitCode, reason, now, Duration.ZERO);
+    }
+
+    public boolean isAsExpected(int expected) {
         return status == ExecutionStatus.DONE && exitCode == expected;
     }
 }
