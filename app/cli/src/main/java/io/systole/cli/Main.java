@@ -1,9 +1,9 @@
 package io.systole.cli;
 
+import io.systole.cli.command.CommandLines;
 import io.systole.cli.command.CompletionCommand;
 import io.systole.cli.command.Failure;
 import io.systole.cli.command.ManPages;
-import io.systole.cli.command.PolicyWord;
 import io.systole.cli.conformance.Conformance;
 import io.systole.cli.dev.Dev;
 import io.systole.cli.live.ClusterCommands;
@@ -11,11 +11,6 @@ import io.systole.cli.scheduler.SchedulerCommand;
 import io.systole.cli.simulate.AuditCommand;
 import io.systole.cli.simulate.Simulate;
 import io.systole.control.request.PacemakerWords;
-import io.systole.http.client.RemoteException;
-import io.systole.model.Policy;
-import java.io.OutputStreamWriter;
-import java.io.PrintStream;
-import java.io.PrintWriter;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,15 +20,11 @@ import picocli.CommandLine.HelpCommand;
 import picocli.CommandLine.IVersionProvider;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.UnmatchedArgumentException;
 
 /// `systole`: what it is called with, and which command answers.
 ///
 /// Exit codes are told at each command; 64 is wrong usage everywhere, 70 a fault of ours.
 public final class Main implements Runnable {
-    private static final int OUR_FAULT = 70;
-
     private static final Map<String, Supplier<CommandSpec>> COMMANDS = new LinkedHashMap<>();
 
     static {
@@ -89,11 +80,11 @@ public final class Main implements Runnable {
     static CommandLine commandLine(String... arguments) {
         var line = new CommandLine(new Main().described());
         var named = arguments.length == 0 ? null : COMMANDS.get(arguments[0]);
-        if (named != null) return configure(line.addSubcommand(named.get()));
+        if (named != null) return CommandLines.configure(line.addSubcommand(named.get()));
         var internal = arguments.length == 0 ? null : INTERNAL.get(arguments[0]);
         if (internal != null) line.addSubcommand(internal.get());
         COMMANDS.values().forEach(command -> line.addSubcommand(command.get()));
-        return configure(
+        return CommandLines.configure(
                 line.addSubcommand(new CompletionCommand().command())
                         .addSubcommand(new HelpCommand()));
     }
@@ -113,62 +104,6 @@ public final class Main implements Runnable {
                                 .versionHelp(true)
                                 .description("Print version information and exit.")
                                 .build());
-    }
-
-    private static CommandLine configure(CommandLine line) {
-        line.setOut(writer(System.out));
-        line.setErr(writer(System.err));
-        line.setCaseInsensitiveEnumValuesAllowed(true);
-        line.registerConverter(Policy.class, new PolicyWord());
-        line.setPosixClusteredShortOptionsAllowed(true);
-        line.setOverwrittenOptionsAllowed(true);
-        line.setParameterExceptionHandler(Main::tellWrongUsage);
-        line.setExecutionExceptionHandler((wrong, command, _) -> tellFailure(wrong, command));
-        return line;
-    }
-
-    private static PrintWriter writer(PrintStream stream) {
-        return new PrintWriter(new OutputStreamWriter(stream, stream.charset()), true);
-    }
-
-    private static int tellWrongUsage(ParameterException wrong, String[] arguments) {
-        var err = wrong.getCommandLine().getErr();
-        if (wrong instanceof UnmatchedArgumentException unmatched) tellUnmatched(unmatched, err);
-        else err.println(wrong.getMessage());
-        err.println(
-                "See `" + wrong.getCommandLine().getCommandSpec().qualifiedName() + " --help`.");
-        return Failure.USAGE;
-    }
-
-    private static void tellUnmatched(UnmatchedArgumentException wrong, PrintWriter err) {
-        String first = wrong.getUnmatched().getFirst();
-        boolean isOption = first.startsWith("-");
-        boolean isCommand = !isOption && !wrong.getCommandLine().getSubcommands().isEmpty();
-        err.println(
-                isOption
-                        ? "there is no option '" + first + "'"
-                        : isCommand
-                                ? "there is no command '" + first + "'"
-                                : "what is meant by '" + first + "'?");
-        List<String> nearest = isOption || isCommand ? wrong.getSuggestions() : List.of();
-        if (!nearest.isEmpty()) err.println("Maybe you mean '" + nearest.getFirst() + "'.");
-    }
-
-    private static int tellFailure(Exception wrong, CommandLine command) {
-        var err = command.getErr();
-        if (wrong instanceof Failure failure) {
-            err.println(failure.getMessage());
-            return failure.exitCode();
-        }
-        if (wrong instanceof RemoteException remote) {
-            err.println(remote.getMessage());
-            return remote.reason() == RemoteException.Reason.NOT_ALLOWED
-                    ? Failure.NOT_ALLOWED
-                    : Failure.UNAVAILABLE;
-        }
-        err.println("systole: this is a fault of ours, please report it:");
-        wrong.printStackTrace(err);
-        return OUR_FAULT;
     }
 
     static final class Version implements IVersionProvider {

@@ -163,7 +163,7 @@ final class Tables {
                             maintenance | command access request
                             history     | render command access request
                             live        | access status request fence maintenance history
-                            dev         | render command files
+                            dev         | render command files access live
                             .           | *
                             """));
 

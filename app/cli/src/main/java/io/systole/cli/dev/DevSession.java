@@ -2,6 +2,7 @@ package io.systole.cli.dev;
 
 import io.systole.cib.document.Element;
 import io.systole.cib.xml.CibWriter;
+import io.systole.cli.render.AnsiColors;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -103,7 +104,7 @@ public final class DevSession {
 
     /// The words that a command can consist of.
     public List<String> words() {
-        var words = new ArrayList<>(Interpreter.WORDS);
+        var words = new ArrayList<>(new Interpreter(dev, AnsiColors.NONE).words());
         dev.cluster().hosts().forEach(host -> words.add(host.name().value()));
         words.addAll(dev.cluster().resources().all());
         return words;

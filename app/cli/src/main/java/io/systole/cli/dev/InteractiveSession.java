@@ -70,9 +70,12 @@ final class InteractiveSession {
                     if (text.strip().startsWith("#")) continue;
                     if (partner.isScript()) partner.output().accept(DevSession.PROMPT + text);
                     boolean goesOn = text.strip().endsWith(GO_ON);
-                    switch (interpreter.reply(text.replace(GO_ON, ""))) {
+                    Instant before = dev.now();
+                    switch (interpreter.reply(text.replaceFirst(GO_ON + "\\s*$", ""))) {
                         case Interpreter.Reply.Said(var lines) -> {
                             lines.forEach(partner.output());
+                            // A command that has waited has told the news itself.
+                            if (dev.now().isAfter(before)) told += dev.eventsAfter(told).size();
                             if (partner.isScript() && !goesOn) await();
                         }
                         case Interpreter.Reply.Wait() -> await();
@@ -91,7 +94,7 @@ final class InteractiveSession {
 
     /// A host that was to be emptied and is not.
     private MaintenanceDemo.Ending ending() {
-        var blocked = new ArrayList<String>();
+        var blocked = new ArrayList<>(interpreter.refusedDrains());
         for (var host : dev.cluster().hosts()) {
             NodeName name = host.name();
             if (dev.view().host(name) instanceof HostState.Blocked it)

@@ -43,7 +43,7 @@ public final class ClusterCommands {
         return new NamesCommand(new LiveAccess(Programs.ofThisHost())).command();
     }
 
-    static Map<String, Supplier<CommandSpec>> all(ClusterAccess access) {
+    public static Map<String, Supplier<CommandSpec>> all(ClusterAccess access) {
         var commands = new LinkedHashMap<String, Supplier<CommandSpec>>();
         commands.put("status", () -> new StatusCommand(access).command());
         commands.put("doctor", () -> new DoctorCommand(access).command());

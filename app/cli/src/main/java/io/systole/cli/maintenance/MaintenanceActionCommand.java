@@ -16,7 +16,7 @@ final class MaintenanceActionCommand extends ClusterCommand {
     private final Function<MaintenanceRequests, Optional<String>> request;
     private final Value<String> reason;
 
-    /// @param action returns why it was refused, if it was
+    /// @param request returns why it was refused, if it was
     MaintenanceActionCommand(
             ClusterAccess access,
             String name,

@@ -8,6 +8,7 @@ import io.systole.cli.command.Options.Value;
 import io.systole.cli.request.ChangeOptions;
 import io.systole.cli.request.RequestExecution;
 import io.systole.control.request.MaintenanceRequests;
+import picocli.CommandLine;
 
 /// `systole maintenance resume`: continues a run that was paused or interrupted.
 final class MaintenanceResumeCommand extends ClusterCommand {
@@ -29,14 +30,18 @@ final class MaintenanceResumeCommand extends ClusterCommand {
 
     @Override
     public Integer call() throws InterruptedException {
-        var hostWork = HostWork.of(work.given());
+        boolean isDriven = !change.noWait.isGiven() && !change.plan.isGiven();
+        var hostWork = isDriven ? HostWork.of(work.given()) : new HostWork(work.given());
         var cluster = connect();
-        new MaintenanceRequests(cluster, change.reason.given())
-                .resume()
-                .ifPresent(MaintenanceRunCommand::fail);
+        var teller = new RequestExecution(cluster, change, this);
+        var requests = new MaintenanceRequests(cluster, change.reason.given());
+        if (!change.plan.isGiven()) requests.resume().ifPresent(MaintenanceRunCommand::fail);
+        if (!isDriven) {
+            requests.status().forEach(teller::tell);
+            return CommandLine.ExitCode.OK;
+        }
         int exitCode =
-                new MaintenanceDriver(
-                                cluster, new RequestExecution(cluster, change, this), hostWork)
+                new MaintenanceDriver(cluster, teller, hostWork)
                         .drive(change.latest(cluster.now()));
         out().print(change.layout.tell(cluster::status));
         out().flush();

@@ -76,10 +76,7 @@ final class MaintenanceRunCommand extends ClusterCommand {
                                             .map(host ->
                                                     PlanReport.of(
                                                             cluster.snapshot(),
-                                                            Supposition.of(
-                                                                    new Request.DrainHosts(
-                                                                            List.of(host),
-                                                                            Optional.empty()))))
+                                                            Supposition.of(Request.drain(host))))
                                             .toList()));
             out().flush();
             return plans.stream().mapToInt(plan -> ExitCodes.of(plan.verdict())).max().orElse(0);
@@ -111,8 +108,7 @@ final class MaintenanceRunCommand extends ClusterCommand {
     }
 
     private static ChangePlan plan(OperatedCluster cluster, NodeName host) {
-        return ChangePlan.of(
-                cluster.snapshot(), new Request.DrainHosts(List.of(host), Optional.empty()));
+        return ChangePlan.of(cluster.snapshot(), Request.drain(host));
     }
 
     static void fail(String refusal) {

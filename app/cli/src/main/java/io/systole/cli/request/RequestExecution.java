@@ -4,7 +4,6 @@ import io.systole.cli.access.ClusterCommand;
 import io.systole.cli.command.ExitCodes;
 import io.systole.cli.command.Failure;
 import io.systole.cli.command.Terminal;
-import io.systole.control.CibDocument;
 import io.systole.control.request.ChangePlan;
 import io.systole.control.request.OperatedCluster;
 import io.systole.control.request.OperatedCluster.Event;
@@ -12,6 +11,8 @@ import io.systole.control.request.PlanReport;
 import io.systole.control.request.Progress;
 import io.systole.control.request.ProgressWatcher;
 import io.systole.control.request.Request;
+import io.systole.control.request.Submission;
+import io.systole.control.request.Submission.Checked;
 import io.systole.control.request.Supposition;
 import java.io.PrintWriter;
 import java.time.Instant;
@@ -20,21 +21,20 @@ import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import picocli.CommandLine;
 
 /// Carries out a request: shows the plan, asks before an outage, changes the cluster, and reports until the request is complete.
-public final class RequestExecution {
+public final class RequestExecution implements Submission.Requester {
     private static final DateTimeFormatter CLOCK = DateTimeFormatter.ofPattern("HH:mm:ss");
-
-    /// How often to plan again if the configuration has changed.
-    private static final int ATTEMPTS = 5;
 
     private final OperatedCluster cluster;
     private final ChangeOptions options;
     private final PrintWriter answer;
     private final PrintWriter story;
     private final ProgressWatcher follower;
+    private String shown = "";
     private List<String> agreed = List.of();
     private List<ChangePlan.OverriddenPin> overridden = List.of();
 
@@ -56,10 +56,13 @@ public final class RequestExecution {
         if (objection.isEmpty()) {
             if (!isReady(request, latest))
                 throw new Failure(Failure.TIMEOUT, "The time is up. Nothing has been changed.");
-            change(request);
+            Submission.submit(cluster, request, options.reason.given(), this)
+                    .ifPresent(RequestExecution::fail);
         }
         if (options.noWait.isGiven()) {
-            tell(request.meanwhile());
+            if (objection.isEmpty()
+                    || request.progress(cluster.view()) instanceof Progress.UnderWay)
+                tell(request.meanwhile());
             return CommandLine.ExitCode.OK;
         }
         int exitCode = follow(request, latest);
@@ -68,12 +71,8 @@ public final class RequestExecution {
         return exitCode;
     }
 
-    private ChangePlan plan(Request request) {
-        return ChangePlan.of(cluster.snapshot(), request, options.reason.given());
-    }
-
     private int showPlan(Request request) {
-        ChangePlan plan = plan(request);
+        ChangePlan plan = ChangePlan.of(cluster.snapshot(), request, options.reason.given());
         answer.print(
                 options.layout.tell(
                         () -> PlanReport.of(plan.before(), Supposition.of(request)),
@@ -95,29 +94,28 @@ public final class RequestExecution {
 
     // ---- The change.
 
-    private void change(Request request) {
-        String shown = "";
-        for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
-            ChangePlan plan = plan(request);
-            String text = plan.text(request);
-            if (!text.equals(shown)) story.print(text);
-            story.flush();
-            shown = text;
-            request.refusal(plan)
-                    .ifPresent(reason -> {
-                        throw new Failure(
-                                ExitCodes.BLOCKED, reason + "\nNothing has been changed.");
-                    });
-            // The cluster may have changed during the question.
-            if (agree(plan.needingConsent(request)) || agreeToOverride(plan.overriddenPins()))
-                continue;
-            Optional<String> refusal = cluster.change(plan.before().document(), plan.changed());
-            if (refusal.isEmpty()) return;
-            if (CibDocument.isSame(plan.before().document(), cluster.document()))
-                throw new Failure(ExitCodes.FAILED, "The cluster refused it: " + refusal.get());
-        }
-        throw new Failure(
-                ExitCodes.FAILED, "The configuration changes all the time. Try again later.");
+    @Override
+    public Checked plan(Supplier<Checked> planning) {
+        Checked checked = planning.get();
+        String text = checked.plan().text(checked.request());
+        if (!text.equals(shown)) story.print(text);
+        story.flush();
+        shown = text;
+        return checked;
+    }
+
+    @Override
+    public boolean getConsent(ChangePlan plan, List<String> interrupted) {
+        return agree(interrupted) || agreeToOverride(plan.overriddenPins());
+    }
+
+    private static void fail(Submission.Rejection rejection) {
+        String why = rejection.sentence();
+        throw switch (rejection.kind()) {
+            case HOPELESS -> new Failure(ExitCodes.BLOCKED, why + "\nNothing has been changed.");
+            case REFUSED_BY_CLUSTER -> new Failure(ExitCodes.FAILED, why);
+            case BUSY -> new Failure(ExitCodes.FAILED, why + " Try again later.");
+        };
     }
 
     /// Asks whether these resources may be interrupted, unless that was agreed to.

@@ -1,12 +1,14 @@
 package io.systole.cli.dev;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.cib.document.Element;
 import io.systole.cib.xml.XmlTreeReader;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class InteractiveSessionTest {
@@ -47,11 +49,45 @@ class InteractiveSessionTest {
 
     @Test
     void aMisspelledNameIsAnsweredWithAGuess() throws InterruptedException {
-        type("drain xen3", "drian xen1", "why domU3", "drain", "status");
+        type("drain xen3", "drian xen1", "fail domU3", "kill", "drain", "status");
         assertSaid("There is no host 'xen3'. Maybe you mean 'xen");
         assertSaid("There is no command 'drian'. Maybe you mean 'drain'.");
         assertSaid("There is no resource 'domU3'. Maybe you mean 'domU");
         assertSaid("Which host? There are xen1, xen2.");
+        assertSaid("Missing required parameter: 'HOST'");
+    }
+
+    @Test
+    void aHopelessDrainIsRefusedAsOnALiveCluster() throws InterruptedException {
+        var result = type("drain xen2", "drain xen1", "undrain xen2");
+        assertSaid("xen1 can NOT be emptied");
+        assertSaid("Nothing has been changed.");
+        assertFalse(text.toString().contains("xen1 is being drained"), text::toString);
+        assertEquals(12, result.exitCode());
+    }
+
+    @Test
+    void commandsTakeTheirOptionsExceptThoseThatLeaveTheSimulation() throws InterruptedException {
+        type(
+                "systole drain xen2 --reason 'R&D kernel'",
+                "why xen2",
+                "history",
+                "maintenance run xen1 --work true");
+        assertSaid("xen2 is drained (R&D kernel), and empty.");
+        assertSaid("'history' is not available here.");
+        assertSaid("'--work' is not available here.");
+    }
+
+    @Test
+    void aPausedRunIsResumedButNotByAskingForThePlan() throws InterruptedException {
+        type(
+                "maintenance run xen1 &",
+                "maintenance pause",
+                "maintenance resume --plan",
+                "maintenance resume",
+                "maintenance status");
+        assertSaid("--plan\nxen1: paused");
+        assertSaid("xen1: done");
     }
 
     @Test
@@ -73,7 +109,21 @@ class InteractiveSessionTest {
 
     @Test
     void aSecondMigrationAfterAFailedOneIsCarriedOut() throws InterruptedException {
-        var result = type("fail-migration domU2 xen1", "migrate domU2 xen1", "migrate domU2 xen1");
+        Element homeless =
+                Documents.read(Example.FOUNDING)
+                        .root()
+                        .changingChild(
+                                "configuration",
+                                it ->
+                                        it.changingChild(
+                                                "constraints",
+                                                rules -> rules.withChildren(List.of())));
+        var result =
+                type(
+                        homeless,
+                        "fail-migration domU2 xen1",
+                        "migrate domU2 xen1",
+                        "migrate domU2 xen1");
         assertSaid("domU2 could not migrate from xen2 to xen1: simulated failure.");
         assertSaid("domU2 has arrived on xen1.");
         assertEquals(0, result.stops());

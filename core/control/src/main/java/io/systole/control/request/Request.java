@@ -73,6 +73,10 @@ public sealed interface Request
     /// The command that makes the same request.
     String command();
 
+    static DrainHosts drain(NodeName host) {
+        return new DrainHosts(List.of(host), Optional.empty());
+    }
+
     private static Element because(Element document, List<NodeName> hosts, String reason) {
         Element changed = document;
         for (NodeName host : hosts) changed = Drain.because(changed, host, reason);

@@ -27,7 +27,7 @@ public final class Api {
             Users users,
             Supplier<Optional<NodeName>> host,
             Function<User, OperatedCluster> operated) {
-        var changes = new Changes(cluster, feed, questions);
+        var changes = new Changes(operated, feed, questions);
         var routes = new ArrayList<Route>();
         routes.addAll(StateRoutes.of(feed));
         routes.addAll(SessionRoutes.of(users, host));

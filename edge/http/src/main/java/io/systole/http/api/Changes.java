@@ -1,19 +1,23 @@
 package io.systole.http.api;
 
-import io.systole.control.CibDocument;
-import io.systole.control.Cluster;
 import io.systole.control.Snapshot;
 import io.systole.control.request.ChangePlan;
 import io.systole.control.request.MaintenanceRequests;
+import io.systole.control.request.OperatedCluster;
 import io.systole.control.request.Progress;
 import io.systole.control.request.Request;
+import io.systole.control.request.Submission;
+import io.systole.control.request.Submission.Checked;
 import io.systole.http.feed.ClusterFeed;
 import io.systole.model.NodeName;
 import io.systole.scheduler.outage.ResourceImpact.Outage;
 import java.lang.System.Logger.Level;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Carries out requests as the command line does, but does not wait for their end.
 final class Changes {
@@ -22,16 +26,13 @@ final class Changes {
     /// A script that has gone wild shall not keep the cluster busy.
     private static final int CHANGES_A_MINUTE = 300;
 
-    /// How often to plan again if the configuration has changed.
-    private static final int ATTEMPTS = 5;
-
-    private final Cluster cluster;
+    private final Function<User, OperatedCluster> operated;
     private final ClusterFeed feed;
     private final Questions questions;
     private final RateLimit limit = new RateLimit(CHANGES_A_MINUTE);
 
-    Changes(Cluster cluster, ClusterFeed feed, Questions questions) {
-        this.cluster = cluster;
+    Changes(Function<User, OperatedCluster> operated, ClusterFeed feed, Questions questions) {
+        this.operated = operated;
         this.feed = feed;
         this.questions = questions;
     }
@@ -46,7 +47,27 @@ final class Changes {
         }
     }
 
-    private record Checked(ChangePlan plan, Optional<String> refusal) {}
+    /// A caller of the API can't be asked: it gives its consent beforehand.
+    private record Caller(Questions questions, Outages outages) implements Submission.Requester {
+        @Override
+        public Checked plan(Supplier<Checked> planning) throws InterruptedException {
+            return questions.work(planning);
+        }
+
+        @Override
+        public boolean getConsent(ChangePlan plan, List<String> interrupted) {
+            if (outages == Outages.ACCEPTED) return false;
+            Stream<String> harm =
+                    interrupted.isEmpty()
+                            ? plan.overriddenPins().stream().map(ChangePlan.OverriddenPin::tell)
+                            : plan.outages().stream()
+                                    .filter(it -> interrupted.contains(it.resource()))
+                                    .map(Changes::sentence);
+            String sentences = harm.collect(Collectors.joining(" "));
+            if (sentences.isEmpty()) return false;
+            throw Refusal.wouldInterrupt(sentences);
+        }
+    }
 
     /// What is kept of it where the document has no place for it.
     static void log(Call call, String command) {
@@ -58,39 +79,20 @@ final class Changes {
 
     void make(Call call, Request request, Outages outages) throws InterruptedException {
         User user = call.user();
-        for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
-            Snapshot now = feed.present();
-            if (isMade(request, now)) return;
-            limit.check(user.name(), user.name() + " has made too many changes.");
-            Checked checked =
-                    questions.work(() -> {
-                        var plan = ChangePlan.of(now, request, call.reason());
-                        return new Checked(plan, request.refusal(plan));
-                    });
-            check(checked.refusal());
-            ChangePlan plan = checked.plan();
-            List<String> interrupted = plan.needingConsent(request);
-            if (outages == Outages.REFUSED && !interrupted.isEmpty())
-                throw interruption(
-                        plan.outages().stream()
-                                .filter(outage -> interrupted.contains(outage.resource()))
-                                .toList());
-            if (outages == Outages.REFUSED && !plan.overriddenPins().isEmpty())
-                throw Refusal.wouldInterrupt(
-                        plan.overriddenPins().stream()
-                                .map(ChangePlan.OverriddenPin::tell)
-                                .collect(Collectors.joining(" ")));
-            Optional<String> refusal = cluster.change(now.document(), plan.changed(), user.name());
-            if (refusal.isEmpty()) {
-                limit.count(user.name());
-                log(call, request.command());
-                return;
-            }
-            if (CibDocument.isSame(now.document(), cluster.document()))
-                throw refusal("The cluster refused it: " + refusal.get());
-        }
-        throw Refusal.of(
-                503, "Busy", "The configuration changes all the time.", "Try again later.");
+        if (isMade(request, feed.present())) return;
+        limit.check(user.name(), user.name() + " has made too many changes.");
+        var caller = new Caller(questions, outages);
+        Submission.submit(operated.apply(user), request, call.reason(), caller)
+                .ifPresent(Changes::refuse);
+        limit.count(user.name());
+        log(call, request.command());
+    }
+
+    private static void refuse(Submission.Rejection rejection) {
+        throw switch (rejection.kind()) {
+            case HOPELESS, REFUSED_BY_CLUSTER -> refusal(rejection.sentence());
+            case BUSY -> Refusal.of(503, "Busy", rejection.sentence(), "Try again later.");
+        };
     }
 
     /// Refuses a maintenance run that would get stuck at one of its hosts.
@@ -100,11 +102,7 @@ final class Changes {
             check(
                     questions.work(() ->
                             MaintenanceRequests.obstacle(
-                                    ChangePlan.of(
-                                            now,
-                                            new Request.DrainHosts(
-                                                    List.of(host), Optional.empty())),
-                                    host)));
+                                    ChangePlan.of(now, Request.drain(host)), host)));
     }
 
     /// Whether nothing is left to change.
@@ -127,13 +125,7 @@ final class Changes {
         if (refusal.isPresent()) throw refusal(refusal.get());
     }
 
-    private static Refusal interruption(List<Outage> outages) {
-        String sentences =
-                outages.stream()
-                        .map(outage ->
-                                "%s would be interrupted: %s."
-                                        .formatted(outage.resource(), outage.because()))
-                        .collect(Collectors.joining(" "));
-        return Refusal.wouldInterrupt(sentences);
+    private static String sentence(Outage outage) {
+        return "%s would be interrupted: %s.".formatted(outage.resource(), outage.because());
     }
 }

@@ -1,0 +1,75 @@
+package io.systole.cli.command;
+
+import io.systole.http.client.RemoteException;
+import io.systole.model.Policy;
+import java.io.OutputStreamWriter;
+import java.io.PrintStream;
+import java.io.PrintWriter;
+import java.util.List;
+import picocli.CommandLine;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.UnmatchedArgumentException;
+
+/// How each command reads its arguments and reports failures.
+public final class CommandLines {
+    private static final int OUR_FAULT = 70;
+
+    private CommandLines() {}
+
+    /// To be called after the subcommands are added.
+    public static CommandLine configure(CommandLine line) {
+        line.setOut(writer(System.out));
+        line.setErr(writer(System.err));
+        line.setCaseInsensitiveEnumValuesAllowed(true);
+        line.registerConverter(Policy.class, new PolicyWord());
+        line.setPosixClusteredShortOptionsAllowed(true);
+        line.setOverwrittenOptionsAllowed(true);
+        line.setParameterExceptionHandler(CommandLines::tellWrongUsage);
+        line.setExecutionExceptionHandler((wrong, command, _) -> tellFailure(wrong, command));
+        return line;
+    }
+
+    private static PrintWriter writer(PrintStream stream) {
+        return new PrintWriter(new OutputStreamWriter(stream, stream.charset()), true);
+    }
+
+    private static int tellWrongUsage(ParameterException wrong, String[] arguments) {
+        var err = wrong.getCommandLine().getErr();
+        if (wrong instanceof UnmatchedArgumentException unmatched) tellUnmatched(unmatched, err);
+        else err.println(wrong.getMessage());
+        err.println(
+                "See `" + wrong.getCommandLine().getCommandSpec().qualifiedName() + " --help`.");
+        return Failure.USAGE;
+    }
+
+    private static void tellUnmatched(UnmatchedArgumentException wrong, PrintWriter err) {
+        String first = wrong.getUnmatched().getFirst();
+        boolean isOption = first.startsWith("-");
+        boolean isCommand = !isOption && !wrong.getCommandLine().getSubcommands().isEmpty();
+        err.println(
+                isOption
+                        ? "there is no option '" + first + "'"
+                        : isCommand
+                                ? "there is no command '" + first + "'"
+                                : "what is meant by '" + first + "'?");
+        List<String> nearest = isOption || isCommand ? wrong.getSuggestions() : List.of();
+        if (!nearest.isEmpty()) err.println("Maybe you mean '" + nearest.getFirst() + "'.");
+    }
+
+    private static int tellFailure(Exception wrong, CommandLine command) {
+        var err = command.getErr();
+        if (wrong instanceof Failure failure) {
+            err.println(failure.getMessage());
+            return failure.exitCode();
+        }
+        if (wrong instanceof RemoteException remote) {
+            err.println(remote.getMessage());
+            return remote.reason() == RemoteException.Reason.NOT_ALLOWED
+                    ? Failure.NOT_ALLOWED
+                    : Failure.UNAVAILABLE;
+        }
+        err.println("systole: this is a fault of ours, please report it:");
+        wrong.printStackTrace(err);
+        return OUR_FAULT;
+    }
+}

@@ -1,0 +1,143 @@
+package io.systole.cli.dev;
+
+import io.systole.cli.access.ClusterCommand;
+import io.systole.cli.command.Failure;
+import io.systole.control.request.Names;
+import io.systole.model.LenientParser;
+import io.systole.model.NodeName;
+import io.systole.model.Task;
+import io.systole.rehearsal.Fault;
+import io.systole.rehearsal.Fault.Done;
+import io.systole.rehearsal.RehearsedCluster;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/// The faults that can be typed at the simulated cluster.
+final class FaultCommands {
+    static final List<String> HELP =
+            List.of(
+                    "kill HOST            a host breaks down",
+                    "revive HOST          a broken host is repaired and boots",
+                    "kill-controller HOST Pacemaker's controller there dies and starts again",
+                    "fail RESOURCE        a resource dies where it runs",
+                    "fail-stop RESOURCE   its next stop fails, after which its host has to be fenced",
+                    "fail-migration VM HOST [TIMES]  its next migrations there fail",
+                    "stall VM             its next migration hangs until its time limit",
+                    "slow VM [SECONDS]    its next migration takes so much longer (600)",
+                    "half-migrate VM      its next migration fails and leaves a copy behind",
+                    "lie VM               its next monitor reports a failure, though it runs",
+                    "lie-migration VM     its next migration reports a failure, though the VM has arrived");
+
+    private final RehearsedCluster cluster;
+    private final InjectedFaults faults;
+    private final List<String> words;
+
+    FaultCommands(DevCluster dev, List<String> words) {
+        this.cluster = dev.cluster();
+        this.faults = dev.faults();
+        this.words = words;
+    }
+
+    /// Returns what has happened, or nothing if the first word is no fault.
+    ///
+    /// @throws Failure if an argument is wrong
+    Optional<String> inject() {
+        return Optional.ofNullable(
+                switch (words.getFirst()) {
+                    case "kill" -> kill(host(1));
+                    case "revive" -> revive(host(1));
+                    case "kill-controller" -> killController(host(1));
+                    case "fail" -> fail(resource());
+                    case "lie" -> lie(resource());
+                    case "fail-stop" -> next(Task.STOP, new Fault.Fails(Done.NOTHING), "fail");
+                    case "fail-migration" -> failMigration(resource(), host(2), times(3));
+                    case "stall" -> next(Task.MIGRATE_TO, new Fault.Hangs(), "hang");
+                    case "half-migrate" ->
+                            next(
+                                    Task.MIGRATE_TO,
+                                    new Fault.Fails(Done.COPY_LEFT),
+                                    "fail and leave a copy on its target");
+                    case "lie-migration" ->
+                            next(
+                                    Task.MIGRATE_TO,
+                                    new Fault.Fails(Done.EVERYTHING),
+                                    "arrive, and report a failure");
+                    case "slow" ->
+                            slow(words.size() > 2 ? LenientParser.atLeast(words.get(2), 1) : 600);
+                    default -> null;
+                });
+    }
+
+    private NodeName host(int position) {
+        var names = cluster.hosts().stream().map(host -> host.name().value()).toList();
+        return new NodeName(name(position, "host", names));
+    }
+
+    private String resource() {
+        return name(1, "resource", cluster.resources().all());
+    }
+
+    private String name(int position, String kind, List<String> known) {
+        if (position < words.size()) return ClusterCommand.known(kind, words.get(position), known);
+        throw new Failure(Failure.USAGE, "Which %s? %s".formatted(kind, Names.all(known)));
+    }
+
+    private int times(int position) {
+        int times = position < words.size() ? LenientParser.atLeast(words.get(position), 0) : 1;
+        if (times > 0) return times;
+        throw new Failure(
+                Failure.USAGE,
+                "How often? '%s' is no number of times.".formatted(words.get(position)));
+    }
+
+    private String kill(NodeName host) {
+        if (!cluster.host(host).isUp()) return host + " is down already.";
+        cluster.breakDown(host);
+        return host + " has broken down, with everything on it.";
+    }
+
+    private String revive(NodeName host) {
+        if (cluster.host(host).isUp()) return host + " is up already.";
+        cluster.repair(host);
+        return host + " is repaired and boots.";
+    }
+
+    private String killController(NodeName host) {
+        if (!cluster.host(host).isUp()) return host + " is down.";
+        cluster.killController(host);
+        return "The controller on %s has died, and starts again.".formatted(host);
+    }
+
+    private String fail(String resource) {
+        var crash = cluster.crash(resource);
+        if (crash.isEmpty()) return resource + " does not run anywhere.";
+        return "%s has died on %s; ".formatted(resource, crash.get().host())
+                + (crash.get().isNoticed()
+                        ? "its monitor will notice."
+                        : "nothing will notice, for it has no monitor.");
+    }
+
+    private String lie(String resource) {
+        cluster.misreport(resource);
+        return "The next monitor of " + resource + " will report a failure.";
+    }
+
+    private String next(Task task, Fault fault, String what) {
+        faults.add(resource(), task, Optional.empty(), fault);
+        return "The next %s of %s will %s."
+                .formatted(task == Task.STOP ? "stop" : "migration", resource(), what);
+    }
+
+    private String slow(int seconds) {
+        var fault = new Fault.Slow(Duration.ofSeconds(seconds));
+        return next(Task.MIGRATE_TO, fault, "take " + seconds + " s longer");
+    }
+
+    private String failMigration(String machine, NodeName host, int times) {
+        for (int i = 0; i < times; i++)
+            faults.add(machine, Task.MIGRATE_TO, Optional.of(host), new Fault.Fails(Done.NOTHING));
+        return "The migration of %s to %s will fail %s."
+                .formatted(machine, host, times == 1 ? "next time" : times + " times from now on");
+    }
+}

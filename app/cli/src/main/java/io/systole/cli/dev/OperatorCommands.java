@@ -1,0 +1,78 @@
+package io.systole.cli.dev;
+
+import io.systole.cli.command.CommandLines;
+import io.systole.cli.command.Failure;
+import io.systole.cli.live.ClusterCommands;
+import io.systole.control.request.OperatedCluster;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Supplier;
+import picocli.CommandLine;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.ParseResult;
+
+/// The commands of `systole` at the simulated cluster. They neither ask nor wait, because the session owns keyboard and time.
+final class OperatorCommands {
+    /// These would reach the real world, or never return.
+    private static final List<String> UNAVAILABLE =
+            List.of("history", "config", "--server", "--work", "--watch");
+
+    private final Map<String, Supplier<CommandSpec>> commands;
+
+    OperatorCommands(OperatedCluster cluster) {
+        commands = ClusterCommands.all(() -> cluster);
+    }
+
+    record Result(int exitCode, String text) {}
+
+    List<String> names() {
+        return List.copyOf(commands.keySet());
+    }
+
+    List<String> help() {
+        return commands.values().stream()
+                .map(Supplier::get)
+                .filter(it -> !UNAVAILABLE.contains(it.name()))
+                .map(it -> "%-20s %s".formatted(it.name(), it.usageMessage().header()[0]))
+                .toList();
+    }
+
+    /// @param words begin with one of the names
+    Result run(List<String> words) {
+        var text = new StringWriter();
+        var out = new PrintWriter(text);
+        var line = new CommandLine(Objects.requireNonNull(commands.get(words.getFirst())).get());
+        CommandLines.configure(line)
+                .setOut(out)
+                .setErr(out)
+                .setExecutionStrategy(OperatorCommands::execute);
+        int exitCode = line.execute(words.stream().skip(1).toArray(String[]::new));
+        return new Result(exitCode, text.toString());
+    }
+
+    private static int execute(ParseResult parsed) {
+        CommandLine line = parsed.asCommandLineList().getLast();
+        for (String word : UNAVAILABLE)
+            if (parsed.commandSpec().name().equals(word)
+                    || line.getParseResult().hasMatchedOption(word)) {
+                line.getErr()
+                        .printf(
+                                "'%s' is not available here. Start `systole dev --serve`, and use it in another terminal.%n",
+                                word);
+                return Failure.USAGE;
+            }
+        for (OptionSpec option : line.getCommandSpec().options())
+            switch (option.longestName()) {
+                case "--yes", "--no-wait" -> option.setValue(true);
+                // A fencing is always waited for.
+                case "--timeout" ->
+                        option.setValue(Objects.requireNonNullElse(option.getValue(), "10m"));
+                default -> {}
+            }
+        return new CommandLine.RunLast().execute(parsed);
+    }
+}
