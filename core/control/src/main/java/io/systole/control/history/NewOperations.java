@@ -15,7 +15,7 @@ import java.util.Map;
 
 /// Finds the operations that no document before has shown. After each election of a coordinator the hosts erase their histories and
 /// write them again, partly under other ids, so comparing two documents would tell old operations as new.
-final class NewOperations {
+public final class NewOperations {
     /// Of each kind. A history has only a few entries for the same task.
     private static final int REMEMBERED = 6;
 
@@ -41,7 +41,7 @@ final class NewOperations {
     private final Map<NodeName, Instant> beginnings = new HashMap<>();
 
     /// All operations of the first document.
-    List<PastOperation> inFirst(Element document, Instant at) {
+    public List<PastOperation> inFirst(Element document, Instant at) {
         List<PastOperation> all = in(document);
         for (PastOperation operation : all)
             if (!operation.began().isAfter(at))
@@ -50,7 +50,7 @@ final class NewOperations {
     }
 
     /// The oldest first.
-    List<PastOperation> in(Element document) {
+    public List<PastOperation> in(Element document) {
         var found = new ArrayList<PastOperation>();
         document.children("status")
                 .flatMap(status -> status.children("node_state"))

@@ -12,11 +12,11 @@ import java.util.Locale;
 import java.util.Optional;
 
 /// An operation of a resource, as its host has recorded it.
-record PastOperation(String resource, NodeName host, Element entry) {
+public record PastOperation(String resource, NodeName host, Element entry) {
     private static final String PROBED = "#probed";
 
     /// Whether it moves the resource, as a monitor does not.
-    boolean isMovement() {
+    public boolean isMovement() {
         return switch (task()) {
             case Task.START,
                     Task.STOP,
@@ -29,7 +29,7 @@ record PastOperation(String resource, NodeName host, Element entry) {
         };
     }
 
-    TaskName task() {
+    public TaskName task() {
         return TaskName.of(entry.attribute("operation", ""));
     }
 
@@ -39,20 +39,20 @@ record PastOperation(String resource, NodeName host, Element entry) {
     }
 
     /// The transition it belongs to: `ACTION:TRANSITION:EXPECTED:CONTROLLER` without the action.
-    String transition() {
+    public String transition() {
         String[] key = entry.attribute("transition-key", "").split(":", 4);
         return key.length < 4 ? "" : key[1] + ":" + key[3];
     }
 
-    boolean is(Task other) {
+    public boolean is(Task other) {
         return task().equals(other);
     }
 
-    boolean isRecurring() {
+    public boolean isRecurring() {
         return number("interval") > 0;
     }
 
-    boolean saysStopped() {
+    public boolean saysStopped() {
         return !isPending() && number("rc-code") == ExitCode.NOT_RUNNING;
     }
 
@@ -85,11 +85,11 @@ record PastOperation(String resource, NodeName host, Element entry) {
                         .with("exec-time", Long.toString(millis)));
     }
 
-    boolean isPending() {
+    public boolean isPending() {
         return number("op-status") == -1;
     }
 
-    boolean hasWorked() {
+    public boolean hasWorked() {
         long code = number("rc-code");
         return number("op-status") == 0
                 && (code == ExitCode.OK || (is(Task.MONITOR) && code == ExitCode.PROMOTED));
@@ -107,20 +107,25 @@ record PastOperation(String resource, NodeName host, Element entry) {
                         : ExitCode.text((int) number("rc-code")).toLowerCase(Locale.ROOT));
     }
 
-    Instant began() {
+    public Instant began() {
         return Instant.ofEpochSecond(number("last-rc-change"));
     }
 
-    Instant ended() {
+    public Instant ended() {
         return began().plus(Duration.ofMillis(number("exec-time")));
     }
 
-    NodeName source() {
+    public NodeName source() {
         return new NodeName(entry.attribute("migrate_source", ""));
     }
 
     NodeName target() {
         return new NodeName(entry.attribute("migrate_target", ""));
+    }
+
+    /// Counts the operations of a host.
+    public long call() {
+        return number("call-id");
     }
 
     private long number(String name) {
