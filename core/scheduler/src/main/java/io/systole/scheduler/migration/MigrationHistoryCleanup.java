@@ -1,5 +1,7 @@
 package io.systole.scheduler.migration;
 
+import static java.util.stream.Collectors.groupingBy;
+
 import io.systole.cib.status.HistoryEntry;
 import io.systole.model.ExecutionStatus;
 import io.systole.model.Task;
@@ -29,14 +31,24 @@ public final class MigrationHistoryCleanup {
     /// @return the deletions, which are independent of each other
     public static List<Action> planDeletions(PlanDraft draft, Situation situation) {
         var deletions = new ArrayList<Action>();
+        var histories =
+                situation.histories().stream().collect(groupingBy(OperationHistory::resource));
         for (Resource resource : situation.inventory().topLevel())
-            resource.forEachPrimitive(
-                    primitive -> deletions.addAll(planDeletions(draft, situation, primitive)));
+            resource.forEachPrimitive(primitive ->
+                    deletions.addAll(
+                            planDeletions(
+                                    draft,
+                                    situation,
+                                    primitive,
+                                    histories.getOrDefault(primitive, List.of()))));
         return List.copyOf(deletions);
     }
 
     private static List<Action> planDeletions(
-            PlanDraft draft, Situation situation, Primitive resource) {
+            PlanDraft draft,
+            Situation situation,
+            Primitive resource,
+            List<OperationHistory> histories) {
         var activity = situation.of(resource);
         boolean isSettled =
                 activity.managed()
@@ -45,10 +57,7 @@ public final class MigrationHistoryCleanup {
                         && activity.avoided().isEmpty();
         // It is unknown which of several anonymous instances has migrated.
         if (!isSettled || resource.isRemoved() || !resource.isUnique()) return List.of();
-        List<OperationHistory> histories =
-                situation.histories().stream()
-                        .filter(history -> history.resource() == resource)
-                        .toList();
+
         boolean isOutdated = false;
         var nodes = new ArrayList<Node>();
         for (OperationHistory history : histories) {

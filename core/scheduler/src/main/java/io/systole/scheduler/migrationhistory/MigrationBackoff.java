@@ -36,7 +36,10 @@ public final class MigrationBackoff {
         var failed = new ArrayList<AvoidedTarget>();
         var all = attempts(name);
         for (Node target : inventoryBuilder.nodes()) {
-            var attempts = all.stream().filter(it -> it.goesTo(target.name().value())).toList();
+            var attempts =
+                    all.isEmpty()
+                            ? all
+                            : all.stream().filter(it -> it.goesTo(target.name().value())).toList();
             long last = lastFailure(name, target, attempts);
             if (last <= 0 || lastSuccess(attempts) > last) continue;
             int failures = failures(name, target, attempts);
@@ -67,9 +70,10 @@ public final class MigrationBackoff {
 
     /// Probes of the target that were made because a migration to it had failed.
     private List<HistoryEntry> failureProbes(Node target, String name) {
-        return status.entries(target.name().value(), name).stream()
-                .filter(entry -> entry.isProbe() && notedFailures(entry) > 0)
-                .toList();
+        var probes = new ArrayList<HistoryEntry>();
+        for (HistoryEntry entry : status.entries(target.name().value(), name))
+            if (entry.isProbe() && notedFailures(entry) > 0) probes.add(entry);
+        return probes;
     }
 
     private static int notedFailures(HistoryEntry entry) {

@@ -48,6 +48,7 @@ public final class UncertainMigrations {
     /// The outcome of the latest uncertain migration, unless a later operation has settled it. The result stays the
     /// same while histories are being read.
     public Optional<MigrationConclusion> of(MigratedResource subject) {
+        if (!status.hasMigrated(subject.name())) return Optional.empty();
         return outcomes.computeIfAbsent(subject, this::find);
     }
 
@@ -97,7 +98,7 @@ public final class UncertainMigrations {
     }
 
     private Optional<MigrationConclusion> find(MigratedResource subject) {
-        if (!status.hasMigrated(subject.name())) return Optional.empty();
+
         for (String host : status.nodes()) {
             for (HistoryEntry entry : status.entries(host, subject.name())) {
                 var attempt = MigrationAttempt.of(entry, host).filter(subject::isAffectedBy);

@@ -30,8 +30,15 @@ final class SelfWaitingActions {
     }
 
     void resolve() {
+        // Few actions have such orders, and some wait for thousands of others.
+        var suspects = new HashSet<Action>();
+        for (Action then : draft.actions())
+            for (Relation relation : then.before())
+                if (relation.has(OrderFlag.YIELDS) || relation.has(OrderFlag.LEAVES_FIRST))
+                    suspects.add(relation.other());
         for (Action first : List.copyOf(draft.actions()))
-            for (Relation after : List.copyOf(first.after())) resolve(first, after.other());
+            if (suspects.contains(first) || isBehindConnection(first))
+                for (Relation after : List.copyOf(first.after())) resolve(first, after.other());
     }
 
     private void resolve(Action first, Action then) {

@@ -105,6 +105,7 @@ sealed interface MigrationPolicy {
         private final StatusIndex status;
         private final UncertainMigrations uncertainMigrations;
         private final MigrationBackoff backoff;
+        private final Map<Primitive, Boolean> applies = new HashMap<>();
         private final MigrationEndpoints endpoints;
         private final Map<Primitive, List<Node>> uncertainNodes = new HashMap<>();
 
@@ -147,6 +148,10 @@ sealed interface MigrationPolicy {
         /// Explicit `on-fail` settings for migrations take precedence, and nothing is probed for unmanaged resources.
         /// (RESET_REMOTE is only the default for connections.)
         private boolean appliesTo(Primitive resource) {
+            return applies.computeIfAbsent(resource, this::isLeftToPolicy);
+        }
+
+        private boolean isLeftToPolicy(Primitive resource) {
             return !resource.isFenceDevice()
                     && !resource.options().unmanaged()
                     && isLeftToPolicy(resource, Task.MIGRATE_TO)
