@@ -34,10 +34,13 @@ class LayersTest {
     }
 
     @Test
-    void nativeCodeIsCalledInTwoPackagesOnly() {
+    void nativeCodeIsCalledInThreePackagesOnly() {
         ArchRuleDefinition.noClasses()
                 .that()
-                .resideOutsideOfPackages(ROOT + ".pacemaker.libqb..", ROOT + ".operator.signin..")
+                .resideOutsideOfPackages(
+                        ROOT + ".pacemaker.libqb..",
+                        ROOT + ".pacemaker.libbz2..",
+                        ROOT + ".operator.signin..")
                 .should()
                 .dependOnClassesThat()
                 .resideInAPackage("java.lang.foreign..")

@@ -119,8 +119,9 @@ final class Tables {
                             "pacemaker",
                             """
                             libqb    |
-                            wire     |
-                            archive  |
+                            libbz2   |
+                            wire     | libbz2
+                            archive  | libbz2
                             tools    |
                             handover | tools
                             watch    | libqb wire

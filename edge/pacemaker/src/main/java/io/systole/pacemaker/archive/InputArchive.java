@@ -8,6 +8,7 @@ import io.systole.cib.document.Element;
 import io.systole.cib.rule.RuleContext;
 import io.systole.cib.xml.CibWriter;
 import io.systole.model.LenientParser;
+import io.systole.pacemaker.libbz2.Bzip2;
 import java.io.BufferedWriter;
 import java.io.IOException;
 import java.io.OutputStreamWriter;
@@ -19,7 +20,6 @@ import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import org.apache.commons.compress.compressors.bzip2.BZip2CompressorOutputStream;
 
 /// Saves documents as `pe-input-N.bz2` and the like. The number after the newest one stands in `pe-input.last`.
 ///
@@ -68,12 +68,11 @@ public final class InputArchive {
         if (slot.number().isEmpty()) return;
         Path unfinished = folder.resolve("." + slot.path().getFileName() + ".new");
         try {
-            try (var out =
-                    new BufferedWriter(
-                            new OutputStreamWriter(
-                                    new BZip2CompressorOutputStream(
-                                            Files.newOutputStream(unfinished), SMALL_BLOCKS),
-                                    UTF_8))) {
+            try (var file = Files.newOutputStream(unfinished);
+                    var out =
+                            new BufferedWriter(
+                                    new OutputStreamWriter(
+                                            Bzip2.packing(file, SMALL_BLOCKS), UTF_8))) {
                 String seconds = Long.toString(now.getEpochSecond());
                 CibWriter.write(document.with("execution-date", seconds), out);
             }

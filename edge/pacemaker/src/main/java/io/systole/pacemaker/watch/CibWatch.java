@@ -20,8 +20,11 @@ public final class CibWatch implements AutoCloseable {
     private static final Duration FIRST_PAUSE = Duration.ofMillis(50);
     private static final Duration LONGEST_PAUSE = Duration.ofSeconds(1);
 
-    /// How long a closed watch may still sleep. Nothing else depends on it.
-    private static final Duration NAP = Duration.ofSeconds(30);
+    /// How long a closed watch may still sleep.
+    private static final Duration LONGEST_NAP = Duration.ofSeconds(30);
+
+    /// When Java ends, it waits up to 0.3 s for a thread that sleeps in libqb. For the sake of short commands, naps grow slowly.
+    private static final Duration FIRST_NAP = Duration.ofMillis(10);
 
     private static final Duration FIRST_ANSWER = Duration.ofSeconds(2);
     private static final Duration LATEST_FIRST_ANSWER = Duration.ofSeconds(30);
@@ -130,8 +133,10 @@ public final class CibWatch implements AutoCloseable {
 
     private void follow(CibConnection connection) throws MalformedMessageException {
         CibCopy copy = read(connection);
+        Duration nap = FIRST_NAP;
         while (!isClosed) {
-            Optional<Notification> notification = connection.next(NAP);
+            Optional<Notification> notification = connection.next(nap);
+            if (nap.compareTo(LONGEST_NAP) < 0) nap = nap.plus(nap.dividedBy(30));
             if (notification.isEmpty()) continue;
             switch (copy.after(notification.get())) {
                 case Outcome.Updated(CibUpdate update) -> {

@@ -3,12 +3,11 @@ package io.systole.pacemaker.wire;
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
 import io.systole.model.Limits;
-import java.io.ByteArrayInputStream;
+import io.systole.pacemaker.libbz2.Bzip2;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Optional;
-import org.apache.commons.compress.compressors.bzip2.BZip2CompressorInputStream;
 
 /// Puts together what one client sends. A message that comes in parts is complete with its last one.
 public final class MessageReader {
@@ -109,8 +108,14 @@ public final class MessageReader {
 
     private byte[] unpacked(byte[] packed, int length) throws MalformedMessageException {
         if (length < 0 || length > limits.bytes()) throw tooLarge();
-        try (var in = new BZip2CompressorInputStream(new ByteArrayInputStream(packed))) {
-            return in.readNBytes(length);
+        try (var in = Bzip2.unpacking(packed)) {
+            // Without the zero byte at its end, to spare a copy.
+            byte[] text = new byte[Math.max(0, length - 1)];
+            if (in.readNBytes(text, 0, text.length) < text.length
+                    || in.read() > 0
+                    || in.read() >= 0)
+                throw new IOException("it has another length than its message says");
+            return text;
         } catch (IOException broken) {
             throw new MalformedMessageException("a text can't be unpacked: " + broken.getMessage());
         }

@@ -3,6 +3,7 @@ package io.systole.pacemaker.wire;
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.systole.pacemaker.libbz2.Bzip2;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -10,14 +11,17 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import org.apache.commons.compress.compressors.bzip2.BZip2CompressorOutputStream;
 
 /// Lays out texts for a client, packed or in parts where its buffer asks for it.
+@SuppressWarnings("ByteBufferBackingArray") // each is allocated here
 public final class MessageWriter {
     private static final int ZERO_BYTE = 1;
 
     /// From 3.0.1 on a client reads no more than this at once, however large its buffer is.
     private static final int LARGEST_PART = 128 * 1024;
+
+    /// As in the messages of Pacemaker's daemons.
+    private static final int BLOCK_SIZE = 4;
 
     private MessageWriter() {}
 
@@ -102,8 +106,7 @@ public final class MessageWriter {
 
     private static byte[] packed(byte[] text) {
         var packed = new ByteArrayOutputStream(text.length / 8);
-        int blockSize = BZip2CompressorOutputStream.chooseBlockSize(text.length);
-        try (var out = new BZip2CompressorOutputStream(packed, blockSize)) {
+        try (var out = Bzip2.packing(packed, BLOCK_SIZE)) {
             out.write(text);
             out.write(0);
         } catch (IOException impossible) {

@@ -11,8 +11,10 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -78,6 +80,22 @@ class MessagesTest {
             assertEquals(i, header.getShort(34), "number of the part");
             assertEquals(
                     0, parts.get(i)[parts.get(i).length - 1], "each part ends with a zero byte");
+        }
+    }
+
+    @Test
+    void aPackedTextThatIsDamagedCutOrOfAnotherLengthIsRefused() {
+        byte[] whole = MessageWriter.event(Layout.UNTIL_3_0_0, 1, longText(), BUFFER).getFirst();
+        List<Consumer<ByteBuffer>> faults =
+                List.of(
+                        it -> it.putInt(50, ~it.getInt(50)),
+                        it -> it.putInt(28, it.getInt(28) - 5),
+                        it -> it.putInt(24, it.getInt(24) - 1),
+                        it -> it.putInt(24, it.getInt(24) + 9));
+        for (var fault : faults) {
+            byte[] frame = whole.clone();
+            fault.accept(header(frame));
+            assertThrows(MalformedMessageException.class, () -> new MessageReader().read(frame));
         }
     }
 

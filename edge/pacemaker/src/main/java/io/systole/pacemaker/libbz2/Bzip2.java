@@ -1,0 +1,106 @@
+package io.systole.pacemaker.libbz2;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.ByteBuffer;
+import org.apache.commons.compress.compressors.bzip2.BZip2CompressorInputStream;
+import org.apache.commons.compress.compressors.bzip2.BZip2CompressorOutputStream;
+
+/// Packs and unpacks by libbz2, which is at full speed from the first byte on; on a computer without it, in Java.
+///
+/// A stream must be used and closed by the thread that has opened it.
+public final class Bzip2 {
+    private Bzip2() {}
+
+    /// @param blockSize in 100 kB, from 1 to 9
+    public static OutputStream packing(OutputStream to, int blockSize) throws IOException {
+        return Bzip2Stream.isInstalled()
+                ? new Packing(to, blockSize)
+                : new BZip2CompressorOutputStream(to, blockSize);
+    }
+
+    public static InputStream unpacking(byte[] packed) throws IOException {
+        return Bzip2Stream.isInstalled()
+                ? new Unpacking(packed)
+                : new BZip2CompressorInputStream(new ByteArrayInputStream(packed));
+    }
+
+    private static final class Packing extends OutputStream {
+        private final ByteBuffer packed = ByteBuffer.allocate(Bzip2Stream.PIECE);
+        private final OutputStream to;
+        private final Bzip2Stream stream;
+        private boolean isClosed;
+
+        Packing(OutputStream to, int blockSize) throws IOException {
+            this.to = to;
+            this.stream = Bzip2Stream.packing(blockSize);
+        }
+
+        @Override
+        public void write(int one) throws IOException {
+            write(new byte[] {(byte) one});
+        }
+
+        @Override
+        public void write(byte[] bytes, int from, int length) throws IOException {
+            var text = ByteBuffer.wrap(bytes, from, length);
+            while (text.hasRemaining()) {
+                stream.pack(text, packed.clear());
+                handOn();
+            }
+        }
+
+        private void handOn() throws IOException {
+            to.write(packed.array(), 0, packed.position());
+        }
+
+        @Override
+        public void close() throws IOException {
+            if (isClosed) return;
+            isClosed = true;
+            try (to;
+                    stream) {
+                while (!stream.finishPacking(packed.clear())) handOn();
+                handOn();
+            }
+        }
+    }
+
+    private static final class Unpacking extends InputStream {
+        private final ByteBuffer packed;
+        private final Bzip2Stream stream;
+        private boolean hasEnded;
+        private boolean isClosed;
+
+        Unpacking(byte[] packed) throws IOException {
+            this.packed = ByteBuffer.wrap(packed);
+            this.stream = Bzip2Stream.unpacking();
+        }
+
+        @Override
+        public int read() throws IOException {
+            byte[] one = new byte[1];
+            return read(one) < 0 ? -1 : Byte.toUnsignedInt(one[0]);
+        }
+
+        @Override
+        public int read(byte[] bytes, int from, int length) throws IOException {
+            var text = ByteBuffer.wrap(bytes, from, length);
+            while (text.hasRemaining() && !hasEnded) {
+                int before = text.position();
+                hasEnded = stream.unpack(packed, text);
+                if (!hasEnded && text.position() == before && !packed.hasRemaining())
+                    throw new IOException("it is cut off");
+            }
+            return length > 0 && text.position() == from ? -1 : text.position() - from;
+        }
+
+        @Override
+        public void close() throws IOException {
+            if (!isClosed) stream.close();
+            isClosed = true;
+        }
+    }
+}

@@ -1,0 +1,33 @@
+package io.systole.pacemaker.libbz2;
+
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.util.Random;
+import org.apache.commons.compress.compressors.bzip2.BZip2CompressorInputStream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class Bzip2Test {
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, Bzip2Stream.PIECE, Bzip2Stream.PIECE + 1, 350_000})
+    void whatIsPackedIsReadAgainHereAndByAnotherLibrary(int length) throws IOException {
+        assumeTrue(Bzip2Stream.isInstalled(), "left out: libbz2 is not installed");
+        byte[] text = new byte[length];
+        new Random(length).nextBytes(text);
+        var packed = new ByteArrayOutputStream();
+        try (var out = Bzip2.packing(packed, 1)) {
+            out.write(text);
+        }
+        try (var here = Bzip2.unpacking(packed.toByteArray());
+                var other =
+                        new BZip2CompressorInputStream(
+                                new ByteArrayInputStream(packed.toByteArray()))) {
+            assertArrayEquals(text, here.readAllBytes());
+            assertArrayEquals(text, other.readAllBytes());
+        }
+    }
+}
