@@ -44,10 +44,10 @@
 
   <build>
     <resources>
-      <!-- What the practice run decides about. -->
+      <!-- What the warm-up decides about. -->
       <resource>
-        <directory>${project.basedir}/../../examples/founding</directory>
-        <targetPath>io/systole/examples/founding</targetPath>
+        <directory>${project.basedir}/../../examples/office</directory>
+        <targetPath>io/systole/examples/office</targetPath>
       </resource>
     </resources>
     <plugins>

@@ -75,6 +75,7 @@ final class Daemon {
                 });
         start("progress", () -> tellProgress(cluster));
         start("xen", () -> watchDomains(cluster));
+        start("memory", Daemon::giveMemoryBack);
     }
 
     @FunctionalInterface
@@ -132,6 +133,14 @@ final class Daemon {
         self = new Service(served, settings, state, Service.SOCKET, Service.PAUSE, log).start();
         // Now the others can be told how to ask this host.
         missed.look();
+    }
+
+    /// By itself the serial collector frees old documents only when the heap has reached its limit.
+    private static void giveMemoryBack() throws InterruptedException {
+        while (true) {
+            Thread.sleep(Duration.ofSeconds(30));
+            System.gc();
+        }
     }
 
     private void tellProgress(LiveCluster cluster) throws InterruptedException {

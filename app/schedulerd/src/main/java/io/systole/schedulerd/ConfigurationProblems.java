@@ -24,6 +24,10 @@ final class ConfigurationProblems {
         this.log = log;
     }
 
+    static List<Problem> of(Element document) {
+        return DocumentChecks.check(CibDocument.withStatus(document, Element.of("status")), NAME);
+    }
+
     /// Among which inputs the document is saved for its configuration's sake.
     Series check(Element document) {
         var now =
@@ -34,8 +38,7 @@ final class ConfigurationProblems {
         version = now;
         var novelty = CibReader.novelty(document, NAME);
         var worst =
-                DocumentChecks.check(CibDocument.withStatus(document, Element.of("status")), NAME)
-                        .stream()
+                of(document).stream()
                         .filter(problem -> !novelty.equals(Optional.of(problem)))
                         .min(Comparator.comparing(Problem::severity));
         var lines =

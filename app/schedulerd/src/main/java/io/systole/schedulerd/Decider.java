@@ -168,11 +168,25 @@ final class Decider {
                 Optional.of(new SchedulerNotice(Kind.UNDECIDED, why)));
     }
 
+    /// The graph for the [WarmUp]. It does the work of a decision, but nothing is counted, logged or remembered.
+    String rehearse(Question question) {
+        Instant now = clock.instant();
+        Cib cib = understand(question.document());
+        Policy policy = Scheduler.policyOf(cib, now).orElse(Policy.PACEMAKER);
+        var decision = LiveScheduler.decide(cib, now, policy, 0, question.version());
+        var _ = ConfigurationProblems.of(question.document());
+        var _ = decision.schedule().explanation().summary().tell();
+        return GraphXml.write(decision.graph());
+    }
+
+    private Cib understand(Element document) {
+        return CibReader.understand(
+                document, installed.orElseGet(() -> CibReader.pacemakerOf(document)));
+    }
+
     private Decision calculate(Question question, Instant now) {
         Element document = question.document();
-        Cib cib =
-                CibReader.understand(
-                        document, installed.orElseGet(() -> CibReader.pacemakerOf(document)));
+        Cib cib = understand(document);
         Policy policy = Scheduler.policyOf(cib, now).orElse(Policy.PACEMAKER);
         var decision = scheduling.decide(cib, now, policy, transition, question.version());
         logAccepted(words(decision.accepted()));

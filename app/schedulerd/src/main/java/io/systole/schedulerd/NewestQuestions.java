@@ -2,8 +2,10 @@ package io.systole.schedulerd;
 
 import io.systole.pacemaker.libqb.IpcConnection;
 import io.systole.pacemaker.wire.Message;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.SequencedMap;
+import java.util.concurrent.TimeUnit;
 
 /// The newest question of each client, on its way from libqb's thread to the one that decides. The controller asks
 /// anew at each change of the document, and drops answers to older questions.
@@ -21,6 +23,18 @@ final class NewestQuestions {
     synchronized Asked take() throws InterruptedException {
         while (waiting.isEmpty()) wait();
         return waiting.pollFirstEntry().getValue();
+    }
+
+    synchronized boolean isEmpty() {
+        return waiting.isEmpty();
+    }
+
+    /// Waits for a question, but no longer than this.
+    synchronized boolean staysEmptyFor(Duration time) throws InterruptedException {
+        long end = System.nanoTime() + time.toNanos();
+        while (waiting.isEmpty() && end - System.nanoTime() > 0)
+            TimeUnit.NANOSECONDS.timedWait(this, end - System.nanoTime());
+        return waiting.isEmpty();
     }
 
     /// Whether the client has asked again since this one was taken.

@@ -1,6 +1,5 @@
 package io.systole.schedulerd;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.systole.pacemaker.libqb.IpcClient;
 import io.systole.pacemaker.wire.Layout;
@@ -29,7 +28,7 @@ public final class Practice {
         var daemon = new SchedulerDaemon(settings, log, InstantSource.system());
         var serving = Thread.ofPlatform().start(daemon::run);
         try (var client = new IpcClient(settings.service(), BUFFER_SIZE)) {
-            for (String policy : new String[] {"pacemaker", "continuity"}) ask(client, policy);
+            for (int number = 0; number < WarmUp.DIFFERENT_QUESTIONS; number++) ask(client, number);
         } finally {
             daemon.stop();
             serving.join();
@@ -40,31 +39,15 @@ public final class Practice {
         }
     }
 
-    private static void ask(IpcClient client, String policy) throws IOException {
-        String question =
-                "<request crm_task=\"pe_calc\" reference=\"1\" version=\"3.20.5\"><crm_xml>%s</crm_xml></request>"
-                        .formatted(document(policy));
-        MessageWriter.request(Layout.UNTIL_3_0_0, 1, question, Integer.MAX_VALUE)
+    /// The first question is packed, as those of a large cluster are.
+    private static void ask(IpcClient client, int number) {
+        MessageWriter.request(
+                        Layout.UNTIL_3_0_0,
+                        1,
+                        WarmUp.question(number),
+                        number == 0 ? 0 : BUFFER_SIZE)
                 .forEach(client::send);
         if (client.event(PATIENCE).isEmpty())
             throw new IllegalStateException("no answer came within " + PATIENCE);
-    }
-
-    /// The cluster of the example, of which a host is to be emptied.
-    private static String document(String policy) throws IOException {
-        try (var in = Practice.class.getResourceAsStream("/io/systole/examples/founding/cib.xml")) {
-            if (in == null) throw new IOException("the example is not packed with the program");
-            String node = "<node id=\"1\" uname=\"xen1\"";
-            return new String(in.readAllBytes(), UTF_8)
-                    .replace(
-                            "<nvpair id=\"option-cluster-name\"",
-                            "<nvpair id=\"policy\" name=\"scheduling-policy\" value=\"%s\"/><nvpair id=\"option-cluster-name\""
-                                    .formatted(policy))
-                    .replace(
-                            node + "/>",
-                            node
-                                    + "><instance_attributes id=\"drain\"><nvpair id=\"standby\" name=\"standby\" value=\"on\"/>"
-                                    + "</instance_attributes></node>");
-        }
     }
 }

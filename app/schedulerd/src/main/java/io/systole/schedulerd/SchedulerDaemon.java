@@ -14,6 +14,7 @@ import io.systole.pacemaker.wire.MessageWriter;
 import io.systole.pacemaker.wire.Question;
 import io.systole.scheduler.LiveScheduler;
 import io.systole.schedulerd.NewestQuestions.Asked;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Map;
 import java.util.WeakHashMap;
@@ -27,6 +28,12 @@ final class SchedulerDaemon {
     /// What Pacemaker's own daemons ask for.
     private static final int BUFFER_SIZE = 128 * 1024;
 
+    /// After so many answers without a pause, the next question has to wait for the collector.
+    private static final int MOST_UNCOLLECTED = 3;
+
+    /// Until it is saved, the last document can't be freed.
+    private static final Duration UNTIL_SAVED = Duration.ofSeconds(10);
+
     private final PacemakerLog log;
     private final Watchdog watchdog;
     private final Decider decider;
@@ -36,7 +43,9 @@ final class SchedulerDaemon {
     private final Map<IpcConnection, MessageReader> readers = new WeakHashMap<>();
     private final NewestQuestions questions = new NewestQuestions();
     private final RecheckTimer recheck;
+    private final WarmUp warmUp;
     private int messages;
+    private int uncollected;
     private volatile @Nullable Throwable failure;
 
     SchedulerDaemon(Settings settings, PacemakerLog log, InstantSource clock) {
@@ -60,6 +69,7 @@ final class SchedulerDaemon {
         this.watchdog = new Watchdog(settings.standstill(), this::endAtOnce);
         this.decider =
                 new Decider(settings, clock, log, scheduling, tools.installedVersion(), attributes);
+        this.warmUp = new WarmUp(settings.warmUps(), decider::rehearse, log);
         this.recheck = new RecheckTimer(tools, attributes, clock);
         this.records = new Records(new InputArchive(settings.inputs()), log);
         this.told = new ToldAttributes(attributes);
@@ -127,12 +137,30 @@ final class SchedulerDaemon {
     private void answerAll() {
         try {
             while (!Thread.currentThread().isInterrupted()) {
-                Asked asked = questions.take();
-                watchdog.watch(() -> decide(asked));
+                if (questions.isEmpty() && !warmUp.isOver()) {
+                    watchdog.watch(warmUp::round);
+                } else {
+                    giveMemoryBack();
+                    answerNext();
+                }
             }
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
         }
+    }
+
+    private void answerNext() throws InterruptedException {
+        Asked asked = questions.take();
+        watchdog.watch(() -> decide(asked));
+        uncollected++;
+    }
+
+    /// By itself the serial collector frees old documents only when the heap has reached its limit, a quarter of the host's memory.
+    private void giveMemoryBack() throws InterruptedException {
+        if (!questions.isEmpty() && uncollected < MOST_UNCOLLECTED) return;
+        uncollected = 0;
+        System.gc();
+        if (questions.staysEmptyFor(UNTIL_SAVED)) System.gc();
     }
 
     private void decide(Asked asked) {

@@ -12,22 +12,26 @@ import java.util.Map;
 /// @param simulator     the program of Pacemaker that tells what its own scheduler would decide
 /// @param calculation   how long a decision may take before Pacemaker's own scheduler is asked instead
 /// @param standstill    how long the daemon may do nothing at all about a question before it ends itself
+/// @param warmUps       how often it decides about an example after its start
 record Settings(
         String service,
         Transport transport,
         Path inputs,
         Path simulator,
         Duration calculation,
-        Duration standstill) {
+        Duration standstill,
+        int warmUps) {
     /// The controller waits for two minutes; after that Pacemaker ends on its host.
     private static final Duration CALCULATION = Duration.ofSeconds(60);
 
     private static final Duration STANDSTILL = Duration.ofSeconds(100);
 
+    private static final int WARM_UPS = 30;
+
     /// The same beside a cluster, under another name and with another folder for inputs.
     Settings forPractice(String otherService, Path otherInputs) {
         return new Settings(
-                otherService, transport, otherInputs, simulator, calculation, standstill);
+                otherService, transport, otherInputs, simulator, calculation, standstill, warmUps);
     }
 
     /// As Pacemaker starts its scheduler.
@@ -40,6 +44,7 @@ record Settings(
                 Path.of("/var/lib/pacemaker/pengine"),
                 Path.of("/usr/sbin/crm_simulate"),
                 CALCULATION,
-                STANDSTILL);
+                STANDSTILL,
+                WARM_UPS);
     }
 }

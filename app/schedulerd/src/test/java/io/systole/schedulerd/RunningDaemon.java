@@ -65,7 +65,8 @@ abstract class RunningDaemon {
                         folder.resolve("inputs"),
                         folder.resolve("crm_simulate"),
                         limit,
-                        PATIENCE);
+                        PATIENCE,
+                        2);
         var log = new PacemakerLog(Optional.of(folder.resolve("log")), "xen1");
         var recorded =
                 new NodeAttributes() {

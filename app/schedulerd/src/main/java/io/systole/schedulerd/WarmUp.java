@@ -1,0 +1,87 @@
+package io.systole.schedulerd;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.systole.pacemaker.wire.Answer;
+import io.systole.pacemaker.wire.Layout;
+import io.systole.pacemaker.wire.Message;
+import io.systole.pacemaker.wire.Question;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.function.Function;
+
+/// Decides about an example cluster, so that Java has compiled the scheduler before it is needed: the first real question to most
+/// hosts comes when the DC has just died. The answers go nowhere.
+final class WarmUp {
+    /// Three events under two policies.
+    static final int DIFFERENT_QUESTIONS = 6;
+
+    private final Function<Question, String> planning;
+    private final PacemakerLog log;
+    private int remaining;
+
+    /// @param planning gives the graph, and has no other effect
+    WarmUp(int rounds, Function<Question, String> planning, PacemakerLog log) {
+        this.remaining = rounds;
+        this.planning = planning;
+        this.log = log;
+    }
+
+    boolean isOver() {
+        return remaining == 0;
+    }
+
+    /// Takes some milliseconds, so that a real question hardly waits for it.
+    void round() {
+        try {
+            byte[] text = question(--remaining).getBytes(UTF_8);
+            var reading = Question.read(new Message(0, Layout.UNTIL_3_0_0, 0, text));
+            if (!(reading instanceof Question.Reading.Asked(var question)))
+                throw new IllegalStateException("the example is no question: " + reading);
+            var _ = new Answer(question, planning.apply(question), "").toXml();
+        } catch (RuntimeException | StackOverflowError failure) {
+            remaining = 0;
+            log.warning(
+                    "Systole could not warm up, so its first decisions take longer. Please report it: "
+                            + failure);
+        }
+    }
+
+    static String question(int number) {
+        String option = "<nvpair id=\"option-cluster-name\"";
+        String policy =
+                "<nvpair id=\"policy\" name=\"scheduling-policy\" value=\"%s\"/>"
+                        .formatted(number % 2 == 0 ? "continuity" : "pacemaker");
+        String calm = example().replace(option, policy + option);
+        return "<request crm_task=\"pe_calc\" reference=\"1\" version=\"3.20.5\"><crm_xml>%s</crm_xml></request>"
+                .formatted(
+                        switch (number % 3) {
+                            case 0 -> withLostHost(calm);
+                            case 1 -> withDrainedHost(calm);
+                            default -> calm;
+                        });
+    }
+
+    private static String withLostHost(String document) {
+        return document.replace(
+                "\"kvm1\" in_ccm=\"true\" crmd=\"online\"",
+                "\"kvm1\" in_ccm=\"false\" crmd=\"offline\"");
+    }
+
+    private static String withDrainedHost(String document) {
+        String node = "<node id=\"1\" uname=\"kvm1\">";
+        return document.replace(
+                node,
+                node
+                        + "<instance_attributes id=\"drain\"><nvpair id=\"standby\" name=\"standby\" value=\"on\"/></instance_attributes>");
+    }
+
+    private static String example() {
+        try (var in = WarmUp.class.getResourceAsStream("/io/systole/examples/office/cib.xml")) {
+            if (in == null) throw new IOException("the example is not packed with the program");
+            return new String(in.readAllBytes(), UTF_8);
+        } catch (IOException unreadable) {
+            throw new UncheckedIOException(unreadable);
+        }
+    }
+}
