@@ -1,73 +1,66 @@
 package io.systole.bench;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.systole.pacemaker.libqb.IpcClient;
 import io.systole.pacemaker.wire.Layout;
 import io.systole.pacemaker.wire.MalformedMessageException;
-import io.systole.pacemaker.wire.Message;
 import io.systole.pacemaker.wire.MessageReader;
 import io.systole.pacemaker.wire.MessageWriter;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Arrays;
-import java.util.Optional;
 
-/// Calls the running scheduler daemon as a controller does: `AskDaemon FILE TIMES`. Prints the time of the first answer and the
-/// median of the others, in milliseconds.
+/// Sends the messages of [WriteQuestions] to the running scheduler daemon, as a controller does: `AskDaemon FOLDER PAUSE`. Prints a
+/// line for each answer: its milliseconds, and the number of steps in its graph.
 ///
-/// Each request has its own document version; the daemon may reuse what has not changed. A controller carries out a graph before
-/// it asks again, so each request follows some seconds after the last answer.
+/// A controller carries out a graph before it asks again, so a pause follows each answer, in milliseconds.
 public final class AskDaemon {
     /// The buffer size of controllers before 3.0.0.
-    private static final int BUFFER_SIZE = 5 * 1024 * 1024;
+    static final int BUFFER_SIZE = 5 * 1024 * 1024;
 
     private static final Duration TIMEOUT = Duration.ofMinutes(10);
-
-    private static final Duration PAUSE = Duration.ofSeconds(4);
 
     private AskDaemon() {}
 
     public static void main(String[] arguments)
             throws IOException, MalformedMessageException, InterruptedException {
         if (arguments.length != 2) {
-            System.err.println("usage: AskDaemon FILE TIMES");
+            System.err.println("usage: AskDaemon FOLDER PAUSE");
             System.exit(64);
         }
-        String document = Files.readString(Path.of(arguments[0]));
-        document = document.substring(document.indexOf("<cib "));
-        long[] nanos = new long[Integer.parseInt(arguments[1])];
-        try (var daemon = new IpcClient("pengine", BUFFER_SIZE)) {
-            for (int i = 0; i < nanos.length; i++) {
-                nanos[i] = ask(daemon, document, i);
-                Thread.sleep(PAUSE);
+        try (var daemon = new IpcClient("pengine", BUFFER_SIZE);
+                var files = Files.list(Path.of(arguments[0]))) {
+            greet(daemon);
+            for (Path file : files.sorted().toList()) {
+                ask(daemon, Files.readAllBytes(file));
+                Thread.sleep(Long.parseLong(arguments[1]));
             }
         }
-        long first = nanos[0];
-        long[] others = nanos.length == 1 ? nanos : Arrays.copyOfRange(nanos, 1, nanos.length);
-        Arrays.sort(others);
-        System.out.printf("%.0f %.0f%n", first / 1e6, others[others.length / 2] / 1e6);
     }
 
-    private static long ask(IpcClient daemon, String document, int number)
-            throws MalformedMessageException {
-        String request =
-                "<q t=\"crmd\" subt=\"request\" crm_task=\"pe_calc\" crm_sys_to=\"pengine\" crm_sys_from=\"crmd\" reference=\"%d\" version=\"3.16.1\"><crm_xml>%s</crm_xml></q>"
-                        .formatted(
-                                number,
-                                document.replaceFirst(
-                                        "num_updates=\"[0-9]*\"",
-                                        "num_updates=\"" + number + "\""));
-        // Only the answer is timed, not the writing of the request.
-        byte[] message =
-                MessageWriter.request(Layout.UNTIL_3_0_0, number, request, BUFFER_SIZE).getFirst();
+    /// It gets no answer, and keeps this program's own first calls out of the time of the first question.
+    private static void greet(IpcClient daemon) {
+        MessageWriter.request(
+                        Layout.UNTIL_3_0_0,
+                        0,
+                        "<q t=\"crmd\" subt=\"request\" crm_task=\"hello\" crm_sys_to=\"pengine\"/>",
+                        BUFFER_SIZE)
+                .forEach(daemon::send);
+        var _ = daemon.event(Duration.ofMillis(200));
+    }
+
+    private static void ask(IpcClient daemon, byte[] question) throws MalformedMessageException {
         long start = System.nanoTime();
-        daemon.send(message);
+        daemon.send(question);
         byte[] answer = daemon.event(TIMEOUT).orElseThrow();
         long nanos = System.nanoTime() - start;
-        Optional<Message> text = new MessageReader().read(answer);
-        if (text.isEmpty() || text.get().text().length < 200)
-            throw new IllegalStateException("the answer contains no graph");
-        return nanos;
+        String text = new String(new MessageReader().read(answer).orElseThrow().text(), UTF_8);
+        if (!text.contains("<transition_graph") || text.contains("/pe-error"))
+            throw new IllegalStateException(
+                    "the daemon has not decided: "
+                            + text.substring(0, Math.min(400, text.length())));
+        System.out.printf("%.1f %d%n", nanos / 1e6, text.split("<synapse ", -1).length - 1);
     }
 }
