@@ -85,6 +85,9 @@
       <resource>
         <directory>${project.basedir}/../../examples</directory>
         <targetPath>io/systole/examples</targetPath>
+        <excludes>
+          <exclude>past/**</exclude>
+        </excludes>
       </resource>
     </resources>
     <plugins>

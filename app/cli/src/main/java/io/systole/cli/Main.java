@@ -7,6 +7,7 @@ import io.systole.cli.command.ManPages;
 import io.systole.cli.conformance.Conformance;
 import io.systole.cli.dev.Dev;
 import io.systole.cli.live.ClusterCommands;
+import io.systole.cli.review.ReviewCommand;
 import io.systole.cli.scheduler.SchedulerCommand;
 import io.systole.cli.simulate.AuditCommand;
 import io.systole.cli.simulate.Simulate;
@@ -31,6 +32,7 @@ public final class Main implements Runnable {
         COMMANDS.putAll(ClusterCommands.all());
         COMMANDS.put("simulate", () -> new Simulate().command());
         COMMANDS.put("audit", () -> new AuditCommand().command());
+        COMMANDS.put("review", () -> new ReviewCommand().command());
         COMMANDS.put("dev", () -> new Dev().command());
         COMMANDS.put("scheduler", () -> new SchedulerCommand().command());
         COMMANDS.put("conformance", () -> new Conformance().command());

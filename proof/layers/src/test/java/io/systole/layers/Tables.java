@@ -113,6 +113,7 @@ final class Tables {
                             status  | . quorum text
                             request | . history quorum text status
                             comparison |
+                            review  | . history
                             checkup | . text status
                             """),
                     Table.of(
@@ -156,6 +157,7 @@ final class Tables {
                             files       | command
                             conformance | command
                             simulate    | render command files
+                            review      | render command files
                             scheduler   | render command
                             access      | command scheduler
                             status      | render command simulate access
@@ -177,7 +179,7 @@ final class Tables {
                     transition | . xml
                     scheduler  | . observe check explain outage
                     simulator  | . remedy audit
-                    control    | . secret access quorum text xen history status request comparison checkup
+                    control    | . secret access quorum text xen history status request comparison review checkup
                     http       | . client
                     pacemaker  | libqb wire archive tools handover watch progress xen live journal
                     """);

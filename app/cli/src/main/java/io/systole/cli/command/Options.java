@@ -45,11 +45,15 @@ public final class Options {
 
     /// All arguments without a name; at least one.
     public Values<String> unnamedList(String label, String description) {
+        return unnamedList("1..*", label, description);
+    }
+
+    public Values<String> unnamedList(String arity, String label, String description) {
         var spec =
                 PositionalParamSpec.builder()
                         .index("0..*")
-                        .arity("1..*")
-                        .required(true)
+                        .arity(arity)
+                        .required(Range.valueOf(arity).min() > 0)
                         .type(List.class)
                         .auxiliaryTypes(String.class)
                         .paramLabel(label)

@@ -28,6 +28,8 @@ import org.tukaani.xz.XZInputStream;
 /// read is reported, and the search goes on.
 public final class DocumentSearch {
     private static final int LOOKAHEAD = 64 * 1024;
+    private static final int BEGINNING = 2048;
+    private static final String CUT_OFF = "it is cut off. Copy the whole file again.";
     private static final Pattern SAVED_INPUT =
             Pattern.compile("pe-(input|warn|error)-\\d+(\\..*)?");
     private static final Pattern WORTH_OPENING =
@@ -41,11 +43,26 @@ public final class DocumentSearch {
     /// The path that was asked for.
     private String asked = "";
 
+    private boolean leavesInputsPacked;
+    private boolean readsOnlyBeginnings;
+
     /// @param wanted is asked with the path of each file in a folder or archive, before it is unpacked
     public DocumentSearch(Limits limits, Predicate<String> wanted, Consumer<Found> found) {
         this.limits = limits;
         this.wanted = wanted;
         this.found = found;
+    }
+
+    /// Saved inputs are handed over as they are stored, so that other threads can unpack them.
+    public DocumentSearch leavingInputsPacked() {
+        leavesInputsPacked = true;
+        return this;
+    }
+
+    /// Of each text only enough for its first tag is handed over.
+    public DocumentSearch onlyBeginnings() {
+        readsOnlyBeginnings = true;
+        return this;
     }
 
     /// Whether the scheduler has saved the file, judging by its name.
@@ -105,7 +122,7 @@ public final class DocumentSearch {
         if (depth > Limits.PACKING_DEPTH)
             throw new IOException("it is packed more than " + Limits.PACKING_DEPTH + " times");
         var in = new BufferedInputStream(raw);
-        switch (Format.of(in)) {
+        switch (leavesInputsPacked && isSavedInput(name) ? Format.PLAIN : Format.of(in)) {
             case GZIP -> unpack(new GZIPInputStream(in, LOOKAHEAD), name, depth);
             case BZIP2 -> unpack(new BZip2CompressorInputStream(in, true), name, depth);
             case XZ -> unpack(Xz.unpacking(in), name, depth);
@@ -172,9 +189,9 @@ public final class DocumentSearch {
             if (!Excerpt.hasStart(in.readNBytes(LOOKAHEAD))) return;
             in.reset();
         }
-        byte[] bytes = in.readNBytes(limits.bytes());
+        byte[] bytes = in.readNBytes(readsOnlyBeginnings ? BEGINNING : limits.bytes());
         found.accept(
-                in.read() < 0
+                readsOnlyBeginnings || in.read() < 0
                         ? new Found.Text(name, bytes)
                         : new Found.Unreadable(
                                 name, "its text is " + limits.excess() + ". " + limits.advice()));
@@ -185,7 +202,10 @@ public final class DocumentSearch {
                 switch (wrong) {
                     case NoSuchFileException _ -> "there is no such file";
                     case AccessDeniedException _ -> "we may not read it";
-                    case EOFException _ -> "it is cut off. Copy the whole file again.";
+                    case EOFException _ -> CUT_OFF;
+                    // The reader of bzip2 has no type for it.
+                    case IOException _ when "Unexpected end of stream".equals(wrong.getMessage()) ->
+                            CUT_OFF;
                     default -> "can't be read (" + wrong.getMessage() + ")";
                 };
         found.accept(new Found.Unreadable(name, why));

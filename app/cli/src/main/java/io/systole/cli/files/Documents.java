@@ -37,7 +37,8 @@ public final class Documents {
         var limits = Limits.ofDocuments(Runtime.getRuntime().maxMemory());
         try {
             var text = find(name, limits, notes);
-            return new Document(name, text.name(), parse(text, limits, notes));
+            return new Document(
+                    name, text.name(), CibReader.understand(parse(text, limits, notes)));
         } catch (InvalidPathException _) {
             throw new Failure(Failure.NO_INPUT, name + ": this is no file name");
         } catch (OutOfMemoryError _) {
@@ -77,12 +78,12 @@ public final class Documents {
         return text;
     }
 
-    private static Cib parse(Found.Text text, Limits limits, PrintWriter notes) {
+    /// Fails with all that keeps the text from being a document.
+    public static Element parse(Found.Text text, Limits limits, PrintWriter notes) {
         var parsed =
                 XmlTreeReader.parse(new ByteArrayInputStream(text.bytes()), text.name(), limits);
         if (parsed instanceof XmlTreeReader.Parsed.Tree(var root)
-                && CibReader.refusals(root, text.name()).isEmpty())
-            return CibReader.understand(root);
+                && CibReader.refusals(root, text.name()).isEmpty()) return root;
         var other = OtherText.recognise(text);
         if (other.isPresent()) throw new Failure(Failure.CONFIGURATION, other.get().toString());
         return switch (parsed) {

@@ -1,5 +1,6 @@
 package io.systole.cli.render;
 
+import java.util.Arrays;
 import java.util.List;
 
 /// Rows of text as a table.
@@ -8,11 +9,13 @@ public final class Columns {
 
     /// @param rows each with the same number of cells
     public static String of(List<List<String>> rows) {
+        int[] widths = new int[rows.isEmpty() ? 0 : rows.getFirst().size()];
+        Arrays.setAll(widths, column -> width(rows, column));
         var text = new StringBuilder();
         for (List<String> row : rows) {
             var line = new StringBuilder();
             for (int column = 0; column < row.size(); column++)
-                line.append(("%-" + width(rows, column) + "s  ").formatted(row.get(column)));
+                line.append(("%-" + widths[column] + "s  ").formatted(row.get(column)));
             text.append(line.toString().stripTrailing()).append('\n');
         }
         return text.toString();

@@ -21,12 +21,7 @@ public final class ComparisonText {
                         "For the cluster as it is now, %s decides otherwise than %s:\n"
                                 .formatted(after, before));
         for (Difference difference : comparison.differences()) {
-            text.append(
-                    "  %s would be %s, instead of %s.\n"
-                            .formatted(
-                                    difference.subject(),
-                                    tell(difference.after()),
-                                    tell(difference.before())));
+            text.append("  ").append(sentence(difference)).append('\n');
             var explained =
                     difference.whys().stream().filter(why -> !why.because().isEmpty()).toList();
             for (Why why : explained) {
@@ -41,6 +36,12 @@ public final class ComparisonText {
                             text.append("    Systole's reason: ").append(reason).append('\n'));
         }
         return text.toString().stripTrailing();
+    }
+
+    public static String sentence(Difference difference) {
+        return "%s would be %s, instead of %s."
+                .formatted(
+                        difference.subject(), tell(difference.after()), tell(difference.before()));
     }
 
     private static String tell(List<Action> actions) {

@@ -56,6 +56,13 @@ public record PastOperation(String resource, NodeName host, Element entry) {
         return !isPending() && number("rc-code") == ExitCode.NOT_RUNNING;
     }
 
+    /// A probe has not found it, or the host can't run it at all.
+    public boolean saysAbsent() {
+        return saysStopped()
+                || number("rc-code") == ExitCode.NOT_INSTALLED
+                || number("rc-code") == ExitCode.INVALID_PARAMETER;
+    }
+
     boolean isProbedArrival() {
         return entry.id().equals(PROBED);
     }

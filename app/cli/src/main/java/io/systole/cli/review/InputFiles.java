@@ -1,0 +1,254 @@
+package io.systole.cli.review;
+
+import io.systole.cib.document.Element;
+import io.systole.cib.patch.Version;
+import io.systole.cib.xml.XmlTreeReader;
+import io.systole.cli.command.Failure;
+import io.systole.cli.files.DocumentSearch;
+import io.systole.cli.files.Documents;
+import io.systole.cli.files.Found;
+import io.systole.control.CibDocument;
+import io.systole.control.review.SavedInput;
+import io.systole.model.Limits;
+import io.systole.model.NaturalOrder;
+import java.io.ByteArrayInputStream;
+import java.io.File;
+import java.io.PrintWriter;
+import java.io.Writer;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/// The documents in folders and archives, in the order of their time. Numbers wrap round and copies lose their dates, so the first
+/// line of each file is read to sort them, and the whole file when its turn comes.
+final class InputFiles {
+    /// Of packed files out of archives. An archive with more is read again for each further portion.
+    static final int HELD_BYTES = 48_000_000;
+
+    /// @param source the argument in which it was found
+    /// @param heldSize 0 for a file that can be opened by its name
+    /// @param at none for a document that no scheduler has saved
+    private record Head(
+            Path source, String name, int heldSize, Optional<Instant> at, Version version) {}
+
+    /// What a worker hands back.
+    private record Read<T>(Optional<T> value, List<Flaw> flaws) {
+        static <T> Read<T> of(T value) {
+            return new Read<>(Optional.of(value), List.of());
+        }
+
+        static <T> Read<T> damaged(String name, String why) {
+            return new Read<>(Optional.empty(), List.of(Flaw.damaged(name, why)));
+        }
+
+        <U> Read<U> then(Function<T, Read<U>> next) {
+            return value.map(next).orElseGet(() -> new Read<>(Optional.empty(), flaws));
+        }
+    }
+
+    private final Limits limits = Limits.ofDocuments(Runtime.getRuntime().maxMemory());
+    private final List<Head> inputs = new ArrayList<>();
+    private final List<Head> others = new ArrayList<>();
+    private final Map<String, Found.Text> held = new HashMap<>();
+    private final int mostHeld;
+    private final Consumer<Flaw> flaws;
+    private final ProgressBar progress;
+    private long seenBytes;
+
+    InputFiles(List<Path> sources, int mostHeld, Consumer<Flaw> flaws, ProgressBar progress) {
+        this.mostHeld = mostHeld;
+        this.flaws = flaws;
+        this.progress = progress;
+        try (var work = new OrderedWork<Read<Head>>(read -> take(read).ifPresent(this::note))) {
+            for (Path source : sources)
+                new DocumentSearch(limits, _ -> true, found -> work.add(head(source, found)))
+                        .leavingInputsPacked()
+                        .search(source);
+            work.finish();
+        }
+        inputs.sort(
+                Comparator.comparing((Head it) -> it.at().orElseThrow())
+                        .thenComparing(Head::version)
+                        .thenComparing(Head::name, NaturalOrder.INSTANCE));
+    }
+
+    /// Copies of an input come one after the other.
+    void forEach(Consumer<SavedInput> reader) {
+        try (var work = new OrderedWork<Read<SavedInput>>(read -> take(read).ifPresent(reader))) {
+            for (int done = 0; done < inputs.size(); done++) {
+                work.add(reading(inputs.subList(done, inputs.size())));
+                progress.read(done, inputs.size());
+            }
+            work.finish();
+        }
+    }
+
+    /// The newest document that is no input, such as the `cib.xml` of a report, if it is newer than this input.
+    Optional<SavedInput> after(SavedInput last) {
+        return others.stream()
+                .filter(it -> it.version().compareTo(Version.of(last.document())) > 0)
+                .sorted(Comparator.comparing(Head::version).reversed())
+                .flatMap(head -> take(reading(List.of(head)).get()).stream())
+                .filter(it ->
+                        CibDocument.coordinator(it.document()).isPresent()
+                                && CibDocument.isAnyHostOnline(it.document()))
+                .findFirst()
+                .map(it ->
+                        new SavedInput(
+                                it.name(),
+                                it.at().isAfter(last.at()) ? it.at() : last.at(),
+                                it.document()));
+    }
+
+    private <T> Optional<T> take(Read<T> read) {
+        read.flaws().forEach(flaws);
+        return read.value();
+    }
+
+    private void note(Head head) {
+        if (head.at().isPresent()) inputs.add(head);
+        else others.add(head);
+        progress.found(inputs.size());
+    }
+
+    private Supplier<Read<Head>> head(Path source, Found found) {
+        if (found instanceof Found.Unreadable(var name, var why))
+            return () -> Read.damaged(name, why);
+        var file = (Found.Text) found;
+        int size = new File(file.name()).isFile() ? 0 : file.bytes().length;
+        seenBytes += size;
+        if (size > 0 && seenBytes <= mostHeld) held.put(file.name(), file);
+        return () ->
+                root(file)
+                        .then(root ->
+                                Read.of(
+                                        new Head(
+                                                source,
+                                                file.name(),
+                                                size,
+                                                savedAt(file, root),
+                                                Version.of(root))));
+    }
+
+    /// Old versions of Pacemaker don't note the time.
+    private Optional<Instant> savedAt(Found.Text file, Element root) {
+        var noted = time(root, "execution-date");
+        if (noted.isPresent() || !DocumentSearch.isSavedInput(file.name())) return noted;
+        return Optional.of(
+                document(file).value().map(InputFiles::lastOperation).orElse(Instant.EPOCH));
+    }
+
+    private Read<Element> root(Found.Text file) {
+        var head =
+                unpacked(
+                                file.name(),
+                                search ->
+                                        search.onlyBeginnings()
+                                                .search(
+                                                        new ByteArrayInputStream(file.bytes()),
+                                                        file.name()))
+                        .value()
+                        .flatMap(text -> XmlTreeReader.head(new ByteArrayInputStream(text.bytes())))
+                        .filter(root -> root.is("cib"));
+        return head.map(Read::of).orElseGet(() -> document(file));
+    }
+
+    /// @param next the file to be read, and those that follow it
+    private Supplier<Read<SavedInput>> reading(List<Head> next) {
+        Head head = next.getFirst();
+        if (head.heldSize() > 0 && !held.containsKey(head.name())) hold(next);
+        Found.Text file = held.get(head.name());
+        return () ->
+                (file != null
+                                ? document(file)
+                                : unpacked(
+                                                head.name(),
+                                                search -> search.search(Path.of(head.name())))
+                                        .then(this::parsed))
+                        .then(root ->
+                                Read.of(
+                                        new SavedInput(
+                                                head.name(),
+                                                head.at().orElseGet(() -> lastOperation(root)),
+                                                root)));
+    }
+
+    private void hold(List<Head> next) {
+        held.clear();
+        var names = new HashSet<String>();
+        var sources = new LinkedHashSet<Path>();
+        long bytes = 0;
+        for (Head head : next) {
+            if (bytes > mostHeld) break;
+            if (head.heldSize() == 0) continue;
+            bytes += head.heldSize();
+            names.add(head.name());
+            sources.add(head.source());
+        }
+        var search =
+                new DocumentSearch(
+                        limits,
+                        name -> names.contains(name) || !DocumentSearch.isSavedInput(name),
+                        found -> {
+                            if (found instanceof Found.Text file && names.contains(file.name()))
+                                held.put(file.name(), file);
+                        });
+        sources.forEach(search.leavingInputsPacked()::search);
+    }
+
+    private Read<Element> document(Found.Text file) {
+        return unpacked(
+                        file.name(),
+                        search ->
+                                search.search(new ByteArrayInputStream(file.bytes()), file.name()))
+                .then(this::parsed);
+    }
+
+    private Read<Found.Text> unpacked(String name, Consumer<DocumentSearch> how) {
+        var found = new ArrayList<Found>();
+        how.accept(new DocumentSearch(limits, _ -> false, found::add));
+        if (found.isEmpty()) return Read.damaged(name, "there is no document in it");
+        return switch (found.getFirst()) {
+            case Found.Text text ->
+                    text.bytes().length == 0 ? Read.damaged(name, "it is empty") : Read.of(text);
+            case Found.Unreadable(_, var why) -> Read.damaged(name, why);
+        };
+    }
+
+    private Read<Element> parsed(Found.Text text) {
+        try {
+            return Read.of(Documents.parse(text, limits, new PrintWriter(Writer.nullWriter())));
+        } catch (Failure refused) {
+            return new Read<>(
+                    Optional.empty(),
+                    List.of(
+                            new Flaw(
+                                    Flaw.Kind.DAMAGED,
+                                    String.valueOf(refused.getMessage())
+                                            .replaceAll("\\s*\n\\s*", " "))));
+        }
+    }
+
+    private static Instant lastOperation(Element document) {
+        return document.everything()
+                .flatMap(it -> time(it, "last-rc-change").stream())
+                .max(Comparator.naturalOrder())
+                .orElse(Instant.EPOCH);
+    }
+
+    private static Optional<Instant> time(Element element, String attribute) {
+        return element.attribute(attribute)
+                .filter(it -> it.matches("\\d{1,11}"))
+                .map(it -> Instant.ofEpochSecond(Long.parseLong(it)));
+    }
+}

@@ -1,0 +1,134 @@
+package io.systole.cli.review;
+
+import io.systole.cib.patch.Version;
+import io.systole.control.CibDocument;
+import io.systole.control.review.SavedInput;
+import io.systole.model.NodeName;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+
+/// Watches the inputs go by in the order of their time, and notices copies and gaps. Each host numbers each series by itself.
+final class InputSequence {
+    enum Position {
+        NEXT,
+        AFTER_GAP,
+        COPY
+    }
+
+    private static final Pattern NAME =
+            Pattern.compile("(.*)(pe-(?:input|warn|error)-)(\\d{1,9})(\\.[^/]*)?");
+
+    /// @param owner a folder or a coordinator: the inputs of one host may be spread over reports, and one folder may hold those of all
+    private record Series(String owner, String prefix) {}
+
+    private record Numbered(int number, Instant at) {}
+
+    private final Map<Series, Numbered> latest = new HashMap<>();
+    private final Set<NodeName> coordinators = new HashSet<>();
+    private final Consumer<Flaw> flaws;
+    private final ReviewWords words;
+    private Optional<SavedInput> last = Optional.empty();
+    private boolean isOutOfOrder;
+
+    InputSequence(Consumer<Flaw> flaws, ReviewWords words) {
+        this.flaws = flaws;
+        this.words = words;
+    }
+
+    Optional<SavedInput> last() {
+        return last;
+    }
+
+    Position add(SavedInput input) {
+        Optional<Flaw> gap = gapBefore(input);
+        if (last.filter(it -> isCopy(it, input)).isPresent()) return Position.COPY;
+        last.ifPresent(before -> checkOrder(before, input));
+        last = Optional.of(input);
+        CibDocument.coordinator(input.document()).ifPresent(coordinators::add);
+        gap.ifPresent(flaws);
+        return gap.isPresent() ? Position.AFTER_GAP : Position.NEXT;
+    }
+
+    /// Only the coordinator saves inputs.
+    Optional<Flaw> hostsWithoutInputs() {
+        var hosts =
+                last.stream()
+                        .flatMap(it -> CibDocument.hosts(it.document()).keySet().stream())
+                        .filter(host -> !coordinators.contains(host))
+                        .map(NodeName::value)
+                        .toList();
+        if (hosts.isEmpty()) return Optional.empty();
+        return Optional.of(
+                new Flaw(
+                        Flaw.Kind.HOST_WITHOUT_INPUTS,
+                        "No input is from %s. A host saves them only while it is the DC; if it has any, add its folder."
+                                .formatted(String.join(" or ", hosts))));
+    }
+
+    /// A report masks secrets, so a copy need not have the same text.
+    private static boolean isCopy(SavedInput one, SavedInput other) {
+        return one.at().equals(other.at())
+                && Version.of(one.document()).equals(Version.of(other.document()))
+                && coordinator(one).equals(coordinator(other));
+    }
+
+    private static String coordinator(SavedInput input) {
+        return input.document().attribute("dc-uuid", "");
+    }
+
+    private void checkOrder(SavedInput before, SavedInput input) {
+        if (isOutOfOrder
+                || Version.of(input.document())
+                                .next()
+                                .compareTo(Version.of(before.document()).next())
+                        >= 0) return;
+        isOutOfOrder = true;
+        flaws.accept(
+                new Flaw(
+                        Flaw.Kind.OUT_OF_ORDER,
+                        "%s is later than %s, but has an older configuration: a clock was wrong, the cluster was split, or these are two clusters."
+                                .formatted(input.name(), before.name())));
+    }
+
+    private Optional<Flaw> gapBefore(SavedInput input) {
+        var name = NAME.matcher(input.name());
+        if (!name.matches()) return Optional.empty();
+        String folder = name.group(1);
+        String prefix = name.group(2);
+        var now = new Numbered(Integer.parseInt(name.group(3)), input.at());
+        var before = new ArrayList<Numbered>();
+        for (String owner : List.of(coordinator(input), folder))
+            Optional.ofNullable(latest.put(new Series(owner, prefix), now)).ifPresent(before::add);
+        if (before.isEmpty() || before.stream().anyMatch(it -> expected(it, now) >= now.number()))
+            return Optional.empty();
+
+        int first = expected(before.getFirst(), now);
+        String files =
+                first == now.number() - 1
+                        ? first + " is"
+                        : "%d to %d are".formatted(first, now.number() - 1);
+        return Optional.of(
+                new Flaw(
+                        Flaw.Kind.MISSING,
+                        "%s%s%s missing, between %s and %s."
+                                .formatted(
+                                        folder,
+                                        prefix,
+                                        files,
+                                        words.time(before.getFirst().at()),
+                                        words.time(now.at()))));
+    }
+
+    /// A series begins anew with 0 or 1, depending on the version of Pacemaker.
+    private static int expected(Numbered before, Numbered now) {
+        return now.number() >= before.number() ? before.number() + 1 : 1;
+    }
+}

@@ -1,0 +1,49 @@
+package io.systole.cli.review;
+
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/// Works on all processors, and hands the results to the calling thread in the order of the tasks. Only a few are held at a time.
+final class OrderedWork<T> implements AutoCloseable {
+    /// More threads would only wait for the one that takes the results.
+    private static final int THREADS = Math.min(8, Runtime.getRuntime().availableProcessors());
+
+    private static final int AHEAD = 4 * THREADS;
+
+    private final ExecutorService threads = Executors.newFixedThreadPool(THREADS);
+    private final Deque<CompletableFuture<T>> pending = new ArrayDeque<>();
+    private final Consumer<T> taker;
+
+    OrderedWork(Consumer<T> taker) {
+        this.taker = taker;
+    }
+
+    void add(Supplier<T> task) {
+        pending.add(CompletableFuture.supplyAsync(task, threads));
+        if (pending.size() > AHEAD) take();
+    }
+
+    void finish() {
+        while (!pending.isEmpty()) take();
+    }
+
+    private void take() {
+        try {
+            taker.accept(pending.remove().join());
+        } catch (CompletionException failed) {
+            if (failed.getCause() instanceof OutOfMemoryError full) throw full;
+            throw failed;
+        }
+    }
+
+    @Override
+    public void close() {
+        threads.shutdownNow();
+    }
+}

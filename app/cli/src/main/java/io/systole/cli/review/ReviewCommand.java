@@ -1,0 +1,131 @@
+package io.systole.cli.review;
+
+import io.systole.cli.command.ExitCodes;
+import io.systole.cli.command.Failure;
+import io.systole.cli.command.Layout;
+import io.systole.cli.command.Options;
+import io.systole.cli.command.Options.Flag;
+import io.systole.cli.command.Options.Value;
+import io.systole.cli.command.Options.Values;
+import io.systole.cli.command.Terminal;
+import io.systole.cli.files.Documents;
+import io.systole.control.review.Review;
+import java.io.PrintWriter;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import picocli.CommandLine;
+import picocli.CommandLine.Model.CommandSpec;
+
+/// `systole review`: what was interrupted in the past, from the scheduler's saved inputs alone.
+public final class ReviewCommand implements Callable<Integer> {
+    static final String USUAL_FOLDER = "/var/lib/pacemaker/pengine";
+
+    private final Options options = new Options();
+    final Values<String> sources =
+            options.unnamedList(
+                    "0..*",
+                    "FILE",
+                    "Folders, saved inputs, or archives of crm_report or sosreport, from all hosts (default: "
+                            + USUAL_FOLDER
+                            + ").");
+    final Value<Integer> show =
+            options.named("--show")
+                    .value(Integer.class, "N", "Tell all about the interruption with this number.");
+    final Flag compare =
+            options.named("--compare")
+                    .flag(
+                            "Also tell where Systole decides otherwise than the installed crm_simulate. Much slower.");
+    final Value<Path> html =
+            options.named("--html")
+                    .value(Path.class, "FILE", "Also write a page with a timeline, as one file.");
+    final Flag anonymous =
+            options.named("--anonymous")
+                    .flag(
+                            "Number resources and hosts, and leave out all other names and messages.");
+    final Layout.Choice layout = Layout.option(options);
+    final Flag help = options.help();
+
+    private final CommandSpec command = CommandSpec.wrapWithoutInspection(this);
+
+    public ReviewCommand() {
+        options.addTo(command);
+        command.name("review")
+                .usageMessage()
+                .header("Tell what a cluster has interrupted, and what Systole would have done.")
+                .description(
+                        "",
+                        "Pacemaker saves the input of each decision. From these files: which resources were really stopped,"
+                                + " when, for how long and why, and a simulation of the policy continuity for each. Nothing is touched.",
+                        "")
+                .footer(
+                        "  systole review xen1/ xen2/                  copies of two hosts' folders",
+                        "  systole review report.tar.gz --show 3       all about the third",
+                        "  systole review --html past.html --anonymous a page to pass on");
+        ExitCodes.describe(
+                command,
+                List.of(
+                        " 0:done, also if some files are damaged",
+                        "64:wrong usage",
+                        "66:there is no saved input, or no such interruption",
+                        "69:--compare finds no crm_simulate",
+                        "74:the page can't be written"));
+    }
+
+    /// As picocli knows it.
+    public CommandSpec command() {
+        return command;
+    }
+
+    @Override
+    public Integer call() {
+        var words = new ReviewWords(ZoneId.systemDefault());
+        ReviewReport report = anonymous.isGiven() ? read(words).anonymous() : read(words);
+        var text = new ReviewText(words);
+        PrintWriter out = command.commandLine().getOut();
+        out.print(
+                show.given()
+                        .map(number -> one(report.review(), number, text))
+                        .orElseGet(() ->
+                                layout.tell(() -> ReviewData.of(report), () -> text.all(report))));
+        out.flush();
+        html.given().ifPresent(file -> Documents.write(file, new ReviewPage(words).of(report)));
+        return CommandLine.ExitCode.OK;
+    }
+
+    private String one(Review review, int number, ReviewText text) {
+        var all = review.interruptions();
+        if (number < 1 || number > all.size())
+            throw new Failure(
+                    Failure.NO_INPUT,
+                    "There is no interruption %d: these inputs show %d."
+                            .formatted(number, all.size()));
+        return layout.tell(
+                () -> ReviewData.row(review, number), () -> text.one(all.get(number - 1)));
+    }
+
+    private ReviewReport read(ReviewWords words) {
+        List<String> names = sources.given().isEmpty() ? List.of(USUAL_FOLDER) : sources.given();
+        if (names.contains("")) throw new Failure(Failure.NO_INPUT, "The file name is empty.");
+        Optional<StockComparison> comparison =
+                compare.isGiven() ? Optional.of(StockComparison.ofThisHost()) : Optional.empty();
+        try (var progress =
+                Terminal.isThere()
+                        ? new ProgressBar(command.commandLine().getErr())
+                        : ProgressBar.hidden()) {
+            return new ReviewRun(words, comparison)
+                    .over(names.stream().map(Path::of).toList(), InputFiles.HELD_BYTES, progress);
+        } catch (InvalidPathException wrong) {
+            throw new Failure(Failure.NO_INPUT, wrong.getInput() + ": this is no file name");
+        } catch (OutOfMemoryError _) {
+            throw new Failure(
+                    Failure.NO_INPUT,
+                    "The inputs are too large for the memory. Give the program more: SYSTOLE_JAVA_OPTS=-Xmx…");
+        } finally {
+            comparison.ifPresent(StockComparison::close);
+        }
+    }
+}

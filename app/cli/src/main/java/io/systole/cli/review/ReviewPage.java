@@ -1,0 +1,151 @@
+package io.systole.cli.review;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.stream.Collectors.joining;
+
+import io.systole.control.review.Diagnosis;
+import io.systole.control.review.PastInterruption;
+import io.systole.control.review.Review;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.util.Base64;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/// A review as one file in the style of the web page. It has no script and loads nothing, so it can go by mail.
+record ReviewPage(ReviewWords words) {
+    private static final int MOST_EPISODES = 30;
+
+    String of(ReviewReport report) {
+        Review review = report.review();
+        return Markup.of(
+                        """
+                        <!doctype html>
+                        <html lang="en"><head><meta charset="utf-8">
+                        <meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'; font-src data:">
+                        <meta name="viewport" content="width=device-width, initial-scale=1">
+                        <title>Systole: review of a cluster's past</title>
+                        <style>{}</style></head>
+                        <body><main class="review"><header><p class="dim">{}</p><h1>{}</h1>{}</header>
+                        {}
+                        {}
+                        {}
+                        <footer>{}{}<p>Made by <code>systole review</code> from the inputs that Pacemaker's scheduler has saved.</p></footer>
+                        </main></body></html>
+                        """,
+                        new Markup(style()),
+                        words.period(review),
+                        ReviewWords.headline(review),
+                        paragraphs(ReviewWords.outlook(review)),
+                        overview(review),
+                        Markup.each(
+                                ReviewWords.sections(review), section -> table(review, section)),
+                        episodes(review),
+                        paragraphs(
+                                report.comparison().map(ReviewWords::comparison).orElse(List.of())),
+                        paragraphs(ReviewWords.remarks(report)))
+                .source();
+    }
+
+    private static Markup paragraphs(List<String> lines) {
+        return Markup.each(lines, line -> Markup.of("<p>{}</p>", line));
+    }
+
+    private Markup overview(Review review) {
+        var kinds =
+                Stream.of(Diagnosis.Kind.values())
+                        .filter(kind -> !review.happened(kind).isEmpty())
+                        .toList();
+        return Markup.of(
+                "<section><p class='key'>Each line is a resource. A gap is an interruption: {}</p>{}</section>",
+                Markup.each(
+                        kinds,
+                        kind ->
+                                Markup.of(
+                                        "<span class='{}'>{}</span>",
+                                        Timeline.look(kind),
+                                        ReviewWords.title(kind))),
+                new Timeline(words, review).whole());
+    }
+
+    private Markup episodes(Review review) {
+        var timeline = new Timeline(words, review);
+        var all = timeline.episodes();
+        if (all.isEmpty()) return Markup.NOTHING;
+        return Markup.of(
+                "<section><h2>When healthy resources stopped, host by host{}</h2>{}</section>",
+                all.size() > MOST_EPISODES ? ": the latest " + MOST_EPISODES + " times" : "",
+                Markup.each(
+                        all.subList(Math.max(0, all.size() - MOST_EPISODES), all.size()),
+                        timeline::episode));
+    }
+
+    private Markup table(Review review, ReviewWords.Section section) {
+        return Markup.of(
+                """
+                <section><h2>{}: {}</h2><div class="scroll" tabindex="0"><table><thead><tr><th>N</th><th>When</th><th>Resource</th>
+                <th class="number">Down for</th><th>What happened</th><th>Under continuity, simulated</th></tr></thead>
+                <tbody>{}</tbody></table></div></section>
+                """,
+                section.title(),
+                section.numbers().size(),
+                Markup.each(
+                        section.numbers(),
+                        number -> row(number, review.interruptions().get(number - 1))));
+    }
+
+    private Markup row(int number, PastInterruption it) {
+        return Markup.of(
+                "<tr id='n{}'><td>{}</td><td>{}</td><th scope='row'>{}</th><td class='number'>{}</td><td>{}</td><td class='{}'>{}</td></tr>",
+                number,
+                number,
+                words.time(it.began()),
+                it.resource(),
+                ReviewWords.length(it),
+                what(it),
+                it.diagnosis().continuity().spares() ? "spared" : "dim",
+                ReviewWords.alternative(it));
+    }
+
+    private static Markup what(PastInterruption it) {
+        Diagnosis diagnosis = it.diagnosis();
+        if (diagnosis.input().isEmpty()) return Markup.of("{}", ReviewWords.what(it));
+        return Markup.of(
+                "<details><summary>{}</summary>{}<p>{}</p></details>",
+                ReviewWords.what(it),
+                Markup.each(
+                        diagnosis.because(),
+                        line ->
+                                Markup.of(
+                                        "<p style='margin-left: {}em'>because {}</p>",
+                                        line.depth(),
+                                        line.sentence())),
+                diagnosis.input());
+    }
+
+    private static String style() {
+        String sheets =
+                Stream.of("/web/style/base.css", "/web/style/views.css", "review.css")
+                        .map(name -> new String(packed(name), UTF_8))
+                        .collect(joining("\n"));
+        return Pattern.compile("url\\(\\.\\./(fonts/[^)]+)\\)")
+                .matcher(sheets)
+                .replaceAll(font ->
+                        "url(data:font/woff2;base64,"
+                                + Base64.getEncoder()
+                                        .encodeToString(packed("/web/" + font.group(1)))
+                                + ")");
+    }
+
+    private static byte[] packed(String name) {
+        try (InputStream in = ReviewPage.class.getResourceAsStream(name)) {
+            if (in == null)
+                throw new IllegalStateException(name + " was not packed with the program");
+            return in.readAllBytes();
+        } catch (IOException broken) {
+            throw new UncheckedIOException(broken);
+        }
+    }
+}

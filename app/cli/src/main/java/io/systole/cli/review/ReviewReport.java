@@ -1,0 +1,33 @@
+package io.systole.cli.review;
+
+import io.systole.control.review.Review;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+
+/// All that `systole review` has found.
+///
+/// @param copies files that repeat another input
+public record ReviewReport(
+        Review review, int copies, List<Flaw> flaws, Optional<Comparison> comparison) {
+    /// @param unanswered the inputs for which `crm_simulate` has no plan
+    public record Comparison(int same, List<Different> different, List<String> unanswered) {
+        private Comparison anonymous() {
+            return new Comparison(
+                    same,
+                    Collections.nCopies(different.size(), new Different("", List.of())),
+                    Collections.nCopies(unanswered.size(), ""));
+        }
+    }
+
+    /// @param differences what Systole would do instead, a sentence for each resource or host
+    public record Different(String input, List<String> differences) {}
+
+    ReviewReport anonymous() {
+        return new ReviewReport(
+                review.anonymous(),
+                copies,
+                flaws.stream().map(Flaw::anonymous).distinct().toList(),
+                comparison.map(Comparison::anonymous));
+    }
+}

@@ -1,0 +1,59 @@
+package io.systole.cli.review;
+
+import static java.util.stream.Collectors.joining;
+
+import io.systole.cli.command.Failure;
+import io.systole.control.review.Review;
+import io.systole.control.review.ReviewPass;
+import io.systole.control.review.SavedInput;
+import java.nio.file.Path;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/// Takes the inputs from their files to the review and to the comparison. Good for one report.
+final class ReviewRun {
+    private final Set<Flaw> flaws = new LinkedHashSet<>();
+    private final InputSequence sequence;
+    private final Optional<StockComparison> comparison;
+    private @Nullable ReviewPass pass;
+    private int copies;
+
+    ReviewRun(ReviewWords words, Optional<StockComparison> comparison) {
+        this.sequence = new InputSequence(flaws::add, words);
+        this.comparison = comparison;
+    }
+
+    ReviewReport over(List<Path> sources, int heldBytes, ProgressBar progress) {
+        var files = new InputFiles(sources, heldBytes, flaws::add, progress);
+        files.forEach(this::add);
+        if (pass == null) throw nothingIn(sources);
+        Review review = pass.end(sequence.last().flatMap(files::after));
+        sequence.hostsWithoutInputs().ifPresent(flaws::add);
+        return new ReviewReport(
+                review, copies, List.copyOf(flaws), comparison.map(StockComparison::result));
+    }
+
+    private void add(SavedInput input) {
+        var position = sequence.add(input);
+        if (position == InputSequence.Position.COPY) {
+            copies++;
+            return;
+        }
+        comparison.ifPresent(it -> it.add(input));
+        if (pass == null) pass = new ReviewPass(input);
+        else pass.add(input, position == InputSequence.Position.AFTER_GAP);
+    }
+
+    private Failure nothingIn(List<Path> sources) {
+        return new Failure(
+                Failure.NO_INPUT,
+                ReviewText.lines(ReviewWords.flaws(List.copyOf(flaws)))
+                        + "No saved input (pe-input-N.bz2) could be read in %s. Each host that has been the DC has them in %s, readable by root."
+                                .formatted(
+                                        sources.stream().map(Path::toString).collect(joining(", ")),
+                                        ReviewCommand.USUAL_FOLDER));
+    }
+}

@@ -1,0 +1,88 @@
+package io.systole.cli.review;
+
+import static java.util.stream.Collectors.joining;
+
+import io.systole.cli.render.Columns;
+import io.systole.control.review.Diagnosis;
+import io.systole.control.review.PastInterruption;
+import io.systole.control.review.Review;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/// A review for the terminal.
+record ReviewText(ReviewWords words) {
+    private static final Pattern CONTROL = Pattern.compile("\\p{Cc}");
+
+    String all(ReviewReport report) {
+        Review review = report.review();
+        var head = new ArrayList<>(List.of(words.period(review), ReviewWords.headline(review)));
+        head.addAll(ReviewWords.outlook(review));
+        var parts = new ArrayList<>(List.of(lines(head)));
+        for (var section : ReviewWords.sections(review)) parts.add(table(review, section));
+        parts.add(lines(ReviewWords.remarks(report)));
+        report.comparison().ifPresent(it -> parts.add(lines(ReviewWords.comparison(it))));
+        if (!review.interruptions().isEmpty())
+            parts.add(
+                    "Add --show N for all about one of them, or --html FILE for a page to pass on.\n");
+        parts.removeIf(String::isEmpty);
+        return String.join("\n", parts);
+    }
+
+    String one(PastInterruption it) {
+        Diagnosis diagnosis = it.diagnosis();
+        var lines =
+                new ArrayList<>(List.of("%s: %s.".formatted(it.resource(), ReviewWords.what(it))));
+        diagnosis
+                .because()
+                .forEach(line ->
+                        lines.add("  ".repeat(line.depth() + 1) + "because " + line.sentence()));
+        var rows = new ArrayList<List<String>>();
+        rows.add(row("Kind", ReviewWords.title(diagnosis.kind())));
+        rows.add(
+                row(
+                        it.onlyPlanned() ? "Planned" : "Down since",
+                        words.time(it.began()) + " on " + it.host()));
+        it.end()
+                .ifPresent(end ->
+                        rows.add(row("Running again", words.time(end.at()) + " on " + end.host())));
+        if (!it.onlyPlanned()) rows.add(row("Down for", ReviewWords.length(it)));
+        rows.add(row("Under continuity", ReviewWords.alternative(it) + " (simulated)"));
+        if (diagnosis.input().isEmpty()) return lines(lines) + "\n" + Columns.of(rows);
+        rows.add(row("Input", diagnosis.input()));
+        return lines(lines)
+                + "\n"
+                + Columns.of(rows)
+                + "\nThe whole plan: systole simulate INPUT --policy pacemaker, or --policy continuity\n";
+    }
+
+    private String table(Review review, ReviewWords.Section section) {
+        var rows = new ArrayList<List<String>>();
+        rows.add(List.of("N", "WHEN", "RESOURCE", "DOWN FOR", "WHAT HAPPENED", "UNDER continuity"));
+        for (int number : section.numbers()) {
+            PastInterruption it = review.interruptions().get(number - 1);
+            rows.add(
+                    row(
+                            Integer.toString(number),
+                            words.time(it.began()),
+                            it.resource(),
+                            ReviewWords.length(it),
+                            ReviewWords.what(it),
+                            ReviewWords.alternative(it)));
+        }
+        return "%s: %d\n%s".formatted(section.title(), section.numbers().size(), Columns.of(rows));
+    }
+
+    private static List<String> row(String... cells) {
+        return Stream.of(cells).map(ReviewText::printable).toList();
+    }
+
+    static String lines(List<String> lines) {
+        return lines.stream().map(line -> printable(line) + "\n").collect(joining());
+    }
+
+    private static String printable(String text) {
+        return CONTROL.matcher(text).replaceAll(" ");
+    }
+}

@@ -1,0 +1,92 @@
+package io.systole.cli.review;
+
+import io.systole.cib.document.Element;
+import io.systole.cib.xml.CibReader;
+import io.systole.cli.command.Failure;
+import io.systole.control.comparison.ComparisonText;
+import io.systole.control.comparison.Plan;
+import io.systole.control.comparison.PlanComparison;
+import io.systole.control.review.SavedInput;
+import io.systole.model.PacemakerVersion;
+import io.systole.model.Policy;
+import io.systole.pacemaker.tools.PacemakerTools;
+import io.systole.pacemaker.tools.Programs;
+import io.systole.pacemaker.tools.StockScheduler;
+import io.systole.scheduler.Scheduler;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/// Gives each input to the installed Pacemaker and to the policy `pacemaker`, and compares their actions.
+final class StockComparison implements AutoCloseable {
+    private record Answer(String input, Optional<List<String>> differences) {}
+
+    private final Function<Element, Optional<Element>> stock;
+    private final Optional<PacemakerVersion> installed;
+    private final OrderedWork<Answer> work = new OrderedWork<>(this::note);
+    private final List<ReviewReport.Different> different = new ArrayList<>();
+    private final List<String> unanswered = new ArrayList<>();
+    private int same;
+
+    /// @param stock the graph for a document, if there is one
+    StockComparison(
+            Function<Element, Optional<Element>> stock, Optional<PacemakerVersion> installed) {
+        this.stock = stock;
+        this.installed = installed;
+    }
+
+    static StockComparison ofThisHost() {
+        // It is in /usr/sbin, which only root has in its PATH.
+        Path simulator =
+                Stream.of((System.getenv().getOrDefault("PATH", "") + ":/usr/sbin").split(":"))
+                        .filter(folder -> !folder.isEmpty())
+                        .map(folder -> Path.of(folder, "crm_simulate"))
+                        .filter(Files::isExecutable)
+                        .findFirst()
+                        .orElseThrow(() ->
+                                new Failure(
+                                        Failure.UNAVAILABLE,
+                                        "--compare needs Pacemaker's crm_simulate. Install pacemaker-cli-utils (Debian) or pacemaker-cli."));
+        return new StockComparison(
+                new StockScheduler(simulator)::decide,
+                new PacemakerTools(Programs.ofThisHost()).installedVersion());
+    }
+
+    void add(SavedInput input) {
+        work.add(() ->
+                new Answer(
+                        input.name(),
+                        stock.apply(input.document()).map(graph -> differences(input, graph))));
+    }
+
+    ReviewReport.Comparison result() {
+        work.finish();
+        return new ReviewReport.Comparison(same, different, unanswered);
+    }
+
+    private List<String> differences(SavedInput input, Element graph) {
+        var cib =
+                CibReader.understand(
+                        input.document(),
+                        installed.orElseGet(() -> CibReader.pacemakerOf(input.document())));
+        var ours = Plan.of(Scheduler.schedule(cib, input.at(), Policy.PACEMAKER));
+        return PlanComparison.of(Plan.ofGraph(graph), ours).differences().stream()
+                .map(ComparisonText::sentence)
+                .toList();
+    }
+
+    private void note(Answer answer) {
+        if (answer.differences().isEmpty()) unanswered.add(answer.input());
+        else if (answer.differences().get().isEmpty()) same++;
+        else different.add(new ReviewReport.Different(answer.input(), answer.differences().get()));
+    }
+
+    @Override
+    public void close() {
+        work.close();
+    }
+}

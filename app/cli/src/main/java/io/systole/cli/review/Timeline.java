@@ -1,0 +1,266 @@
+package io.systole.cli.review;
+
+import io.systole.control.review.Diagnosis;
+import io.systole.control.review.Origin;
+import io.systole.control.review.PastInterruption;
+import io.systole.control.review.Review;
+import io.systole.model.NaturalOrder;
+import io.systole.model.NodeName;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/// Draws each resource as a line with a gap for each interruption: over the whole time, and for single episodes on the bands of the
+/// hosts, as the web page does.
+record Timeline(ReviewWords words, Review review) {
+    private static final int WIDTH = 1200;
+    private static final int LEFT = 200;
+    private static final int TOP = 24;
+    private static final int PITCH = 20;
+    private static final int BETWEEN = 10;
+    private static final int TICKS = 4;
+    private static final int LONGEST_LABEL = 30;
+
+    /// Seconds among months would not be seen.
+    private static final int NARROWEST_GAP = 8;
+
+    /// Of more resources than this only the interrupted ones are drawn.
+    private static final int MOST = 60;
+
+    /// Interruptions with the same origin that begin within this time are drawn together.
+    private static final Duration EPISODE = Duration.ofMinutes(10);
+
+    private record Scale(Instant from, Instant until) {
+        int x(Instant at) {
+            long whole = Math.max(1, Duration.between(from, until).toMillis());
+            return Math.clamp(
+                    LEFT + (WIDTH - LEFT) * Duration.between(from, at).toMillis() / whole,
+                    LEFT,
+                    WIDTH);
+        }
+
+        int end(PastInterruption it) {
+            return it.end()
+                    .map(end ->
+                            Math.min(WIDTH, Math.max(x(end.at()), x(it.began()) + NARROWEST_GAP)))
+                    .orElse(WIDTH);
+        }
+    }
+
+    static String look(Diagnosis.Kind kind) {
+        return "kind-" + kind.name().toLowerCase(Locale.ROOT);
+    }
+
+    Markup whole() {
+        var scale = new Scale(review.from(), review.until());
+        var numbers =
+                happened().stream().collect(Collectors.groupingBy(number -> at(number).resource()));
+        var lines = new ArrayList<Markup>();
+        for (String resource : review.resources())
+            if (review.resources().size() <= MOST || numbers.containsKey(resource))
+                lines.add(
+                        line(
+                                resource,
+                                numbers.getOrDefault(resource, List.of()),
+                                scale,
+                                TOP + PITCH * (lines.size() + 1)));
+        int height = PITCH * (lines.size() + 1);
+        lines.addFirst(band("", TOP, height));
+        return picture("When each resource was interrupted", scale, TOP + height, lines);
+    }
+
+    private Markup line(String resource, List<Integer> numbers, Scale scale, int y) {
+        var path = new StringBuilder();
+        int x = LEFT;
+        for (int number : numbers) {
+            int stop = scale.x(at(number).began());
+            if (stop > x) path.append(stay(x, stop, y));
+            x = scale.end(at(number));
+        }
+        return thread(
+                resource,
+                y,
+                path + stay(x, WIDTH, y),
+                Markup.each(numbers, number -> gap(number, scale, y, y)));
+    }
+
+    /// The numbers of interruptions that belong together, if one of them was of a healthy resource.
+    List<List<Integer>> episodes() {
+        var episodes = new ArrayList<List<Integer>>();
+        for (int number : happened()) {
+            if (episodes.isEmpty() || !belongsTo(episodes.getLast(), at(number)))
+                episodes.add(new ArrayList<>());
+            episodes.getLast().add(number);
+        }
+        episodes.removeIf(episode ->
+                episode.stream()
+                        .noneMatch(
+                                number -> at(number).diagnosis().kind() == Diagnosis.Kind.HEALTHY));
+        return episodes;
+    }
+
+    private boolean belongsTo(List<Integer> episode, PastInterruption it) {
+        PastInterruption first = at(episode.getFirst());
+        Origin origin = first.diagnosis().origin();
+        return origin.trigger() == it.diagnosis().origin().trigger()
+                && origin.host().equals(it.diagnosis().origin().host())
+                && it.began().isBefore(first.began().plus(EPISODE))
+                && episode.stream()
+                        .noneMatch(number -> at(number).resource().equals(it.resource()));
+    }
+
+    Markup episode(List<Integer> numbers) {
+        var all = numbers.stream().map(this::at).toList();
+        Instant from = all.getFirst().began();
+        Instant until =
+                Collections.max(
+                        all.stream()
+                                .map(it ->
+                                        it.end().map(PastInterruption.End::at).orElse(it.began()))
+                                .toList());
+        Duration margin = Duration.between(from, until).dividedBy(4).plusSeconds(2);
+        var scale = new Scale(from.minus(margin), until.plus(margin));
+
+        var seats = new TreeMap<String, List<String>>(NaturalOrder.INSTANCE);
+        for (PastInterruption it : all)
+            Stream.of(it.host(), hostAfter(it))
+                    .distinct()
+                    .forEach(host ->
+                            seats.computeIfAbsent(host.value(), _ -> new ArrayList<>())
+                                    .add(it.resource()));
+        var parts = new ArrayList<Markup>();
+        var heights = new HashMap<List<String>, Integer>();
+        int bottom = TOP;
+        for (var host : seats.entrySet()) {
+            parts.add(band(host.getKey(), bottom, PITCH * (host.getValue().size() + 1) + BETWEEN));
+            bottom += BETWEEN;
+            for (String resource : host.getValue()) {
+                bottom += PITCH;
+                heights.put(List.of(host.getKey(), resource), bottom);
+            }
+            bottom += PITCH + BETWEEN;
+        }
+        for (int number : numbers) {
+            PastInterruption it = at(number);
+            int before = heights.getOrDefault(List.of(it.host().value(), it.resource()), TOP);
+            int after = heights.getOrDefault(List.of(hostAfter(it).value(), it.resource()), TOP);
+            parts.add(
+                    thread(
+                            it.resource(),
+                            before,
+                            stay(LEFT, scale.x(it.began()), before)
+                                    + stay(scale.end(it), WIDTH, after),
+                            gap(number, scale, before, after)));
+        }
+        PastInterruption root =
+                all.stream()
+                        .filter(it -> it.resource().equals(it.diagnosis().origin().resource()))
+                        .findFirst()
+                        .orElse(all.getFirst());
+        String title = root.resource() + ": " + ReviewWords.what(root);
+        return Markup.of("<h3>{}</h3>{}", title, picture(title, scale, bottom, parts));
+    }
+
+    private static NodeName hostAfter(PastInterruption it) {
+        return it.end().map(PastInterruption.End::host).orElse(it.host());
+    }
+
+    private Markup picture(String label, Scale scale, int height, List<Markup> parts) {
+        Duration step = Duration.between(scale.from(), scale.until()).dividedBy(TICKS);
+        var ticks =
+                IntStream.range(0, TICKS)
+                        .mapToObj(count -> scale.from().plus(step.multipliedBy(count)))
+                        .toList();
+        return Markup.of(
+                "<div class='story' tabindex='0' role='group' aria-label='{}'><svg viewBox='0 0 {} {}'>{}{}</svg></div>",
+                label,
+                WIDTH,
+                height,
+                Markup.each(
+                        ticks,
+                        at ->
+                                Markup.of(
+                                        "<g class='tick'><path d='M{} 4V{}'/><text x='{}' y='14'>{}</text></g>",
+                                        scale.x(at),
+                                        TOP,
+                                        scale.x(at) + 5,
+                                        words.time(at))),
+                Markup.each(parts, part -> part));
+    }
+
+    private static Markup band(String host, int top, int height) {
+        return Markup.of(
+                "<rect class='band' x='{}' y='{}' width='{}' height='{}' rx='4'/><text class='host' x='0' y='{}'>{}</text>",
+                LEFT,
+                top,
+                WIDTH - LEFT,
+                height,
+                top + 18,
+                host);
+    }
+
+    private static Markup thread(String resource, int y, String path, Markup gaps) {
+        String label =
+                resource.length() > LONGEST_LABEL
+                        ? resource.substring(0, LONGEST_LABEL - 1) + "…"
+                        : resource;
+        return Markup.of(
+                "<g class='thread'><title>{}</title><text x='{}' y='{}'>{}</text><path class='stay' d='{}'/>{}</g>",
+                resource,
+                LEFT - 8,
+                y + 4,
+                label,
+                path,
+                gaps);
+    }
+
+    private static String stay(int from, int to, int y) {
+        return "M" + from + " " + y + "H" + to;
+    }
+
+    private Markup gap(int number, Scale scale, int before, int after) {
+        PastInterruption it = at(number);
+        int from = scale.x(it.began());
+        int to = scale.end(it);
+        int middle = (from + to) / 2;
+        return Markup.of(
+                "<a class='gap {}' href='#n{}'><title>{}, {}, {}: {}</title><path class='down' d='M{} {}C{} {} {} {} {} {}'/><path d='M{} {}v12M{} {}v12'/></a>",
+                look(it.diagnosis().kind()),
+                number,
+                it.resource(),
+                words.time(it.began()),
+                ReviewWords.length(it),
+                ReviewWords.what(it),
+                from,
+                before,
+                middle,
+                before,
+                middle,
+                after,
+                to,
+                after,
+                from,
+                before - 6,
+                to,
+                after - 6);
+    }
+
+    private List<Integer> happened() {
+        return IntStream.rangeClosed(1, review.interruptions().size())
+                .filter(number -> !at(number).onlyPlanned())
+                .boxed()
+                .toList();
+    }
+
+    private PastInterruption at(int number) {
+        return review.interruptions().get(number - 1);
+    }
+}

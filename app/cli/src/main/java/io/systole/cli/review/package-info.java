@@ -1,0 +1,5 @@
+/// `systole review`: reads a cluster's saved inputs, and tells their interruptions as text, data or a page.
+@NullMarked
+package io.systole.cli.review;
+
+import org.jspecify.annotations.NullMarked;

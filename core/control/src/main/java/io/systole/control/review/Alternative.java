@@ -1,0 +1,31 @@
+package io.systole.control.review;
+
+import java.util.Optional;
+
+/// What would have become of a resource under `continuity`, by a simulation.
+///
+/// @param assumption on which the verdict rests, and which the inputs can't tell
+public record Alternative(Verdict verdict, Optional<Assumption> assumption) {
+    static final Alternative SAME = new Alternative(Verdict.SAME, Optional.empty());
+    static final Alternative UNKNOWN = new Alternative(Verdict.UNKNOWN, Optional.empty());
+
+    public enum Verdict {
+        GOES_ON,
+        /// It goes on, because a move waits for consent.
+        HELD,
+        SAME,
+        UNKNOWN
+    }
+
+    /// About the resource of the [Origin].
+    public enum Assumption {
+        OUTLIVED_MIGRATION,
+        FALSE_ALARM,
+        /// It has `on-change=keep`, and is found running with its new parameters.
+        KEPT_ON_CHANGE
+    }
+
+    public boolean spares() {
+        return verdict == Verdict.GOES_ON || verdict == Verdict.HELD;
+    }
+}

@@ -1,0 +1,94 @@
+package io.systole.control.review;
+
+import io.systole.cib.Cib;
+import io.systole.cib.document.Edit;
+import io.systole.cib.document.Element;
+import io.systole.cib.xml.CibReader;
+import io.systole.control.ActiveOnHost;
+import io.systole.control.review.Alternative.Assumption;
+import io.systole.control.review.Alternative.Verdict;
+import io.systole.model.Policy;
+import io.systole.scheduler.Schedule;
+import io.systole.simulator.Simulation;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/// Plays a saved input under `continuity`. The first plan often only asks the hosts, so the following ones are played too, and each
+/// question gets the good answer.
+final class ContinuityTrial {
+    private static final int MOST_PLANS = 4;
+
+    private record Result(Set<String> interrupted, Set<String> held) {}
+
+    private final Schedule.Input input;
+
+    /// By whether `on-change=keep` is supposed.
+    private final Map<Boolean, Result> results = new HashMap<>();
+
+    ContinuityTrial(Schedule.Input saved) {
+        input = new Schedule.Input(saved.cib(), saved.now(), Policy.CONTINUITY, saved.isLive());
+    }
+
+    boolean rests() {
+        return !input.schedule().graph().hasWork();
+    }
+
+    Alternative of(String resource, Origin origin) {
+        Result result =
+                results.computeIfAbsent(
+                        origin.trigger() == Trigger.DEFINITION_CHANGED,
+                        keeps -> play(keeps ? keepingOnChange() : input.cib()));
+        if (result.interrupted().contains(resource)) return Alternative.SAME;
+        var assumption =
+                assumption(origin.trigger())
+                        .filter(_ -> !result.interrupted().contains(origin.resource()));
+        boolean isHeld =
+                assumption.isEmpty()
+                        && (result.held().contains(resource)
+                                || result.held().contains(origin.resource()));
+        return new Alternative(isHeld ? Verdict.HELD : Verdict.GOES_ON, assumption);
+    }
+
+    private static Optional<Assumption> assumption(Trigger trigger) {
+        return switch (trigger) {
+            case MIGRATION_FAILED, MIGRATION_CUT_SHORT ->
+                    Optional.of(Assumption.OUTLIVED_MIGRATION);
+            case MONITOR_FAILED, FOUND_STOPPED -> Optional.of(Assumption.FALSE_ALARM);
+            case DEFINITION_CHANGED -> Optional.of(Assumption.KEPT_ON_CHANGE);
+            default -> Optional.empty();
+        };
+    }
+
+    private Result play(Cib cib) {
+        var interrupted = new HashSet<String>();
+        Schedule plan = input.with(cib).schedule();
+        for (int count = 1; ; count++) {
+            plan.impact()
+                    .outages()
+                    .forEach(it -> interrupted.add(ActiveOnHost.withoutNumber(it.resource())));
+            if (count == MOST_PLANS || !plan.graph().hasWork()) break;
+            plan = input.with(Simulation.after(plan)).schedule();
+        }
+        var held = new HashSet<String>();
+        plan.stays().forEach(it -> held.add(it.resource()));
+        return new Result(interrupted, held);
+    }
+
+    private Cib keepingOnChange() {
+        Element block =
+                Edit.pair(
+                        Element.of("meta_attributes", "id", "systole-review"), "on-change", "keep");
+        return CibReader.understand(
+                input.cib()
+                        .root()
+                        .changingChild(
+                                "configuration",
+                                it ->
+                                        it.changingChild(
+                                                "rsc_defaults",
+                                                defaults -> defaults.adding(block))));
+    }
+}

@@ -1,0 +1,48 @@
+package io.systole.control.review;
+
+import io.systole.model.NodeName;
+import io.systole.scheduler.explain.Cause;
+import java.util.List;
+
+/// Why a resource was interrupted, and whether it had to be.
+///
+/// @param input   the file that tells it
+/// @param because the scheduler's reasons, without secrets
+public record Diagnosis(
+        Kind kind, Origin origin, Alternative continuity, String input, List<Cause.Line> because) {
+    public Diagnosis {
+        because = List.copyOf(because);
+    }
+
+    public enum Kind {
+        /// Nothing was wrong with it, and nobody had asked for it.
+        HEALTHY,
+        /// An operation of its own had failed, other than a migration.
+        FAILED,
+        /// It went down with its host.
+        LOST,
+        /// Also for what depends on the resource of a request.
+        REQUESTED,
+        UNKNOWN
+    }
+
+    /// For what no plan has brought about.
+    static Diagnosis unplanned(Trigger trigger, String resource, NodeName host, SavedInput input) {
+        Kind kind =
+                switch (trigger) {
+                    case HOST_LOST -> Kind.LOST;
+                    case FOUND_STOPPED -> Kind.FAILED;
+                    default -> Kind.UNKNOWN;
+                };
+        return new Diagnosis(
+                kind,
+                new Origin(trigger, resource, host, List.of()),
+                kind == Kind.UNKNOWN ? Alternative.UNKNOWN : Alternative.SAME,
+                input.name(),
+                List.of());
+    }
+
+    Diagnosis unavoidable() {
+        return new Diagnosis(kind, origin, Alternative.SAME, input, because);
+    }
+}

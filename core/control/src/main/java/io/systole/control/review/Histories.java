@@ -1,0 +1,90 @@
+package io.systole.control.review;
+
+import io.systole.cib.document.Element;
+import io.systole.control.CibDocument;
+import io.systole.control.history.PastOperation;
+import io.systole.model.NodeName;
+import io.systole.model.Task;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/// What the operation histories of one document say of each resource on each host.
+final class Histories {
+    enum Presence {
+        RUNS,
+        /// It has not been stopped, but has failed or is on its way.
+        IN_DOUBT,
+        STOPPED,
+        /// It was never probed there, or a cleanup or a fencing has erased its history.
+        UNKNOWN
+    }
+
+    private static final Comparator<PastOperation> OLDEST_FIRST =
+            Comparator.comparing(PastOperation::isPending)
+                    .thenComparingLong(PastOperation::call)
+                    .thenComparing(PastOperation::began);
+
+    private final Map<NodeName, Map<String, Element>> histories = new LinkedHashMap<>();
+    private final Set<NodeName> members = new LinkedHashSet<>();
+
+    Histories(Element document) {
+        for (Element state :
+                document.children("status").flatMap(it -> it.children("node_state")).toList()) {
+            var host = new NodeName(state.attribute("uname", state.id()));
+            // Older versions don't record whether a remote node is connected.
+            boolean isUntold =
+                    state.attribute("remote_node").isPresent()
+                            && state.attribute("in_ccm").isEmpty();
+            if (isUntold || CibDocument.isMember(document, host)) members.add(host);
+            var ofHost = histories.computeIfAbsent(host, _ -> new HashMap<>());
+            state.children("lrm")
+                    .flatMap(lrm -> lrm.children("lrm_resources"))
+                    .flatMap(list -> list.children("lrm_resource"))
+                    .forEach(history -> ofHost.put(history.id(), history));
+        }
+    }
+
+    boolean isMember(NodeName host) {
+        return members.contains(host);
+    }
+
+    /// Only members: the history of a lost host stays as it was.
+    Optional<NodeName> hostWhere(String resource, Presence presence) {
+        return members.stream().filter(host -> of(resource, host) == presence).findFirst();
+    }
+
+    Presence of(String resource, NodeName host) {
+        return latest(resource, host).map(Histories::after).orElse(Presence.UNKNOWN);
+    }
+
+    boolean isMigrating(String resource) {
+        return members.stream()
+                .flatMap(host -> latest(resource, host).stream())
+                .anyMatch(it -> it.task().isMigration() && after(it) == Presence.IN_DOUBT);
+    }
+
+    Optional<PastOperation> latest(String resource, NodeName host) {
+        Element history = histories.getOrDefault(host, Map.of()).get(resource);
+        if (history == null) return Optional.empty();
+        return history.children().stream()
+                .map(entry -> new PastOperation(resource, host, entry))
+                .filter(it -> it.isMovement() || (it.is(Task.MONITOR) && !it.isPending()))
+                .max(OLDEST_FIRST);
+    }
+
+    private static Presence after(PastOperation operation) {
+        if (operation.is(Task.MONITOR) && !operation.isRecurring() && operation.saysAbsent())
+            return Presence.STOPPED;
+        return switch (operation.task()) {
+            case Task.STOP -> operation.hasWorked() ? Presence.STOPPED : Presence.IN_DOUBT;
+            case Task.START -> operation.hasWorked() ? Presence.RUNS : Presence.STOPPED;
+            case Task.MIGRATE_TO -> Presence.IN_DOUBT;
+            default -> operation.hasWorked() ? Presence.RUNS : Presence.IN_DOUBT;
+        };
+    }
+}

@@ -1,0 +1,119 @@
+package io.systole.control.review;
+
+import io.systole.control.ActiveOnHost;
+import io.systole.model.ExitCode;
+import io.systole.model.NodeName;
+import io.systole.model.Task;
+import io.systole.scheduler.explain.Cause;
+import io.systole.scheduler.explain.Explanation;
+import io.systole.scheduler.explain.Reason;
+import io.systole.scheduler.explain.Why;
+import io.systole.scheduler.outage.ImpactReport;
+import io.systole.scheduler.outage.InterruptionCause;
+import io.systole.scheduler.outage.ResourceImpact.Outage;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// Picks from the causes of a planned outage the one with which it began.
+///
+/// @param down the resources that earlier plans have interrupted. This plan no longer knows why.
+record OriginSearch(
+        Explanation explanation,
+        ImpactReport impact,
+        Histories histories,
+        Map<String, Diagnosis> down) {
+    Origin of(Outage outage) {
+        String root = outage.root().resource();
+        List<String> rules = root.equals(outage.resource()) ? List.of() : outage.rules();
+        Diagnosis earlier = down.get(root);
+        if (earlier != null)
+            return new Origin(
+                    earlier.origin().trigger(),
+                    earlier.origin().resource(),
+                    earlier.origin().host(),
+                    rules);
+
+        List<Why> whys = explanation.why(root);
+        var reasons = Cause.reasons(whys.stream().flatMap(why -> why.causes().stream()).toList());
+        var ofRoot = impact.outages().stream().filter(it -> it.resource().equals(root)).findFirst();
+        NodeName host =
+                whys.stream()
+                        .flatMap(why -> why.outcome().before().stream())
+                        .findFirst()
+                        .orElse(outage.from());
+        String name = ActiveOnHost.withoutNumber(root);
+        if (reasons.contains(new Reason.Disabled(name)))
+            return new Origin(Trigger.STOP_REQUESTED, name, host, rules);
+
+        InterruptionCause cause = ofRoot.map(Outage::kind).orElse(InterruptionCause.REARRANGED);
+        var failure = failure(reasons, name, cause);
+        if (failure.isPresent())
+            return new Origin(
+                    trigger(failure.get()), failure.get().resource(), failure.get().node(), rules);
+        return new Origin(trigger(cause, reasons, name, host), name, host, rules);
+    }
+
+    /// Its own latest failure; if it has no cause in itself, that of a resource with which it has to run.
+    private Optional<Reason.Failure> failure(
+            List<Reason> reasons, String resource, InterruptionCause cause) {
+        var all =
+                reasons.stream()
+                        .filter(Reason.Failure.class::isInstance)
+                        .map(Reason.Failure.class::cast);
+        return switch (cause) {
+            case FAILED, HOST_LOST ->
+                    all.filter(it -> it.resource().equals(resource)).reduce((_, later) -> later);
+            case RELOCATED, NO_PLACE, DEPENDENCY_DOWN ->
+                    all.filter(it ->
+                                    histories.of(it.resource(), it.node())
+                                            == Histories.Presence.IN_DOUBT)
+                            .findFirst();
+            default -> Optional.empty();
+        };
+    }
+
+    private static Trigger trigger(Reason.Failure failure) {
+        if (failure.operation().isMigration()) return Trigger.MIGRATION_FAILED;
+        if (!failure.operation().equals(Task.MONITOR)) return Trigger.OPERATION_FAILED;
+        return failure.value().equalsIgnoreCase(ExitCode.text(ExitCode.NOT_RUNNING))
+                ? Trigger.FOUND_STOPPED
+                : Trigger.MONITOR_FAILED;
+    }
+
+    private Trigger trigger(
+            InterruptionCause cause, List<Reason> reasons, String resource, NodeName host) {
+        if (cause == InterruptionCause.HOST_LOST)
+            return histories.isMember(host) ? Trigger.HOST_FENCED : Trigger.HOST_LOST;
+        if (cause == InterruptionCause.NO_QUORUM) return Trigger.NO_QUORUM;
+        if (!cause.isAskedFor() && histories.isMigrating(resource))
+            return Trigger.MIGRATION_CUT_SHORT;
+        return switch (cause) {
+            case FAILED -> Trigger.OPERATION_FAILED;
+            case ACTIVE_TWICE -> Trigger.ACTIVE_TWICE;
+            case DISABLED, STOP_ALL -> Trigger.STOP_REQUESTED;
+            case REMOVED -> Trigger.REMOVED;
+            case TICKET_LOST -> Trigger.TICKET_LOST;
+            case DEFINITION_CHANGED -> Trigger.DEFINITION_CHANGED;
+            case NO_PLACE -> departure(reasons, resource, host).orElse(Trigger.NO_PLACE);
+            case RELOCATED -> departure(reasons, resource, host).orElse(Trigger.MOVED);
+            default -> departure(reasons, resource, host).orElse(Trigger.REARRANGED);
+        };
+    }
+
+    private static Optional<Trigger> departure(
+            List<Reason> reasons, String resource, NodeName host) {
+        if (reasons.contains(new Reason.DefinitionChanged(resource)))
+            return Optional.of(Trigger.DEFINITION_CHANGED);
+        for (Reason reason : reasons) {
+            if (reason instanceof Reason.Requested) return Optional.of(Trigger.MOVE_REQUESTED);
+            if (reason instanceof Reason.NodeUnfit unfit && unfit.node().equals(host))
+                return switch (unfit.state()) {
+                    case STANDBY, STANDBY_AFTER_FAILURE -> Optional.of(Trigger.STANDBY);
+                    case SHUTTING_DOWN -> Optional.of(Trigger.SHUTDOWN);
+                    case UNCLEAN, OFFLINE, JOINING, MAINTENANCE -> Optional.empty();
+                };
+        }
+        return Optional.empty();
+    }
+}

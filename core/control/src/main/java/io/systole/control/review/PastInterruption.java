@@ -1,0 +1,60 @@
+package io.systole.control.review;
+
+import io.systole.model.NodeName;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+
+/// A time in which a resource did not run: from the beginning of its stop to the end of its start.
+///
+/// @param host        on which it had run
+/// @param onlyPlanned the histories that would tell whether the plan was carried out are erased, or come after the last input
+/// @param end         none if no input shows it running again
+public record PastInterruption(
+        String resource,
+        NodeName host,
+        Instant began,
+        boolean onlyPlanned,
+        Optional<End> end,
+        Accuracy accuracy,
+        Diagnosis diagnosis) {
+
+    public record End(Instant at, NodeName host) {}
+
+    /// How the real length stands to the one that is told.
+    public enum Accuracy {
+        EXACT,
+        /// The stop or the start is no longer recorded. A start on the same host overwrites the stop.
+        AT_MOST,
+        /// It was down before the cluster noticed.
+        AT_LEAST,
+        UNKNOWN;
+
+        Accuracy and(Accuracy other) {
+            if (this == EXACT || this == other) return other;
+            return other == EXACT ? this : UNKNOWN;
+        }
+    }
+
+    public Optional<Duration> length() {
+        return end.filter(_ -> !onlyPlanned && accuracy != Accuracy.UNKNOWN)
+                .map(it -> Duration.between(began, it.at()));
+    }
+
+    PastInterruption confirmed() {
+        return new PastInterruption(resource, host, began, false, end, accuracy, diagnosis);
+    }
+
+    PastInterruption endedAt(Instant at, NodeName on, Accuracy ofEnd) {
+        // The clocks of two hosts may differ by more than it lasted.
+        boolean isSkewed = at.isBefore(began);
+        return new PastInterruption(
+                resource,
+                host,
+                began,
+                onlyPlanned,
+                Optional.of(new End(isSkewed ? began : at, on)),
+                isSkewed ? Accuracy.UNKNOWN : accuracy.and(ofEnd),
+                diagnosis);
+    }
+}

@@ -1,0 +1,181 @@
+package io.systole.control.review;
+
+import io.systole.cib.document.Element;
+import io.systole.cib.secret.Secrets;
+import io.systole.cib.xml.CibReader;
+import io.systole.control.OperatorWords;
+import io.systole.model.NodeName;
+import io.systole.model.Policy;
+import io.systole.scheduler.Schedule;
+import io.systole.scheduler.Scheduler;
+import io.systole.scheduler.explain.Cause;
+import io.systole.scheduler.explain.Explanation;
+import io.systole.scheduler.explain.Reason;
+import io.systole.scheduler.explain.ResourceChange.Verb;
+import io.systole.scheduler.outage.ImpactReport;
+import io.systole.scheduler.outage.ResourceImpact;
+import io.systole.scheduler.outage.ResourceImpact.Outage;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/// What Pacemaker's rules make of a saved input. It is planned on demand: most inputs are followed by no interruption.
+final class PastPlan {
+    /// What `crm_report` writes in place of a secret.
+    private static final String MASK = "****";
+
+    private record Made(Schedule schedule, ImpactReport impact, ContinuityTrial trial) {}
+
+    private final SavedInput input;
+    private final Histories histories;
+    private final Map<String, Diagnosis> down;
+    private final Map<String, Diagnosis> unfinished;
+    private @Nullable Made made;
+
+    PastPlan(SavedInput first) {
+        this(first, new Histories(first.document()), Map.of(), Map.of());
+    }
+
+    /// @param down       the resources that are interrupted already
+    /// @param unfinished what the plans that interrupted them had in store for others
+    private PastPlan(
+            SavedInput input,
+            Histories histories,
+            Map<String, Diagnosis> down,
+            Map<String, Diagnosis> unfinished) {
+        this.unfinished = unfinished;
+        this.input = input;
+        this.histories = histories;
+        this.down = down;
+    }
+
+    /// A plan may be aborted after its first stops, and a later one does the rest. `continuity` would never have come to that later
+    /// input, so the first one counts.
+    PastPlan followedBy(SavedInput next, Histories itsHistories, Map<String, Diagnosis> downThen) {
+        var begun = downThen.values().stream().map(Diagnosis::input).toList();
+        var rest = new HashMap<>(unfinished);
+        if (made != null && begun.contains(input.name()))
+            for (Outage outage : made.impact().outages())
+                if (!downThen.containsKey(outage.resource()))
+                    rest.put(outage.resource(), diagnosis(outage));
+        rest.entrySet()
+                .removeIf(it ->
+                        downThen.containsKey(it.getKey())
+                                || !begun.contains(it.getValue().input()));
+        return new PastPlan(next, itsHistories, downThen, rest);
+    }
+
+    SavedInput input() {
+        return input;
+    }
+
+    /// Empty unless the plan interrupts the resource.
+    Optional<Diagnosis> diagnosis(String resource) {
+        return made().impact().outages().stream()
+                .filter(it -> it.resource().equals(resource))
+                .findFirst()
+                .map(this::diagnosis);
+    }
+
+    Optional<NodeName> migrationTarget(String resource) {
+        return made().impact().live().stream()
+                .filter(it -> it.resource().equals(resource))
+                .findFirst()
+                .map(ResourceImpact.Live::to);
+    }
+
+    /// A reload is recorded as a start.
+    boolean startsWithoutStop(String resource) {
+        return explanation().outcomes(resource).stream()
+                .anyMatch(it -> it.is(Verb.RELOAD) && !it.disturbed());
+    }
+
+    boolean restartsAfter(String resource, String first) {
+        return explanation().why(resource).stream()
+                .flatMap(why -> why.causes().stream())
+                .anyMatch(cause ->
+                        cause.reason() instanceof Reason.Follows follows
+                                && (follows.tie() == Reason.Tie.AFTER
+                                        || follows.tie() == Reason.Tie.AFTER_AND_WITH)
+                                && follows.partnerOutcome().resource().equals(first));
+    }
+
+    /// Whether the cluster asks for `continuity`, under which nothing is to be done. An input doesn't tell which scheduler read it.
+    boolean restsUnderOwnPolicy() {
+        var asked = made().schedule().input();
+        return Scheduler.policyOf(asked.cib(), input.at()).equals(Optional.of(Policy.CONTINUITY))
+                && made().trial().rests();
+    }
+
+    private Diagnosis diagnosis(Outage outage) {
+        Origin origin =
+                new OriginSearch(explanation(), made().impact(), histories, down).of(outage);
+        Diagnosis earlier = unfinished.get(outage.resource());
+        if (earlier != null && earlier.origin().equals(origin)) return earlier;
+        var causes =
+                explanation().why(outage.resource()).stream()
+                        .flatMap(why -> why.causes().stream())
+                        .toList();
+        var secrets = Secrets.of(input.document());
+        var because =
+                OperatorWords.of(input.document()).lines(causes).stream()
+                        .map(line ->
+                                new Cause.Line(line.depth(), secrets.maskedIn(line.sentence())))
+                        .toList();
+        return new Diagnosis(
+                kind(outage, origin),
+                origin,
+                made().trial().of(outage.resource(), origin),
+                input.name(),
+                because);
+    }
+
+    private static Diagnosis.Kind kind(Outage outage, Origin origin) {
+        boolean isOwn = origin.resource().equals(outage.resource());
+        return switch (origin.trigger()) {
+            case STOP_REQUESTED, REMOVED, TICKET_LOST, DEFINITION_CHANGED ->
+                    Diagnosis.Kind.REQUESTED;
+            // Who moves what can migrate has not asked for a stop.
+            case MOVE_REQUESTED ->
+                    outage.canMigrate() ? Diagnosis.Kind.HEALTHY : Diagnosis.Kind.REQUESTED;
+            case MONITOR_FAILED, FOUND_STOPPED, OPERATION_FAILED, ACTIVE_TWICE ->
+                    isOwn ? Diagnosis.Kind.FAILED : Diagnosis.Kind.HEALTHY;
+            case HOST_LOST -> isOwn ? Diagnosis.Kind.LOST : Diagnosis.Kind.HEALTHY;
+            case MIGRATION_FAILED,
+                    MIGRATION_CUT_SHORT,
+                    HOST_FENCED,
+                    NO_QUORUM,
+                    STANDBY,
+                    SHUTDOWN,
+                    MOVED,
+                    NO_PLACE,
+                    REARRANGED ->
+                    Diagnosis.Kind.HEALTHY;
+            case UNKNOWN -> Diagnosis.Kind.UNKNOWN;
+        };
+    }
+
+    private Explanation explanation() {
+        return made().schedule().explanation();
+    }
+
+    private Made made() {
+        if (made == null) {
+            boolean isMasked =
+                    input.document()
+                            .children("configuration")
+                            .flatMap(Element::everything)
+                            .anyMatch(it -> it.attribute("value", "").startsWith(MASK));
+            var schedule =
+                    new Schedule.Input(
+                                    CibReader.understand(input.document()),
+                                    input.at(),
+                                    Policy.PACEMAKER,
+                                    !isMasked)
+                            .schedule();
+            made = new Made(schedule, schedule.impact(), new ContinuityTrial(schedule.input()));
+        }
+        return made;
+    }
+}

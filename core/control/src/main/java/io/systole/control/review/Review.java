@@ -1,0 +1,32 @@
+package io.systole.control.review;
+
+import java.time.Instant;
+import java.util.List;
+
+/// What a series of saved inputs tells.
+///
+/// @param resources     all that ran at some time, without clones and fence devices
+/// @param interruptions the oldest first
+public record Review(
+        Instant from,
+        Instant until,
+        int decisions,
+        List<String> resources,
+        List<PastInterruption> interruptions) {
+    public Review {
+        resources = List.copyOf(resources);
+        interruptions = List.copyOf(interruptions);
+    }
+
+    /// Those of a kind that are known to have happened.
+    public List<PastInterruption> happened(Diagnosis.Kind kind) {
+        return interruptions.stream()
+                .filter(it -> !it.onlyPlanned() && it.diagnosis().kind() == kind)
+                .toList();
+    }
+
+    /// With numbers for resources and hosts, and without any other text of the cluster.
+    public Review anonymous() {
+        return new Pseudonyms().in(this);
+    }
+}
