@@ -8,10 +8,14 @@ package io.systole.model;
 ///
 /// | note | number |
 /// |---|---|
-/// | none | up to 999,999 |
+/// | none | up to 499,999 |
 /// | how many live migrations to a host have failed in a row, including this one if it fails | 1,000,000 × failures more |
 /// | the step checks a resource after its live migration, at an OCF check level | 1,000,000,000 + 1,000,000 × level more |
+/// | the step asks for a resource with its changed parameters | 2,100,000,000 + 1,000,000 × question more |
+/// | beside any of these: the resource has not been started since its parameters changed | 500,000 more |
 public record StepNumber(int number, Note note) {
+    private static final int KEPT = 500_000;
+    private static final int CHANGE_CHECK = 2_100_000_000;
     private static final int NOTE_UNIT = 1_000_000;
     private static final int ARRIVAL_CHECK = 1_000_000_000;
     private static final int MAX_FAILURES = 999;
@@ -25,6 +29,9 @@ public record StepNumber(int number, Note note) {
 
         record ArrivalCheck(int level) implements Note {}
 
+        /// @param question counts from 1; 0 if the step only tells the host the parameters
+        record ChangeCheck(int question) implements Note {}
+
         Note NONE = new None();
     }
 
@@ -33,6 +40,7 @@ public record StepNumber(int number, Note note) {
         if (number >= NOTE_UNIT) return number;
         return switch (note) {
             case Note.None _ -> number;
+            case Note.ChangeCheck(int question) -> number + CHANGE_CHECK + NOTE_UNIT * question;
             case Note.MigrationFailures(int inARow) ->
                     number + NOTE_UNIT * Math.min(inARow, MAX_FAILURES);
             case Note.ArrivalCheck(int level) ->
@@ -40,8 +48,19 @@ public record StepNumber(int number, Note note) {
         };
     }
 
+    /// The same for a resource that has not been started since its parameters changed.
+    public StepNumber kept() {
+        return new StepNumber(number + KEPT, note);
+    }
+
+    public static boolean isKept(long written) {
+        return written % NOTE_UNIT >= KEPT;
+    }
+
     public static Note noteIn(long written) {
         if (written < NOTE_UNIT || written > Integer.MAX_VALUE) return Note.NONE;
+        if (written >= CHANGE_CHECK)
+            return new Note.ChangeCheck((int) (written - CHANGE_CHECK) / NOTE_UNIT);
         return written >= ARRIVAL_CHECK
                 ? new Note.ArrivalCheck((int) (written - ARRIVAL_CHECK) / NOTE_UNIT)
                 : new Note.MigrationFailures((int) written / NOTE_UNIT);

@@ -11,6 +11,7 @@ import io.systole.scheduler.fencing.FencingPlanner;
 import io.systole.scheduler.graph.GraphWriter;
 import io.systole.scheduler.hold.PostponedRecoveries;
 import io.systole.scheduler.inventory.Inventory;
+import io.systole.scheduler.migration.ChangeChecks;
 import io.systole.scheduler.migration.MigrationHistoryCleanup;
 import io.systole.scheduler.migration.MigrationTimeout;
 import io.systole.scheduler.need.Needs;
@@ -131,6 +132,7 @@ public final class Scheduler {
         SummaryNodes.fillIn(planning);
         var chosen = ActionSelection.choose(planning);
         MigrationTimeout.under(inventory.policy()).setOnCleanUps(chosen);
+        ChangeChecks.mark(chosen, planning.situation(), planning.drift());
         if (inventory.policy() == Policy.CONTINUITY)
             chosen = MigrationPriority.sort(chosen, constraints);
         return analyse(planning.assignment(), planning.draft().freeze(chosen));

@@ -151,6 +151,9 @@ final class SimulatedRun {
         var check = step.meta("migration_check");
         if (check.isPresent())
             recorded = recorded.inEntry("migration-check").with("migration-check", check);
+        recorded =
+                recorded.with("change-check", step.meta("change_check"))
+                        .with("change-kept", step.meta("change_kept"));
         node.record(
                 List.of(shown, resource.id()),
                 recorded,

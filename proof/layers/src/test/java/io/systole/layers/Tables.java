@@ -41,7 +41,7 @@ final class Tables {
                     migrationhistory | inventory
                     situation    | inventory migrationhistory
                     status       | inventory migrationhistory situation
-                    drift        | inventory situation
+                    drift        | inventory migrationhistory situation
                     observe      | inventory migrationhistory situation drift
                     constraint   | inventory situation
                     check        | inventory migrationhistory situation constraint
@@ -55,14 +55,14 @@ final class Tables {
                     plan         | inventory
                     planning     | inventory situation constraint drift placement plan
                     probe        | inventory migrationhistory situation placement plan planning
-                    migration    | inventory migrationhistory situation placement plan
+                    migration    | inventory migrationhistory situation drift placement plan
                     recurring    | inventory situation drift placement plan planning
                     notification | inventory situation placement plan planning
                     operation    | inventory migrationhistory situation constraint drift placement plan planning migration recurring notification
                     remote       | inventory situation placement plan planning
                     fencing      | inventory situation placement plan planning notification
                     ordering     | inventory migrationhistory situation constraint need placement plan planning notification
-                    graph        | inventory situation placement plan
+                    graph        | inventory migrationhistory situation placement plan
                     outage       | inventory migrationhistory situation constraint drift placement plan
                     hold         | inventory migrationhistory situation constraint need drift placement plan outage
                     explain      | inventory migrationhistory situation drift observe constraint placement plan outage

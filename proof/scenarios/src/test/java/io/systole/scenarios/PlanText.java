@@ -77,6 +77,7 @@ final class PlanText {
         if (step.operation().equals(Task.CANCEL)) return "cancel=" + step.intervalMillis();
         if (step.intervalMillis() > 0) return step.operation() + "=" + step.intervalMillis();
         if (step.meta("migration_check").isPresent()) return "check";
+        if (step.meta("change_check").isPresent()) return "ask";
         return step.operation().equals(Task.MONITOR) ? "probe" : step.operation().toString();
     }
 

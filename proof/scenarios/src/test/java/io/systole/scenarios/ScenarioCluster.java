@@ -38,6 +38,8 @@ import java.util.Set;
 /// | `rejected NAME from NODE to NODE [SECONDS]` | `migrate_to` succeeded, and `migrate_from` failed |
 /// | `starting NAME on NODE` | its start is still running there |
 /// | `was NAME AGENT` | it had this agent when it was started |
+/// | `changed NAME PARAMETER=VALUE` | a parameter that was set after all these operations |
+/// | `asked NAME on NODE answering CODE [times N]` | the result of the Nth monitor with that parameter; `answering nothing`: it timed out |
 /// | `found NAME on NODE answering CODE` | the result of a probe, a second after the last migration |
 /// | `closed GUEST` | the connection to the guest node was closed, as before its VM migrates |
 /// | `removed NAME` | no longer configured |
@@ -52,6 +54,7 @@ final class ScenarioCluster {
         final List<String> promotedOn = new ArrayList<>();
         final Map<String, String> meta = new LinkedHashMap<>();
         final Map<String, String> needs = new LinkedHashMap<>();
+        final Map<String, String> changed = new LinkedHashMap<>();
         String interval = "";
         boolean unknown;
 
@@ -78,6 +81,8 @@ final class ScenarioCluster {
 
     record ProbeResult(String resource, String node, String exitCode) {}
 
+    record ChangeCheck(String resource, String node, String exitCode, int times) {}
+
     final List<String> nodes = new ArrayList<>();
     final List<String> remotes = new ArrayList<>();
     final List<String> guests = new ArrayList<>();
@@ -98,6 +103,7 @@ final class ScenarioCluster {
     final List<Failure> failures = new ArrayList<>();
     final List<Migration> migrations = new ArrayList<>();
     final List<ProbeResult> probeResults = new ArrayList<>();
+    final List<ChangeCheck> changeChecks = new ArrayList<>();
     final Set<String> closed = new LinkedHashSet<>();
     final Set<String> removed = new LinkedHashSet<>();
     final Set<String> forgotten = new LinkedHashSet<>();
@@ -173,6 +179,17 @@ final class ScenarioCluster {
             case "guest" -> guest(words.get(0), words.get(2));
             case "found" ->
                     probeResults.add(new ProbeResult(words.get(0), words.get(2), words.get(4)));
+            case "changed" ->
+                    pair(
+                            words.get(1),
+                            Objects.requireNonNull(resources.get(words.getFirst())).changed);
+            case "asked" ->
+                    changeChecks.add(
+                            new ChangeCheck(
+                                    words.get(0),
+                                    words.get(2),
+                                    words.get(4),
+                                    words.size() > 6 ? Integer.parseInt(words.get(6)) : 1));
             case "closed" -> closed.add(words.getFirst());
             case "removed" -> removed.add(words.getFirst());
             case "forgotten" -> forgotten.add(words.get(0) + "@" + words.get(2));

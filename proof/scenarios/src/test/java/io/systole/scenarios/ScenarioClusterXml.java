@@ -1,6 +1,7 @@
 package io.systole.scenarios;
 
 import io.systole.model.Interval;
+import io.systole.model.ParameterDigest;
 import io.systole.model.StepNumber;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
@@ -10,6 +11,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /// Writes the CIB of a scenario's cluster.
@@ -143,6 +145,11 @@ final class ScenarioClusterXml {
                 .append(resource.agent)
                 .append(">");
         meta(resource.name, resource.meta);
+        if (!resource.changed.isEmpty()) {
+            out.append("<instance_attributes id=\"%s-parameters\">".formatted(resource.name));
+            pairs(resource.name, resource.changed);
+            out.append("</instance_attributes>");
+        }
         if (!resource.needs.isEmpty()) {
             out.append("<utilization id=\"").append(resource.name).append("-needs\">");
             pairs(resource.name + "-needs", resource.needs);
@@ -235,7 +242,38 @@ final class ScenarioClusterXml {
             entry(resource, resource.name + "_look", "monitor", node, 0, exitCode, exitCode, "");
             time = EARLIER;
         }
+        for (var check : cluster.changeChecks)
+            if (check.resource().equals(resource.name) && check.node().equals(node))
+                changeCheck(resource, check);
         out.append("</lrm_resource>");
+    }
+
+    private void changeCheck(ScenarioCluster.Resource resource, ScenarioCluster.ChangeCheck check) {
+        boolean timedOut = check.exitCode().equals("nothing");
+        int from = out.length();
+        step =
+                new StepNumber(call + 1, new StepNumber.Note.ChangeCheck(check.times()))
+                        .kept()
+                        .written();
+        entry(
+                resource,
+                resource.name + "_asked",
+                "monitor",
+                check.node(),
+                0,
+                timedOut ? 1 : Integer.parseInt(check.exitCode()),
+                0,
+                "");
+        step = 0;
+        String entry =
+                out.substring(from)
+                        .replace(
+                                digest(resource, 0),
+                                ParameterDigest.either(new TreeMap<>(resource.changed)).current());
+        out.replace(
+                from,
+                out.length(),
+                timedOut ? entry.replace("op-status=\"0\"", "op-status=\"2\"") : entry);
     }
 
     private String agentInHistory(ScenarioCluster.Resource resource) {

@@ -53,6 +53,7 @@ final class ResourceChecks {
                     "remote-allow-migrate",
                     "on-drain",
                     "on-move",
+                    "on-change",
                     "migration-attempts",
                     "migration-backoff",
                     "migration-backoff-max",
@@ -60,6 +61,7 @@ final class ResourceChecks {
                     "on-migration-check-fail");
     private static final AllowedValues MULTIPLE_ACTIVE =
             AllowedValues.of("stop_start", "stop_only", "stop_unexpected", "block");
+    private static final AllowedValues ON_CHANGE = AllowedValues.of("restart", "keep");
     private static final AllowedValues REQUIRES =
             AllowedValues.of("nothing", "quorum", "fencing", "unfencing");
 
@@ -302,6 +304,15 @@ final class ResourceChecks {
                             "requirement",
                             value,
                             REQUIRES,
+                            IGNORED);
+            case "on-change" ->
+                    problems.oneOf(
+                            Severity.WARNING,
+                            pair,
+                            subject,
+                            "value of " + name,
+                            value,
+                            ON_CHANGE,
                             IGNORED);
             case "clone-max" -> copies(pair, subject, name, value, CloneDefinition.MOST_COPIES);
             case "failure-timeout" -> {

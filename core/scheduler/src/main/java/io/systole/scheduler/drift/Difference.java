@@ -23,6 +23,14 @@ public sealed interface Difference {
     record RestartNeeded(Primitive resource, TaskName task, Interval interval)
             implements Difference {}
 
+    /// It would have to be restarted, but goes on if its node finds it running with the new parameters.
+    ///
+    /// @param question counts from 1
+    record CheckNeeded(Primitive resource, Node node, int question) implements Difference {}
+
+    /// The new parameters seem to name something else: the resource must stop there and can't migrate.
+    record Replaced(Primitive resource, Node node) implements Difference {}
+
     /// The agent can load its new parameters without a restart.
     record ReloadNeeded(Primitive resource, Node node) implements Difference {}
 

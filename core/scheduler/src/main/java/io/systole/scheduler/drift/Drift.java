@@ -6,6 +6,7 @@ import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.inventory.Resource;
 import io.systole.scheduler.situation.Situation;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -26,6 +27,8 @@ public final class Drift {
     private final List<Difference> differences;
     private final List<DeferredComparison> open;
     private final Set<Resource> agentChanged;
+    private final Set<Resource> replaced = new HashSet<>();
+    private final Set<Resource> unchecked = new HashSet<>();
 
     private Drift(
             ReloadOrRestart comparison,
@@ -36,6 +39,10 @@ public final class Drift {
         this.differences = List.copyOf(differences);
         this.open = List.copyOf(open);
         this.agentChanged = agentChanged;
+        for (Difference difference : differences) {
+            if (difference instanceof Difference.Replaced) replaced.add(difference.resource());
+            if (difference instanceof Difference.CheckNeeded) unchecked.add(difference.resource());
+        }
     }
 
     public static Drift detect(Situation situation, Secrets secrets) {
@@ -53,6 +60,16 @@ public final class Drift {
     /// Whether the resource runs anywhere with another agent than the configured one.
     public boolean agentChanged(Primitive resource) {
         return agentChanged.contains(resource);
+    }
+
+    /// Whether its new parameters seem to name something else than what runs.
+    public boolean isReplaced(Primitive resource) {
+        return replaced.contains(resource);
+    }
+
+    /// Whether no node has found it running with its new parameters yet.
+    public boolean needsCheck(Primitive resource) {
+        return unchecked.contains(resource);
     }
 
     /// Comparisons that can be made only after containers have been placed.

@@ -27,14 +27,16 @@ import java.util.Set;
 final class DriftSearch {
     private final Situation situation;
     private final ReloadOrRestart comparison;
+    private final KeptChanges keptChanges;
     private final List<Difference> differences = new ArrayList<>();
     private final List<DeferredComparison> open = new ArrayList<>();
     private final Set<Resource> agentChanged = new HashSet<>();
-    private final Map<ResourceHistory, OperationHistory> read;
+    private final IdentityHashMap<ResourceHistory, OperationHistory> read;
 
     DriftSearch(Situation situation, ReloadOrRestart comparison) {
         this.situation = situation;
         this.comparison = comparison;
+        this.keptChanges = new KeptChanges(situation);
         this.read = new IdentityHashMap<>(situation.histories().size());
         for (OperationHistory history : situation.histories()) read.put(history.record(), history);
     }
@@ -62,11 +64,20 @@ final class DriftSearch {
             var condition = situation.of(node);
             var state = states.get(folded(node.name().value()));
             boolean able = condition.maintenance() || condition.isUsable();
-            if (state == null || !able) continue;
+            if (state == null) continue;
             for (ResourceHistory history : state.resources()) {
-                if (!history.entries().isEmpty()) search(node, history);
+                if (history.entries().isEmpty()) continue;
+                if (able) search(node, history);
+                else if (condition.isClean()) searchBeforeLeaving(node, history);
             }
         }
+    }
+
+    /// Pacemaker compares nothing on a node that is being emptied. But a migration would carry unchecked parameters along.
+    private void searchBeforeLeaving(Node node, ResourceHistory history) {
+        for (Primitive resource : situation.knownAs(history.id()))
+            if (keptChanges.mayKeep(resource) && situation.of(resource).active().contains(node))
+                searchEntries(resource, history);
     }
 
     private Map<String, NodeState> states() {
@@ -91,7 +102,7 @@ final class DriftSearch {
             }
             boolean active = situation.of(resource).active().contains(node);
             if (!agent.equals(resource.agent())) noteAgent(resource, node, active);
-            if (active) searchEntries(resource, node, history);
+            if (active) searchEntries(resource, history);
         }
     }
 
@@ -111,17 +122,22 @@ final class DriftSearch {
         differences.add(new Difference.CleanUp(resource, node));
     }
 
-    private void searchEntries(Primitive resource, Node node, ResourceHistory record) {
+    private void searchEntries(Primitive resource, ResourceHistory record) {
         var history = read.get(record);
         if (history == null || history.startIndex() < history.stopIndex()) return;
-        for (HistoryEntry entry : history.sinceStart()) {
-            boolean recurring = entry.interval().isRecurring();
-            if (recurring && isInMaintenance(resource, node)) {
-                differences.add(ReloadOrRestart.cancel(resource, node, entry, "maintenance mode"));
-            } else if (recurring || setsParameters(entry)) {
-                compare(resource, node, entry, history.rescheduled().contains(entry));
-            }
-        }
+        differences.addAll(
+                keptChanges.differences(
+                        resource, history, entry -> differences(resource, history, entry)));
+    }
+
+    private List<Difference> differences(
+            Primitive resource, OperationHistory history, HistoryEntry entry) {
+        Node node = history.node();
+        boolean recurring = entry.interval().isRecurring();
+        if (recurring && isInMaintenance(resource, node))
+            return List.of(ReloadOrRestart.cancel(resource, node, entry, "maintenance mode"));
+        if (!recurring && !setsParameters(entry)) return List.of();
+        return compare(resource, node, entry, history.rescheduled().contains(entry));
     }
 
     private boolean isInMaintenance(Primitive resource, Node node) {
@@ -135,12 +151,15 @@ final class DriftSearch {
         };
     }
 
-    private void compare(Primitive resource, Node node, HistoryEntry entry, boolean rescheduled) {
+    private List<Difference> compare(
+            Primitive resource, Node node, HistoryEntry entry, boolean rescheduled) {
+        var found = new ArrayList<Difference>(0);
         if (BundleAddress.dependsOnHost(
                 resource, () -> situation.parameters(resource, Optional.of(node)))) {
             open.add(new DeferredComparison.OfOperation(resource, node, entry));
         } else {
-            comparison.judge(resource, node, entry, rescheduled, Optional.empty(), differences);
+            comparison.judge(resource, node, entry, rescheduled, Optional.empty(), found);
         }
+        return found;
     }
 }

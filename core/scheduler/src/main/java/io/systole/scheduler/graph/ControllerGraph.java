@@ -3,6 +3,7 @@ package io.systole.scheduler.graph;
 import io.systole.model.LenientParser;
 import io.systole.model.StepNumber;
 import io.systole.model.StepNumber.Note;
+import io.systole.scheduler.migrationhistory.ChangeCheck;
 import io.systole.scheduler.plan.MigrationMeta;
 import io.systole.transition.Step;
 import io.systole.transition.TransitionGraph;
@@ -97,8 +98,10 @@ public final class ControllerGraph {
                 number(step, MigrationMeta.FAILURES)
                         .<Note>map(Note.MigrationFailures::new)
                         .or(() -> number(step, MigrationMeta.CHECK).map(Note.ArrivalCheck::new))
+                        .or(() -> number(step, ChangeCheck.NAME).map(Note.ChangeCheck::new))
                         .orElse(Note.NONE);
-        return new StepNumber(step.id(), note).written();
+        var number = new StepNumber(step.id(), note);
+        return (number(step, ChangeCheck.KEPT).isPresent() ? number.kept() : number).written();
     }
 
     private static Optional<Integer> number(Step step, String meta) {

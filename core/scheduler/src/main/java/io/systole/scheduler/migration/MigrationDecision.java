@@ -2,6 +2,7 @@ package io.systole.scheduler.migration;
 
 import io.systole.model.Policy;
 import io.systole.model.Role;
+import io.systole.scheduler.drift.Drift;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.placement.Assignment;
@@ -24,8 +25,7 @@ public final class MigrationDecision {
         this.assignment = assignment;
     }
 
-    /// @param agentChanged the definition names another agent than the one that runs the resource
-    public MoveKind of(Primitive resource, boolean agentChanged) {
+    public MoveKind of(Primitive resource, Drift drift) {
         Activity activity = situation.of(resource);
         Optional<Node> from = situation.currentNode(resource);
         Optional<Node> to = assignment.node(resource);
@@ -35,7 +35,7 @@ public final class MigrationDecision {
                         || from.get() == to.get()
                         || assignment.nextRole(resource) == Role.STOPPED;
         if (stays) return MoveKind.NONE;
-        var hindrance = hindrance(resource, activity, from.get(), to.get(), agentChanged);
+        var hindrance = hindrance(resource, activity, from.get(), to.get(), drift);
         if (hindrance.isPresent()) return new MoveKind.Cold(from.get(), to.get(), hindrance.get());
         return activity.partialMigration()
                 .map(partial -> resume(activity, partial, from.get(), to.get()))
@@ -54,7 +54,7 @@ public final class MigrationDecision {
     }
 
     private Optional<Hindrance> hindrance(
-            Primitive resource, Activity activity, Node from, Node to, boolean agentChanged) {
+            Primitive resource, Activity activity, Node from, Node to, Drift drift) {
         if (!resource.isMigratable()) return Optional.of(Hindrance.NOT_CONFIGURED);
         if (!activity.migratable())
             return Optional.of(
@@ -62,7 +62,8 @@ public final class MigrationDecision {
         if (!assignment.isManaged(resource)) return Optional.of(Hindrance.UNMANAGED);
         if (activity.failed()) return Optional.of(Hindrance.FAILED);
         if (activity.startPending()) return Optional.of(Hindrance.START_PENDING);
-        if (agentChanged) return Optional.of(Hindrance.AGENT_CHANGED);
+        if (drift.isReplaced(resource)) return Optional.of(Hindrance.REPLACED);
+        if (drift.agentChanged(resource)) return Optional.of(Hindrance.AGENT_CHANGED);
         var source = assignment.of(from);
         if (source.unclean() && !source.isBeingEvacuated())
             return Optional.of(Hindrance.SOURCE_UNCLEAN);

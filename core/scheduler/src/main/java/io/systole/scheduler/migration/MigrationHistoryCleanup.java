@@ -16,6 +16,7 @@ import io.systole.scheduler.plan.PlanDraft;
 import io.systole.scheduler.situation.OperationHistory;
 import io.systole.scheduler.situation.Situation;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 
 /// Deletes the histories of live migrations that have failed or were aborted, once the resource's state is certain.
@@ -28,7 +29,7 @@ public final class MigrationHistoryCleanup {
 
     /// To be called when nothing else is to be done.
     ///
-    /// @return the deletions, which are independent of each other
+    /// @return the deletions, and what [RememberedParameters] adds to them
     public static List<Action> planDeletions(PlanDraft draft, Situation situation) {
         var deletions = new ArrayList<Action>();
         var histories =
@@ -55,11 +56,23 @@ public final class MigrationHistoryCleanup {
                         && activity.pending().isEmpty()
                         && activity.requiredNode().isEmpty()
                         && activity.avoided().isEmpty();
+        if (!isSettled || resource.isRemoved()) return List.of();
+        var remembered = new RememberedParameters(situation, resource, histories);
+        var actions = new ArrayList<Action>();
         // It is unknown which of several anonymous instances has migrated.
-        if (!isSettled || resource.isRemoved() || !resource.isUnique()) return List.of();
+        if (resource.isUnique())
+            for (Node node : nodesToForget(situation, histories, remembered.outdated()))
+                actions.add(draft.obtain(resource, Task.DELETE, node, Necessity.REQUIRED));
+        remembered.planReminder(draft, actions).ifPresent(actions::add);
+        return actions;
+    }
 
-        boolean isOutdated = false;
-        var nodes = new ArrayList<Node>();
+    private static List<Node> nodesToForget(
+            Situation situation,
+            List<OperationHistory> histories,
+            List<Node> withFormerParameters) {
+        boolean isOutdated = !withFormerParameters.isEmpty();
+        var nodes = new LinkedHashSet<>(withFormerParameters);
         for (OperationHistory history : histories) {
             if (history.entries().stream().noneMatch(MigrationHistoryCleanup::isMigration))
                 continue;
@@ -71,10 +84,7 @@ public final class MigrationHistoryCleanup {
                 nodes.stream()
                         .map(situation::of)
                         .allMatch(node -> node.online() && node.isClean() && !node.pending());
-        if (!isOutdated || !canAllDelete) return List.of();
-        return nodes.stream()
-                .map(node -> draft.obtain(resource, Task.DELETE, node, Necessity.REQUIRED))
-                .toList();
+        return isOutdated && canAllDelete ? List.copyOf(nodes) : List.of();
     }
 
     private static boolean isMigration(HistoryEntry entry) {

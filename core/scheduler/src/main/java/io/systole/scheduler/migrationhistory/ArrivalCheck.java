@@ -88,7 +88,8 @@ public record ArrivalCheck(int level, Answer answer) {
                     switch (entry.task()) {
                         case Task.MIGRATE_FROM -> MigrationTraces.succeeded(entry);
                         case Task.START, Task.STOP, Task.MIGRATE_TO -> false;
-                        case Task.MONITOR -> due && !isResult(entry);
+                        case Task.MONITOR ->
+                                due && !isResult(entry) && !ChangeCheck.isResult(entry);
                         default -> due;
                     };
         }

@@ -119,6 +119,11 @@ final class NodeReport {
     static ProbeAnswer meaning(HistoryEntry entry) {
         if (entry.task().equals(Task.STOP))
             return MigrationTraces.succeeded(entry) ? ProbeAnswer.ABSENT : ProbeAnswer.FAILED;
+        // Whatever it answers, what was started with the former parameters still runs.
+        return ChangeCheck.isResult(entry) ? ProbeAnswer.RUNS : ofExitCode(entry);
+    }
+
+    static ProbeAnswer ofExitCode(HistoryEntry entry) {
         return switch (entry.exitCode()) {
             case ExitCode.OK, ExitCode.PROMOTED, ExitCode.DEGRADED, ExitCode.DEGRADED_PROMOTED ->
                     ProbeAnswer.RUNS;

@@ -1,14 +1,15 @@
 package io.systole.scheduler.operation;
 
-import static io.systole.scheduler.plan.ActionOrder.of;
-
+import io.systole.model.Interval;
 import io.systole.model.Task;
 import io.systole.scheduler.drift.DeferredComparison;
 import io.systole.scheduler.drift.Difference;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
+import io.systole.scheduler.migration.ChangeChecks;
 import io.systole.scheduler.placement.Assignment;
 import io.systole.scheduler.plan.Action;
+import io.systole.scheduler.plan.ActionOrder;
 import io.systole.scheduler.plan.ActionReason;
 import io.systole.scheduler.plan.Necessity;
 import io.systole.scheduler.plan.OrderFlag;
@@ -61,6 +62,12 @@ public final class ConfigurationChanges {
             case Difference.RestartNeeded(var resource, var task, var interval) ->
                     draft.obtain(resource, task, interval, Optional.empty(), Necessity.REQUIRED)
                             .setReason(ActionReason.Own.DEFINITION_CHANGED);
+            case Difference.CheckNeeded(var resource, var node, int question) -> {
+                if (assignment.node(resource).isPresent())
+                    ChangeChecks.plan(draft, situation, resource, node, question);
+            }
+            case Difference.Replaced(var resource, var _) ->
+                    plan(new Difference.RestartNeeded(resource, Task.START, Interval.ONCE));
             case Difference.ReloadNeeded(var resource, var node) -> reload(resource, node);
             case Difference.StopNeeded(var resource, var node) ->
                     draft.obtain(resource, Task.STOP, node, Necessity.REQUIRED);
@@ -79,8 +86,14 @@ public final class ConfigurationChanges {
         var condition = assignment.of(node);
         if (situation.of(resource).failed() || !condition.online() || condition.unclean()) return;
         draft.obtain(resource, Task.DELETE, node, Necessity.REQUIRED);
-        draft.order(of(resource, Task.STOP), of(resource, Task.DELETE), OrderFlag.PLAIN);
-        draft.order(of(resource, Task.DELETE), of(resource, Task.START), OrderFlag.PLAIN);
+        draft.order(
+                ActionOrder.of(resource, Task.STOP),
+                ActionOrder.of(resource, Task.DELETE),
+                OrderFlag.PLAIN);
+        draft.order(
+                ActionOrder.of(resource, Task.DELETE),
+                ActionOrder.of(resource, Task.START),
+                OrderFlag.PLAIN);
     }
 
     /// A stop or demotion makes a reload unnecessary, because the parameters are read anyway.
@@ -90,13 +103,13 @@ public final class ConfigurationChanges {
         draft.obtain(resource, Task.RELOAD, node, Necessity.REQUIRED)
                 .suggestReason(ActionReason.Own.DEFINITION_CHANGED);
         draft.order(
-                of(resource, Task.RELOAD),
-                of(resource, Task.STOP),
+                ActionOrder.of(resource, Task.RELOAD),
+                ActionOrder.of(resource, Task.STOP),
                 OrderFlag.PLAIN,
                 OrderFlag.CANCELS_FIRST);
         draft.order(
-                of(resource, Task.RELOAD),
-                of(resource, Task.DEMOTE),
+                ActionOrder.of(resource, Task.RELOAD),
+                ActionOrder.of(resource, Task.DEMOTE),
                 OrderFlag.PLAIN,
                 OrderFlag.CANCELS_FIRST);
     }
@@ -108,6 +121,6 @@ public final class ConfigurationChanges {
         // If the operation has several results, the call id comes from the first one.
         if (!cancel.meta().containsKey("call-id")) cancel.setMeta("call-id", difference.callId());
         cancel.suggestReason(new ActionReason.Remark(difference.reason()));
-        draft.order(of(resource, Task.STOP), of(cancel), OrderFlag.PLAIN);
+        draft.order(ActionOrder.of(resource, Task.STOP), ActionOrder.of(cancel), OrderFlag.PLAIN);
     }
 }

@@ -46,10 +46,9 @@ final class PrimitiveOperations {
         this.nextRole = nextRole(planning.assignment(), resource);
         this.current = planning.situation().currentNode(resource);
         this.assigned = planning.assignment().node(resource);
-        boolean agentChanged = planning.drift().agentChanged(resource);
         this.move =
                 new MigrationDecision(planning.situation(), planning.assignment())
-                        .of(resource, agentChanged);
+                        .of(resource, planning.drift());
         this.onlyUnexpected =
                 isMultiplyActive()
                         && resource.options().multipleActive() == MultipleActive.STOP_UNEXPECTED;

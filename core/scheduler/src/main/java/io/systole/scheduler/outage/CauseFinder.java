@@ -36,7 +36,7 @@ final class CauseFinder {
     private final ConstraintIndex constraintIndex;
     private final Set<Resource> banned = new HashSet<>();
     private final Set<Resource> changed = new HashSet<>();
-    private final Set<Resource> agentChanged = new HashSet<>();
+    private final Set<Resource> replaced = new HashSet<>();
 
     CauseFinder(
             Situation situation,
@@ -54,13 +54,15 @@ final class CauseFinder {
             if (effect instanceof TicketEffect.Ban(var resource, _)) banned.add(resource);
         for (Difference difference : drift.differences()) {
             switch (difference) {
-                case Difference.AgentChanged(var resource, _) -> agentChanged.add(resource);
+                case Difference.AgentChanged(var resource, _) -> replaced.add(resource);
+                case Difference.Replaced(var resource, _) -> replaced.add(resource);
                 case Difference.RestartNeeded(var resource, var task, _) -> {
                     if (task.equals(Task.START)) changed.add(resource);
                 }
                 case Difference.StopNeeded(var resource, _) -> changed.add(resource);
                 case Difference.CleanUp _,
                         Difference.ReloadNeeded _,
+                        Difference.CheckNeeded _,
                         Difference.Reschedule _,
                         Difference.Cancel _,
                         Difference.ClearFailures _,
@@ -239,11 +241,11 @@ final class CauseFinder {
         boolean stays =
                 plan.moves().get(resource.index()) instanceof MoveKind.None
                         && assignment.node(resource).isPresent();
-        return (stays && changed.contains(resource)) || agentChanged.contains(resource);
+        return (stays && changed.contains(resource)) || replaced.contains(resource);
     }
 
     boolean isRedefined(Primitive resource) {
-        return changed.contains(resource) || agentChanged.contains(resource);
+        return changed.contains(resource) || replaced.contains(resource);
     }
 
     private boolean isStoppedByDrain(Primitive resource) {

@@ -26,6 +26,7 @@ public sealed interface MoveKind {
         FAILED("it has failed and must be recovered"),
         START_PENDING("its start is still in progress"),
         AGENT_CHANGED("its agent was exchanged"),
+        REPLACED("its new parameters may name something else than what runs"),
         SOURCE_UNCLEAN("the node it leaves is unclean"),
         TARGET_UNCLEAN("the node it goes to is unclean"),
         PARTIAL_ELSEWHERE("a half-done migration was meant for another node"),

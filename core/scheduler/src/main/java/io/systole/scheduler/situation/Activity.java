@@ -34,6 +34,7 @@ import java.util.Set;
 /// @param requiredNode   where it must be for now, because a migration of it isn't settled
 /// @param failedTargets  targets to which live migration has failed, and until when each is avoided
 /// @param uncheckedOn    the node where it seems to have arrived live without a check since
+/// @param keptAfterChange it went on when its parameters changed, and has not been started since
 public record Activity(
         Role role,
         Role requestedRole,
@@ -55,7 +56,8 @@ public record Activity(
         Optional<Lock> lock,
         Optional<RequiredNode> requiredNode,
         List<AvoidedTarget> failedTargets,
-        Optional<Node> uncheckedOn) {
+        Optional<Node> uncheckedOn,
+        boolean keptAfterChange) {
 
     public record PartialMigration(Node source, Node target) {}
 

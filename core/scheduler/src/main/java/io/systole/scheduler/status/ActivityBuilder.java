@@ -38,6 +38,7 @@ final class ActivityBuilder {
     boolean startPending;
     boolean failureIgnored;
     boolean migratable;
+    boolean keptAfterChange;
 
     /// Its `lrm_resource` names the resource that contained it.
     boolean removedWithLauncher;
@@ -117,7 +118,8 @@ final class ActivityBuilder {
                 lock,
                 requiredNode,
                 failedTargets,
-                uncheckedOn);
+                uncheckedOn,
+                keptAfterChange);
     }
 
     /// A group or clone has the highest role of its children, a bundle has none.

@@ -8,6 +8,7 @@ import io.systole.model.Role;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.migrationhistory.ArrivalCheck;
+import io.systole.scheduler.migrationhistory.ChangeCheck;
 import io.systole.scheduler.migrationhistory.HistoryOrder;
 import io.systole.scheduler.situation.Activity.Lock;
 import io.systole.scheduler.situation.OperationHistory;
@@ -65,6 +66,12 @@ final class HistoryReader {
                 node,
                 context.migrationPolicy().apply(resource, node, replay.strategy()),
                 replay.lastFailureAt());
+        if (activity.role == Role.STOPPED
+                && ChangeCheck.mayHaveMissed(entries)
+                && !activity.danglingSources.contains(node.node))
+            activity.danglingSources.addFirst(node.node);
+        if (activity.role.above(Role.STOPPED) && !entries.isEmpty())
+            activity.keptAfterChange |= ChangeCheck.isKept(entries.getLast());
         activity.limitNextRole();
         if (before.above(activity.role)) activity.role = before;
         return leftBehind;

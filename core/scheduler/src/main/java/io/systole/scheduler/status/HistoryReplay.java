@@ -10,6 +10,7 @@ import io.systole.scheduler.inventory.OnFail;
 import io.systole.scheduler.inventory.OperationOptions;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.migrationhistory.ArrivalCheck;
+import io.systole.scheduler.migrationhistory.ChangeCheck;
 import io.systole.scheduler.migrationhistory.StatusIndex;
 import io.systole.scheduler.situation.Activity.Pending;
 import io.systole.scheduler.situation.ScoreChange;
@@ -64,6 +65,10 @@ final class HistoryReplay {
             noteWithoutEvaluation(entry);
             return;
         }
+        if (ChangeCheck.isResult(entry)) {
+            noteChangeCheck(entry);
+            return;
+        }
         if (isUnanswered(entry)) {
             rescheduled.add(entry);
             return;
@@ -83,6 +88,15 @@ final class HistoryReplay {
             return;
         }
         evaluate(entry, result);
+    }
+
+    /// It has replaced the start of a healthy resource in the history. Its answer tells only of the new parameters.
+    private void noteChangeCheck(HistoryEntry entry) {
+        activity.role =
+                entry.expectedExitCode() == ExitCode.PROMOTED
+                        ? Role.PROMOTED
+                        : activity.activeRole();
+        forgetFailure();
     }
 
     /// Whether a monitor has no result because the executor on its node ended. The resource need not have failed, so under

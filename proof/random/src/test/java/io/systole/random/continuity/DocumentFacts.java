@@ -51,11 +51,13 @@ final class DocumentFacts {
     private static boolean restarts(Difference difference) {
         return switch (difference) {
             case Difference.AgentChanged _,
+                    Difference.Replaced _,
                     Difference.CleanUp _,
                     Difference.RestartNeeded _,
                     Difference.StopNeeded _ ->
                     true;
             case Difference.ReloadNeeded _,
+                    Difference.CheckNeeded _,
                     Difference.Reschedule _,
                     Difference.Cancel _,
                     Difference.ClearFailures _,

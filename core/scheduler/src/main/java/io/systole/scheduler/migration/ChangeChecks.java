@@ -1,0 +1,67 @@
+package io.systole.scheduler.migration;
+
+import io.systole.model.ExitCode;
+import io.systole.model.Role;
+import io.systole.model.Task;
+import io.systole.scheduler.drift.Drift;
+import io.systole.scheduler.inventory.Node;
+import io.systole.scheduler.inventory.Primitive;
+import io.systole.scheduler.migrationhistory.ChangeCheck;
+import io.systole.scheduler.plan.Action;
+import io.systole.scheduler.plan.ActionOrder;
+import io.systole.scheduler.plan.Necessity;
+import io.systole.scheduler.plan.OrderFlag;
+import io.systole.scheduler.plan.PlanDraft;
+import io.systole.scheduler.situation.Situation;
+import java.util.HashSet;
+import java.util.List;
+
+/// Plans the [ChangeCheck], and passes on from step to step that a resource has not been started since its change.
+public final class ChangeChecks {
+    private ChangeChecks() {}
+
+    /// A resource that is between two nodes is not asked for: the steps that settle its migration have the new parameters.
+    public static void plan(
+            PlanDraft draft, Situation situation, Primitive resource, Node node, int question) {
+        var activity = situation.of(resource);
+        boolean isMigrating = activity.pending().filter(it -> it.task().isMigration()).isPresent();
+        if (activity.active().size() > 1 || activity.isLocationUncertain() || isMigrating) return;
+        Action check = check(draft, situation, resource, node, question);
+        for (Task then : List.of(Task.MIGRATE_TO, Task.PROMOTE, Task.DEMOTE, Task.STOP))
+            draft.order(ActionOrder.of(check), ActionOrder.of(resource, then), OrderFlag.PLAIN);
+    }
+
+    static Action check(
+            PlanDraft draft, Situation situation, Primitive resource, Node node, int question) {
+        String key = resource.id() + "_" + ChangeCheck.NAME + "_0";
+        Action check = draft.obtainKeyed(resource, key, Task.MONITOR, node, Necessity.REQUIRED);
+        check.setMeta(ChangeCheck.NAME, Integer.toString(question));
+        if (question != ChangeCheck.REMINDER || situation.of(resource).keptAfterChange())
+            check.setMeta(ChangeCheck.KEPT, "1");
+        if (situation.of(resource).role() == Role.PROMOTED)
+            check.setMeta("op_target_rc", Integer.toString(ExitCode.PROMOTED));
+        return check;
+    }
+
+    /// Marks the actions of resources that go on after a change, unless this plan starts them.
+    public static void mark(List<Action> chosen, Situation situation, Drift drift) {
+        var started = new HashSet<Primitive>();
+        for (Action action : chosen)
+            if (action.is(Task.START) && !action.isPseudo())
+                action.primitive().ifPresent(started::add);
+        for (Action action : chosen) {
+            Primitive resource = action.primitive().orElse(null);
+            if (resource == null || started.contains(resource)) continue;
+            var activity = situation.of(resource);
+            if (!activity.keptAfterChange() && !drift.needsCheck(resource)) continue;
+            action.setMeta(ChangeCheck.KEPT, "1");
+            // A host that rightly said "not running" would forget the parameters of what may have
+            // arrived.
+            if (activity.isLocationUncertain()
+                    && action.is(Task.MONITOR)
+                    && !action.isRecurring()
+                    && activity.role() != Role.PROMOTED)
+                action.setMeta("op_target_rc", Integer.toString(ExitCode.OK));
+        }
+    }
+}
