@@ -1,14 +1,14 @@
 package io.systole.random;
 
 import io.systole.cib.document.Element;
-import net.jqwik.api.Example;
+import org.junit.jupiter.api.Test;
 
 class DamagedDocumentsTest {
     private final SourceDocuments originals = new SourceDocuments();
 
-    @Example
+    @Test
     void aDamagedDocumentGetsASafePlan() {
-        Series.check("damaged", Numbers.upTo(24), this::damaged);
+        Series.check("damaged", 24, this::damaged);
     }
 
     private Element damaged(Choices choices) {

@@ -1,11 +1,11 @@
 package io.systole.random;
 
-import net.jqwik.api.Example;
+import org.junit.jupiter.api.Test;
 
 class RandomClustersTest {
-    @Example
+    @Test
     void aRandomClusterGetsASafePlan() {
         Series.check(
-                "cluster", Numbers.upTo(600), choices -> new RandomCluster(choices).document());
+                "cluster", 600, choices -> new RandomCluster(choices).document());
     }
 }

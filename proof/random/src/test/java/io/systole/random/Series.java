@@ -1,11 +1,11 @@
 package io.systole.random;
 
+import java.util.SplittableRandom;
 import io.systole.cib.document.Element;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.function.Function;
-import net.jqwik.api.Arbitrary;
 
 /// Checks one random document after another, each from its own seed: the first from the seed of the series, the others from the
 /// numbers after it. So the seed of a document is enough to generate it again.
@@ -14,17 +14,13 @@ import net.jqwik.api.Arbitrary;
 /// the series ends after half of that time instead, and begins with a fresh seed unless one is given.
 final class Series {
     private static final int HALVES = 2;
-    private static final int GENERATION_SIZE = 1000;
-
-    /// Neighbouring seeds of {@link Random} give similar first numbers; this factor keeps them apart.
-    private static final long APART = 0x9E3779B97F4A7C15L;
+    
 
     private Series() {}
 
     /// @param kind of the documents, for the name of a saved file
-    static void check(
-            String kind, Arbitrary<List<Integer>> numbers, Function<Choices, Element> document) {
-        var generator = numbers.generator(GENERATION_SIZE, false);
+    /// @param mostChoices how many choices make the largest document
+static void check(String kind, int mostChoices, Function<Choices, Element> document) {
         Optional<Double> minutes = given("minutes").map(Double::parseDouble);
         long first =
                 given("seed")
@@ -35,7 +31,7 @@ final class Series {
         System.out.printf("%s: random documents from seed %d on%n", kind, first);
         long seed = first;
         while (minutes.isPresent() ? !isOver(started, minutes.get()) : seed - first < most) {
-            var drawn = generator.next(new Random(seed * APART)).value();
+            var random = new SplittableRandom(seed); var drawn = random.ints(random.nextInt(mostChoices + 1)).boxed().toList();
             FailingDocuments.check(document.apply(new Choices(drawn)), kind, seed);
             seed++;
         }
