@@ -1,6 +1,6 @@
 <!--
 nodes xen1 xen2 xen3
-vm web on xen1 migratable monitor 10s
+vm web on xen1 migratable monitor 10s monitor-retries=0
 vm db on xen1 migratable
 service shop on xen3
 order web then shop
@@ -33,6 +33,7 @@ set xen1 standby
 <primitive id="web" class="ocf" provider="heartbeat" type="VirtualDomain">
 <meta_attributes id="web-meta">
 <nvpair id="web-allow-migrate" name="allow-migrate" value="true"/>
+<nvpair id="web-monitor-retries" name="monitor-retries" value="0"/>
 </meta_attributes>
 <operations>
 <op id="web-monitor" name="monitor" interval="10s"/>

@@ -19,12 +19,14 @@ import io.systole.pacemaker.wire.Question;
 import io.systole.scheduler.LiveScheduler;
 import io.systole.scheduler.Scheduler;
 import io.systole.scheduler.check.Breach;
+import io.systole.scheduler.observe.AlarmState;
 import io.systole.transition.Step;
 import io.systole.transition.TransitionGraph;
 import io.systole.transition.xml.GraphXml;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -190,6 +192,11 @@ final class Decider {
         Policy policy = Scheduler.policyOf(cib, now).orElse(Policy.PACEMAKER);
         var decision = scheduling.decide(cib, now, policy, transition, question.version());
         logAccepted(words(decision.accepted()));
+        var explanation = decision.schedule().explanation();
+        var alarms = explanation.observation().alarms();
+        var summary = new ArrayList<>(explanation.summary().tell());
+        for (AlarmState alarm : alarms)
+            if (alarm instanceof AlarmState.Open open) summary.add(open.tell());
         Series series = seriesOf(decision.graph(), problems.check(document));
         return new Decision(
                 transition,
@@ -197,10 +204,10 @@ final class Decider {
                 now,
                 series,
                 InputArchive.limitOf(series, cib, now),
-                decision.schedule().explanation().summary().tell(),
+                summary,
                 decision.graph().hasWork()
                         ? Optional.empty()
-                        : Optional.of(decision.schedule().stays()),
+                        : Optional.of(new Decision.AtRest(decision.schedule().stays(), alarms)),
                 words(decision.prevented()).map(it -> new SchedulerNotice(Kind.INCOMPLETE, it)),
                 decision.graph()
                         .header("recheck-by")
@@ -280,7 +287,7 @@ final class Decider {
                 Series.ERROR,
                 kept(Series.ERROR, document),
                 List.of(),
-                hasWork ? Optional.empty() : Optional.of(List.of()),
+                hasWork ? Optional.empty() : Optional.of(Decision.AtRest.NOTHING),
                 Optional.of(why),
                 again);
     }
@@ -316,7 +323,7 @@ final class Decider {
                 Series.ERROR,
                 kept(Series.ERROR, document),
                 List.of(),
-                notice.map(_ -> List.of()),
+                notice.map(_ -> Decision.AtRest.NOTHING),
                 notice,
                 Optional.of(again));
     }

@@ -2,6 +2,7 @@ package io.systole.schedulerd;
 
 import io.systole.control.SchedulerNotice;
 import io.systole.pacemaker.archive.Series;
+import io.systole.scheduler.observe.AlarmState;
 import io.systole.scheduler.outage.HeldResource;
 import java.time.Instant;
 import java.util.List;
@@ -14,7 +15,7 @@ import java.util.Optional;
 /// @param series     among which documents that of the question is saved
 /// @param kept       how many of these are kept; −1 for all
 /// @param summary    a line for each resource and node to which something happens
-/// @param held       what stays where it should have left; empty as long as anything is still to be done
+/// @param atRest     empty as long as anything is still to be done
 /// @param notice     what the administrator must know of it
 /// @param askAgain   when Systole depends on being asked again
 record Decision(
@@ -24,9 +25,14 @@ record Decision(
         Series series,
         int kept,
         List<String> summary,
-        Optional<List<HeldResource>> held,
+        Optional<AtRest> atRest,
         Optional<SchedulerNotice> notice,
         Optional<Instant> askAgain) {
+    /// @param stays what stays where it should have left
+    record AtRest(List<HeldResource> stays, List<AlarmState> alarms) {
+        static final AtRest NOTHING = new AtRest(List.of(), List.of());
+    }
+
     Decision {
         summary = List.copyOf(summary);
     }

@@ -190,7 +190,8 @@ final class SchedulerDaemon {
         if (frames.getFirst().length > asked.bufferSize()) return false;
         server.sendEvents(asked.client(), frames);
         records.keep(question, decision, slot);
-        decision.held().ifPresent(held -> told.tell(question.document(), held, decision.notice()));
+        decision.atRest()
+                .ifPresent(rest -> told.tell(question.document(), rest, decision.notice()));
         decision.askAgain().ifPresent(when -> recheck.set(question.document(), when));
         return true;
     }

@@ -4,6 +4,7 @@ import io.systole.cib.document.Element;
 import io.systole.control.CibDocument;
 import io.systole.control.SchedulerNotice;
 import io.systole.pacemaker.tools.NodeAttributes;
+import io.systole.scheduler.observe.AlarmState;
 import io.systole.scheduler.outage.HeldResource;
 import java.util.List;
 import java.util.Map;
@@ -33,11 +34,11 @@ final class ToldAttributes {
     }
 
     /// @param document as it is, with the attributes written before
-    /// @param stays    what stays now
-    void tell(Element document, List<HeldResource> stays, Optional<SchedulerNotice> notice) {
+    void tell(Element document, Decision.AtRest rest, Optional<SchedulerNotice> notice) {
+        correctFailCounts(rest.alarms());
         var told = told(document);
         var wanted = new TreeMap<Place, String>();
-        for (HeldResource stay : stays)
+        for (HeldResource stay : rest.stays())
             wanted.put(new Place(stay.node().value(), PREFIX + stay.resource()), stay.tell());
         notice.ifPresent(it ->
                 CibDocument.coordinator(document)
@@ -51,6 +52,15 @@ final class ToldAttributes {
         });
         for (Place place : told.keySet())
             if (!wanted.containsKey(place)) attributes.delete(place.node(), place.attribute());
+    }
+
+    /// Pacemaker has counted a false alarm beside real failures, and can't be told to forget only one.
+    private void correctFailCounts(List<AlarmState> alarms) {
+        for (AlarmState alarm : alarms)
+            if (alarm instanceof AlarmState.Refuted refuted)
+                refuted.failCounts()
+                        .forEach((name, count) ->
+                                attributes.set(alarm.node().value(), name, count.toString()));
     }
 
     private static boolean isOurs(String name) {

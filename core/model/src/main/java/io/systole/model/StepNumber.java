@@ -10,6 +10,7 @@ package io.systole.model;
 /// |---|---|
 /// | none | up to 499,999 |
 /// | how many live migrations to a host have failed in a row, including this one if it fails | 1,000,000 × failures more |
+/// | in a recurring monitor instead: how far a second opinion has come | 1,000,000 × its code more |
 /// | the step checks a resource after its live migration, at an OCF check level | 1,000,000,000 + 1,000,000 × level more |
 /// | the step asks for a resource with its changed parameters | 2,100,000,000 + 1,000,000 × question more |
 /// | beside any of these: the resource has not been started since its parameters changed | 500,000 more |
@@ -25,6 +26,38 @@ public record StepNumber(int number, Note note) {
     public sealed interface Note {
         record None() implements Note {}
 
+        /// Of a recurring monitor that was started because of an alarm.
+        ///
+        /// @param alarms   how many have come in a row
+        /// @param question the number of the question that this monitor asks; 0 after the answer
+        /// @param failures the monitor's fail count without the alarm
+        record SecondOpinion(int alarms, int question, int failures) implements Note {
+
+            /// The meta-attribute of the step that has the code.
+            public static final String META = "second_opinion";
+
+            public static final int MOST_ALARMS = 3;
+            public static final int MOST_QUESTIONS = 9;
+
+            /// Stands for all higher counts, too.
+            public static final int MANY_FAILURES = 23;
+
+            /// From 1 to 960.
+            public int code() {
+                return 1
+                        + (failures * (MOST_ALARMS + 1) + alarms) * (MOST_QUESTIONS + 1)
+                        + question;
+            }
+
+            public static SecondOpinion of(int code) {
+                int rest = (code - 1) / (MOST_QUESTIONS + 1);
+                return new SecondOpinion(
+                        rest % (MOST_ALARMS + 1),
+                        (code - 1) % (MOST_QUESTIONS + 1),
+                        Math.min(rest / (MOST_ALARMS + 1), MANY_FAILURES));
+            }
+        }
+
         record MigrationFailures(int inARow) implements Note {}
 
         record ArrivalCheck(int level) implements Note {}
@@ -35,12 +68,20 @@ public record StepNumber(int number, Note note) {
         Note NONE = new None();
     }
 
+    /// The note in the number of a recurring operation.
+    public static Note noteInRecurring(long written) {
+        return noteIn(written) instanceof Note.MigrationFailures(int code)
+                ? Note.SecondOpinion.of(code)
+                : Note.NONE;
+    }
+
     /// The number as it is written. From a million on, a number has no room for a note.
     public int written() {
         if (number >= NOTE_UNIT) return number;
         return switch (note) {
             case Note.None _ -> number;
             case Note.ChangeCheck(int question) -> number + CHANGE_CHECK + NOTE_UNIT * question;
+            case Note.SecondOpinion opinion -> number + NOTE_UNIT * opinion.code();
             case Note.MigrationFailures(int inARow) ->
                     number + NOTE_UNIT * Math.min(inARow, MAX_FAILURES);
             case Note.ArrivalCheck(int level) ->

@@ -31,7 +31,8 @@ public final class LiveScheduler {
         CheckedGraph checked =
                 switch (policy) {
                     case PACEMAKER -> new CheckedGraph(schedule.graph(), List.of(), List.of());
-                    case CONTINUITY -> schedule.checkedGraph();
+                    case CONTINUITY ->
+                            schedule.checkedGraph().endingSoonAfterQuestions(schedule.situation());
                 };
         TransitionGraph graph =
                 switch (policy) {

@@ -37,6 +37,7 @@ import io.systole.scheduler.plan.PlanDraft;
 import io.systole.scheduler.planning.Planning;
 import io.systole.scheduler.preference.Preferences;
 import io.systole.scheduler.probe.Probes;
+import io.systole.scheduler.recurring.SecondOpinions;
 import io.systole.scheduler.remote.RemoteNodeOrders;
 import io.systole.scheduler.situation.Situation;
 import io.systole.scheduler.status.InterpretedStatus;
@@ -130,6 +131,7 @@ public final class Scheduler {
 
         PlanSettler.settle(planning);
         SummaryNodes.fillIn(planning);
+        SecondOpinions.plan(planning);
         var chosen = ActionSelection.choose(planning);
         MigrationTimeout.under(inventory.policy()).setOnCleanUps(chosen);
         ChangeChecks.mark(chosen, planning.situation(), planning.drift());

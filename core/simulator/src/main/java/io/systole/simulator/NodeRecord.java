@@ -5,6 +5,8 @@ import io.systole.cib.status.TransitionKey;
 import io.systole.model.LenientParser;
 import io.systole.model.OperationKey;
 import io.systole.model.Score;
+import io.systole.model.StepNumber;
+import io.systole.model.StepNumber.Note;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -56,10 +58,19 @@ final class NodeRecord {
     }
 
     void record(List<String> names, RecordedOperation operation, int expected, AgentResult result) {
+        record(names, operation, Note.NONE, expected, result);
+    }
+
+    void record(
+            List<String> names,
+            RecordedOperation operation,
+            Note note,
+            int expected,
+            AgentResult result) {
         record(
                 names,
                 operation.emptyHistory(),
-                history -> write(history, operation, expected, result));
+                history -> write(history, operation, note, expected, result));
     }
 
     /// Writes into the first history with one of the ids, unless several histories have that id. Otherwise,
@@ -78,13 +89,18 @@ final class NodeRecord {
     }
 
     private void write(
-            MutableElement history, RecordedOperation operation, int expected, AgentResult result) {
+            MutableElement history,
+            RecordedOperation operation,
+            Note note,
+            int expected,
+            AgentResult result) {
         long call = 1;
         for (MutableElement entry : history.children()) {
             long known = LenientParser.integer(entry.attribute("call-id").orElse("0")).orElse(0);
             call = Math.max(call, known + 1);
         }
-        var transition = new TransitionKey(call, -1, expected, NO_TRANSITION);
+        long step = note.equals(Note.NONE) ? call : new StepNumber(1, note).written();
+        var transition = new TransitionKey(step, -1, expected, NO_TRANSITION);
         for (Element entry : operation.entries(node, transition, call, result))
             entry.attributes().forEach(history.obtain("lrm_rsc_op", entry.id())::set);
     }

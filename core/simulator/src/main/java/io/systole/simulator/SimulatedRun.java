@@ -2,6 +2,7 @@ package io.systole.simulator;
 
 import io.systole.model.OperationKey;
 import io.systole.model.Policy;
+import io.systole.model.StepNumber.Note;
 import io.systole.model.Task;
 import io.systole.model.TaskName;
 import io.systole.scheduler.observe.Observation;
@@ -145,7 +146,7 @@ final class SimulatedRun {
                                     + " failed with rc="
                                     + forced.exitCode()));
             var failed = new OperationKey(forced.name(), step.operation(), step.intervalMillis());
-            node.countFailure(failed, isFatal(step), now, this::log);
+            if (!step.asksAgain()) node.countFailure(failed, isFatal(step), now, this::log);
         });
         var recorded = RecordedOperation.of(step);
         var check = step.meta("migration_check");
@@ -157,6 +158,7 @@ final class SimulatedRun {
         node.record(
                 List.of(shown, resource.id()),
                 recorded,
+                step.secondOpinion().map(Note.class::cast).orElse(Note.NONE),
                 step.expectedExitCode(),
                 result(step, failure));
         return failure.isEmpty();

@@ -1,6 +1,8 @@
 package io.systole.transition;
 
+import io.systole.model.LenientParser;
 import io.systole.model.ParameterDigest;
+import io.systole.model.StepNumber.Note.SecondOpinion;
 import io.systole.model.Task;
 import io.systole.model.TaskName;
 import java.util.List;
@@ -103,5 +105,15 @@ public record Step(
     /// Whether this is unfencing, which gives a node access to shared resources.
     public boolean isUnfencing() {
         return isFencing() && meta("stonith_action").filter("on"::equals).isPresent();
+    }
+
+    public boolean asksAgain() {
+        return secondOpinion().filter(note -> note.question() > 0).isPresent();
+    }
+
+    /// Present in a monitor that is started because of an alarm.
+    public Optional<SecondOpinion> secondOpinion() {
+        return meta(SecondOpinion.META)
+                .map(code -> SecondOpinion.of(LenientParser.atLeast(code, 1)));
     }
 }

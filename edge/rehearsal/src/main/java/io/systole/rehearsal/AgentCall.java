@@ -14,7 +14,12 @@ import java.util.Optional;
 /// @param level    the check level of a monitor
 /// @param partner  the target of `migrate_to`, the source of `migrate_from`
 public record AgentCall(
-        String resource, TaskName action, int level, Optional<NodeName> partner, Duration timeout) {
+        String resource,
+        TaskName action,
+        boolean recurs,
+        int level,
+        Optional<NodeName> partner,
+        Duration timeout) {
     private static final int DEFAULT_TIMEOUT = 20_000;
 
     static AgentCall of(Step step) {
@@ -23,6 +28,7 @@ public record AgentCall(
         return new AgentCall(
                 step.resource().orElseThrow().id(),
                 step.operation(),
+                step.intervalMillis() > 0,
                 LenientParser.atLeast(step.attributes().getOrDefault("OCF_CHECK_LEVEL", "0"), 0),
                 step.meta(partner).map(NodeName::new),
                 Duration.ofMillis(

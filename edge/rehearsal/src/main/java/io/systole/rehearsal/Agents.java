@@ -6,6 +6,11 @@ import io.systole.model.Role;
 import io.systole.model.Task;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.Predicate;
 
@@ -17,6 +22,12 @@ final class Agents {
     private final RunningResources running;
     private final Predicate<NodeName> isUp;
     private final long seed;
+
+    /// Resources whose monitors fail until they are started anew.
+    private final Set<String> sick = new HashSet<>();
+
+    /// How many of the next monitors hang, by resource.
+    private final Map<String, Integer> hanging = new HashMap<>();
 
     Agents(RunningResources running, Predicate<NodeName> isUp, long seed) {
         this.running = running;
@@ -41,6 +52,22 @@ final class Agents {
                 .nextInt(SHORTEST_MIGRATION, LONGEST_MIGRATION);
     }
 
+    void sicken(String resource) {
+        sick.add(resource);
+    }
+
+    void hangMonitors(String resource, int times) {
+        hanging.put(resource, times);
+    }
+
+    /// Uses up one of the hangs.
+    Optional<Fault> hang(AgentCall call) {
+        int left = hanging.getOrDefault(call.resource(), 0);
+        if (left <= 0 || !call.recurs()) return Optional.empty();
+        hanging.put(call.resource(), left - 1);
+        return Optional.of(new Fault.Hangs());
+    }
+
     void begin(AgentCall call) {
         if (call.is(Task.MIGRATE_TO))
             call.partner()
@@ -53,6 +80,7 @@ final class Agents {
         String resource = call.resource();
         return switch (call.action()) {
             case Task.START -> {
+                sick.remove(resource);
                 running.start(resource, host, now);
                 yield ExitCode.OK;
             }
@@ -95,6 +123,7 @@ final class Agents {
         String resource = call.resource();
         if (!running.isThere(resource, host)) return ExitCode.NOT_RUNNING;
         if (!running.runs(resource, host)) return call.level() > 0 ? ExitCode.ERROR : ExitCode.OK;
+        if (call.recurs() && sick.contains(resource)) return ExitCode.ERROR;
         return running.role(resource, host) == Role.PROMOTED ? ExitCode.PROMOTED : ExitCode.OK;
     }
 

@@ -91,8 +91,20 @@ public final class Host {
 
     // ---- Agents.
 
+    void call(AgentCall call, Duration delay, Consumer<AgentResult> whenEnded) {
+        int boot = boots;
+        int caller = callers;
+        if (delay.isZero()) call(call, whenEnded);
+        else
+            time.after(
+                    delay,
+                    () -> {
+                        if (on && boots == boot && callers == caller) call(call, whenEnded);
+                    });
+    }
+
     /// Calls the agent, after all earlier calls for the resource have ended; kills it at its timeout.
-    void call(AgentCall call, Consumer<AgentResult> whenEnded) {
+    private void call(AgentCall call, Consumer<AgentResult> whenEnded) {
         boolean isBusy =
                 calls.stream().anyMatch(it -> it.call().resource().equals(call.resource()));
         if (isBusy) queue.add(() -> call(call, whenEnded));
@@ -101,7 +113,7 @@ public final class Host {
 
     private void begin(AgentCall call, Consumer<AgentResult> whenEnded) {
         Instant began = time.now();
-        Optional<Fault> fault = faults.of(call, name);
+        Optional<Fault> fault = faults.of(call, name).or(() -> agents.hang(call));
         Duration length = agents.duration(call, name);
         if (fault.orElse(null) instanceof Fault.Slow(var delay)) length = length.plus(delay);
         boolean isKilled =
@@ -185,13 +197,18 @@ public final class Host {
                     monitor.interval(),
                     () -> {
                         if (!monitors.containsValue(monitor)) return;
+                        boolean hangs = agents.hang(monitor.call()).isPresent();
                         int code =
-                                exitCode.orElseGet(
-                                        () -> agents.perform(monitor.call(), name, time.now()));
+                                hangs
+                                        ? ExitCode.ERROR
+                                        : exitCode.orElseGet(() ->
+                                                agents.perform(monitor.call(), name, time.now()));
                         monitor.report()
                                 .accept(
                                         new AgentResult(
-                                                ExecutionStatus.DONE,
+                                                hangs
+                                                        ? ExecutionStatus.TIMED_OUT
+                                                        : ExecutionStatus.DONE,
                                                 code,
                                                 "",
                                                 time.now(),

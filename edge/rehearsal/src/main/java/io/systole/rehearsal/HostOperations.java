@@ -58,15 +58,21 @@ final class HostOperations {
         }
         AgentCall call = AgentCall.of(step);
         write(node, key, step, AgentResult.pending(time.now()));
+        if (step.intervalMillis() > 0)
+            host.cancelMonitor(name(step), Duration.ofMillis(step.intervalMillis()));
+        var delay =
+                Duration.ofMillis(LenientParser.atLeast(step.meta("start_delay").orElse("0"), 0));
         host.call(
                 call,
+                delay,
                 result -> {
-                    record(node, key, step, result, controller);
+                    long number = NodeStates.nextCall(document.now(), node);
                     if (step.intervalMillis() > 0 && result.isAsExpected(key.expectedExitCode()))
                         host.monitor(
                                 call,
                                 Duration.ofMillis(step.intervalMillis()),
-                                later -> recordMonitor(node, key, step, later, controller));
+                                later -> recordMonitor(node, key, step, number, later, controller));
+                    record(node, key, step, result, controller);
                 });
     }
 
@@ -75,15 +81,18 @@ final class HostOperations {
         boolean worked =
                 result.isAsExpected(key.expectedExitCode()) || step.operation().equals(Task.NOTIFY);
         write(node, key, step, result);
-        if (!worked) countFailure(node, step);
-        else {
+        if (worked) {
             setPromotionScore(node, step);
             connect(step);
-        }
+        } else if (!step.meta("on_fail").orElse("").equals("ignore")) countFailure(node, step);
         controller.ended(key, step, worked);
     }
 
     private void write(NodeRef node, TransitionKey key, Step step, AgentResult result) {
+        write(node, key, step, NodeStates.nextCall(document.now(), node), result);
+    }
+
+    private void write(NodeRef node, TransitionKey key, Step step, long call, AgentResult result) {
         var operation = RecordedOperation.of(step);
         var history = operation.emptyHistory();
         var before = document.now();
@@ -93,7 +102,6 @@ final class HostOperations {
                             NodeStates.withoutEntry(before, node, history, cancelled(step));
                     case Task.DELETE -> NodeStates.withoutHistory(before, node, name(step));
                     default -> {
-                        long call = NodeStates.nextCall(before, node);
                         var entries = operation.entries(node.name().value(), key, call, result);
                         yield NodeStates.recorded(before, node, history, entries);
                     }
@@ -110,11 +118,16 @@ final class HostOperations {
         return step.resource().orElseThrow().id();
     }
 
-    /// The result of a recurring monitor has changed.
+    /// The result of a recurring monitor has changed. It keeps the number of its first call.
     private void recordMonitor(
-            NodeRef node, TransitionKey key, Step step, AgentResult result, Controller controller) {
+            NodeRef node,
+            TransitionKey key,
+            Step step,
+            long call,
+            AgentResult result,
+            Controller controller) {
         if (result.isAsExpected(key.expectedExitCode())) return;
-        write(node, key, step, result);
+        write(node, key, step, call, result);
         countFailure(node, step);
         controller.changed();
     }

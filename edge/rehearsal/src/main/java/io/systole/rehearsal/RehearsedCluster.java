@@ -63,6 +63,7 @@ public final class RehearsedCluster implements Cluster {
     private final SequencedMap<NodeName, Host> hosts = new LinkedHashMap<>();
     private final RunningResources running;
     private final ConfiguredResources resources;
+    private final Agents agents;
     private final Controller controller;
 
     /// Booting hosts, with the number of the attempt: a loss of power cancels it.
@@ -84,7 +85,7 @@ public final class RehearsedCluster implements Cluster {
         time = new SimulatedTime(setup.start());
         resources = ConfiguredResources.of(configuration);
         running = new RunningResources(Set.copyOf(resources.single()));
-        var agents = new Agents(running, host -> host(host).isUp(), setup.seed());
+        agents = new Agents(running, host -> host(host).isUp(), setup.seed());
         for (NodeName name : CibDocument.hosts(document.now()).keySet())
             hosts.put(name, new Host(name, time, agents, setup.faults()));
         var operations = new HostOperations(this::host, document, time, resources);
@@ -425,6 +426,24 @@ public final class RehearsedCluster implements Cluster {
     public void misreport(String resource) {
         running.host(resource)
                 .ifPresent(name -> noticeSoon(name, resource, Optional.of(ExitCode.ERROR)));
+    }
+
+    /// Lets the next monitor say "not running" although the resource runs.
+    public void falseAlarm(String resource) {
+        running.host(resource)
+                .ifPresent(name -> noticeSoon(name, resource, Optional.of(ExitCode.NOT_RUNNING)));
+    }
+
+    /// Lets the next monitors time out although the resource runs.
+    public void hangMonitor(String resource, int times) {
+        agents.hangMonitors(resource, times);
+        running.host(resource).ifPresent(name -> noticeSoon(name, resource, Optional.empty()));
+    }
+
+    /// The resource runs, but each monitor fails until it is restarted. A probe sees nothing.
+    public void sicken(String resource) {
+        agents.sicken(resource);
+        running.host(resource).ifPresent(name -> noticeSoon(name, resource, Optional.empty()));
     }
 
     private void noticeSoon(NodeName host, String resource, Optional<Integer> exitCode) {

@@ -39,10 +39,11 @@ final class Tables {
                     """
                     inventory    |
                     migrationhistory | inventory
-                    situation    | inventory migrationhistory
-                    status       | inventory migrationhistory situation
+                    alarm        | inventory migrationhistory
+                    situation    | inventory migrationhistory alarm
+                    status       | inventory migrationhistory alarm situation
                     drift        | inventory migrationhistory situation
-                    observe      | inventory migrationhistory situation drift
+                    observe      | inventory migrationhistory alarm situation drift
                     constraint   | inventory situation
                     check        | inventory migrationhistory situation constraint
                     need         | inventory situation constraint
@@ -56,7 +57,7 @@ final class Tables {
                     planning     | inventory situation constraint drift placement plan
                     probe        | inventory migrationhistory situation placement plan planning
                     migration    | inventory migrationhistory situation drift placement plan
-                    recurring    | inventory situation drift placement plan planning
+                    recurring    | inventory alarm situation drift placement plan planning
                     notification | inventory situation placement plan planning
                     operation    | inventory migrationhistory situation constraint drift placement plan planning migration recurring notification
                     remote       | inventory situation placement plan planning
@@ -65,7 +66,7 @@ final class Tables {
                     graph        | inventory migrationhistory situation placement plan
                     outage       | inventory migrationhistory situation constraint drift placement plan
                     hold         | inventory migrationhistory situation constraint need drift placement plan outage
-                    explain      | inventory migrationhistory situation drift observe constraint placement plan outage
+                    explain      | inventory migrationhistory alarm situation drift observe constraint placement plan outage
                     .            | *
                     """);
 

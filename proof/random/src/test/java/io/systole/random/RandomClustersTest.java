@@ -5,7 +5,6 @@ import org.junit.jupiter.api.Test;
 class RandomClustersTest {
     @Test
     void aRandomClusterGetsASafePlan() {
-        Series.check(
-                "cluster", 600, choices -> new RandomCluster(choices).document());
+        Series.check("cluster", 600, choices -> new RandomCluster(choices).document());
     }
 }

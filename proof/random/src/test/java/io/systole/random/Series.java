@@ -1,10 +1,8 @@
 package io.systole.random;
 
-import java.util.SplittableRandom;
 import io.systole.cib.document.Element;
-import java.util.List;
 import java.util.Optional;
-import java.util.Random;
+import java.util.SplittableRandom;
 import java.util.function.Function;
 
 /// Checks one random document after another, each from its own seed: the first from the seed of the series, the others from the
@@ -14,13 +12,12 @@ import java.util.function.Function;
 /// the series ends after half of that time instead, and begins with a fresh seed unless one is given.
 final class Series {
     private static final int HALVES = 2;
-    
 
     private Series() {}
 
     /// @param kind of the documents, for the name of a saved file
     /// @param mostChoices how many choices make the largest document
-static void check(String kind, int mostChoices, Function<Choices, Element> document) {
+    static void check(String kind, int mostChoices, Function<Choices, Element> document) {
         Optional<Double> minutes = given("minutes").map(Double::parseDouble);
         long first =
                 given("seed")
@@ -31,7 +28,8 @@ static void check(String kind, int mostChoices, Function<Choices, Element> docum
         System.out.printf("%s: random documents from seed %d on%n", kind, first);
         long seed = first;
         while (minutes.isPresent() ? !isOver(started, minutes.get()) : seed - first < most) {
-            var random = new SplittableRandom(seed); var drawn = random.ints(random.nextInt(mostChoices + 1)).boxed().toList();
+            var random = new SplittableRandom(seed);
+            var drawn = random.ints(random.nextInt(mostChoices + 1)).boxed().toList();
             FailingDocuments.check(document.apply(new Choices(drawn)), kind, seed);
             seed++;
         }

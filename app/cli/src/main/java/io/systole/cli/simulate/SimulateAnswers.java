@@ -6,6 +6,7 @@ import io.systole.model.NodeName;
 import io.systole.scheduler.Schedule;
 import io.systole.scheduler.explain.Explanation;
 import io.systole.scheduler.explain.WhyNot;
+import io.systole.scheduler.observe.AlarmState;
 import io.systole.scheduler.outage.ImpactReport;
 import io.systole.simulator.SimulationReport;
 import io.systole.simulator.remedy.Advice;
@@ -14,6 +15,7 @@ import io.systole.simulator.remedy.Advisor;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// Answers what was asked by `--why` and `--why-not`; without a question, what is worth telling all the same.
 final class SimulateAnswers {
@@ -37,8 +39,12 @@ final class SimulateAnswers {
             Advisor.of(schedule).whyNot(resource, node).ifPresent(whyNots::add);
         }
         if (!options.isClassical()) whyNots.addAll(failedMoves(schedule));
+        var suspected =
+                explanation.observation().alarms().stream()
+                        .filter(AlarmState.Open.class::isInstance)
+                        .map(AlarmState::resource);
         var whys =
-                options.why.given().stream()
+                (options.asks() || options.isClassical() ? options.why.given().stream() : suspected)
                         .flatMap(resource -> Advisor.of(schedule).why(resource).stream())
                         .distinct()
                         .toList();
@@ -56,8 +62,11 @@ final class SimulateAnswers {
         boolean told = impact.isPresent() && !isData; // with its reasons, on the first lines
         return new Answers(
                 unasked && !told
-                        ? explanation.interruptions().stream()
-                                .map(Advisor.of(schedule)::advised)
+                        ? Stream.concat(
+                                        whys.stream(),
+                                        explanation.interruptions().stream()
+                                                .map(Advisor.of(schedule)::advised))
+                                .distinct()
                                 .toList()
                         : whys,
                 whyNots,

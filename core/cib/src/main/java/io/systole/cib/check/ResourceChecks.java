@@ -54,6 +54,7 @@ final class ResourceChecks {
                     "on-drain",
                     "on-move",
                     "on-change",
+                    "monitor-retries",
                     "migration-attempts",
                     "migration-backoff",
                     "migration-backoff-max",
@@ -315,6 +316,15 @@ final class ResourceChecks {
                             ON_CHANGE,
                             IGNORED);
             case "clone-max" -> copies(pair, subject, name, value, CloneDefinition.MOST_COPIES);
+            case "monitor-retries" -> {
+                if (!value.strip().matches("[0-9]"))
+                    problems.warning(
+                            pair,
+                            "%s: %s is not a number from 0 to 9: '%s'"
+                                    .formatted(subject, name, value),
+                            "The nearest such number is used, or else the default.",
+                            "It says how often the host is asked after a failed monitor.");
+            }
             case "failure-timeout" -> {
                 if (Interval.parse(value).isEmpty()) {
                     problems.warning(

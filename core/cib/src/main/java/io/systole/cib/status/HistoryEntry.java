@@ -4,6 +4,7 @@ import io.systole.cib.document.Attributed;
 import io.systole.model.Interval;
 import io.systole.model.LenientParser;
 import io.systole.model.OperationKey;
+import io.systole.model.StepNumber;
 import io.systole.model.Task;
 import io.systole.model.TaskName;
 import java.util.Map;
@@ -105,6 +106,14 @@ public final class HistoryEntry implements Attributed {
 
     public Optional<String> node() {
         return attribute("on_node");
+    }
+
+    /// What the plan that ordered the operation has noted for later ones.
+    public StepNumber.Note note() {
+        long number = transitionKey.isPresent() ? transitionKey.get().action() : 0;
+        return interval.isRecurring()
+                ? StepNumber.noteInRecurring(number)
+                : StepNumber.noteIn(number);
     }
 
     public Optional<TransitionKey> transitionKey() {

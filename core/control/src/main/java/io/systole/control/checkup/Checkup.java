@@ -20,6 +20,7 @@ public final class Checkup {
                     OptionCheck::examine,
                     MaintenanceCheck::examine,
                     MachineCheck::examine,
+                    AlarmCheck::examine,
                     DomainCheck::examine,
                     RoomCheck::examine,
                     InstallationCheck::examine,

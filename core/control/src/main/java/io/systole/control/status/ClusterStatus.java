@@ -54,7 +54,7 @@ public record ClusterStatus(
                         .collect(Collectors.toSet());
         Observation observed = snapshot.observe();
         List<PlacedResource> resources =
-                new PlacedResources(view, observed.primitives(), lost, migrations).all();
+                new PlacedResources(view, observed, lost, migrations).all();
         return new ClusterStatus(
                 Version.of(document).toString(),
                 snapshot.now(),

@@ -21,6 +21,8 @@ import io.systole.control.text.HostStateText;
 import io.systole.model.NaturalOrder;
 import io.systole.model.NodeName;
 import io.systole.model.Task;
+import io.systole.scheduler.observe.AlarmState;
+import io.systole.scheduler.observe.Observation;
 import io.systole.scheduler.observe.PrimitiveState;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -41,6 +43,7 @@ final class PlacedResources {
     private final Set<String> machines;
     private final Configuration configuration;
     private final Map<String, List<PrimitiveState>> observed = new HashMap<>();
+    private final Map<String, AlarmState.Open> alarms = new HashMap<>();
     private final ClusterView view;
     private final Map<String, NodeName> homes = new HashMap<>();
     private final PastOperations past;
@@ -49,7 +52,7 @@ final class PlacedResources {
     /// @param lost hosts of which nothing is known
     PlacedResources(
             ClusterView view,
-            List<PrimitiveState> primitives,
+            Observation observation,
             Set<NodeName> lost,
             Map<String, MigrationProgress> progress) {
         Snapshot snapshot = view.snapshot();
@@ -62,7 +65,9 @@ final class PlacedResources {
         this.machines = new HashSet<>(ConfiguredResources.of(document).machines());
         this.configuration = cib.configuration();
         this.past = PastOperations.of(document);
-        for (PrimitiveState state : primitives)
+        for (AlarmState alarm : observation.alarms())
+            if (alarm instanceof AlarmState.Open open) alarms.put(open.resource(), open);
+        for (PrimitiveState state : observation.primitives())
             observed.computeIfAbsent(state.id(), _ -> new ArrayList<>()).add(state);
         for (NodeName host : snapshot.hosts())
             Drain.ran(document, host).forEach(resource -> homes.put(resource, host));
@@ -156,6 +161,7 @@ final class PlacedResources {
                     status.nodes().isEmpty() ? "the hosts are being asked" : "its host is lost");
         if (status.uncertain() && status.pending().isEmpty())
             return Optional.of("the hosts are being asked where it runs");
+        if (alarms.containsKey(status.id())) return Optional.of(alarms.get(status.id()).tell());
         if (!status.managed()) return Optional.of("the cluster may not act on it");
         boolean shallLeave = status.nodes().stream().anyMatch(host -> Drain.isOn(document, host));
         var failures = status.failedMigrations();
@@ -201,6 +207,7 @@ final class PlacedResources {
                         Optional.of(clone),
                         Optional.empty(),
                         Wish.of(document, clone, now),
-                        Optional.empty()));
+                        Optional.ofNullable(alarms.get(primitive.id()))
+                                .map(AlarmState.Open::tell)));
     }
 }

@@ -2,9 +2,11 @@ package io.systole.scheduler.explain;
 
 import io.systole.model.NaturalOrder;
 import io.systole.model.NodeName;
+import io.systole.scheduler.alarm.Alarm;
 import io.systole.scheduler.drift.Drift;
 import io.systole.scheduler.drift.Drift.SecretChange;
 import io.systole.scheduler.inventory.Primitive;
+import io.systole.scheduler.observe.AlarmState;
 import io.systole.scheduler.observe.Observation;
 import io.systole.scheduler.outage.ImpactAnalysis;
 import io.systole.scheduler.outage.ImpactReport;
@@ -146,6 +148,11 @@ public final class Explanation {
         var search = new CauseSearch(decided());
         var causes = new ArrayList<>(search.of(primitive));
         causes.addAll(search.delays(primitive));
+        for (Alarm alarm : situation.alarms())
+            if (alarm.resource() == primitive
+                    && AlarmState.of(alarm) instanceof AlarmState.Open open)
+                causes.addFirst(
+                        new Reason.AskedAgain(open.resource(), open.node(), open.words()).end());
         if (Cause.reasons(causes).stream().noneMatch(Reason.Requested.class::isInstance))
             primitive
                     .meta(LocationOrigins.NOTE)

@@ -107,6 +107,9 @@ public sealed interface Reason {
 
     record InDoubt(String resource) implements Reason {}
 
+    /// @param detail the agent's words
+    record AskedAgain(String resource, NodeName node, String detail) implements Reason {}
+
     record ActiveTwice(String resource, List<NodeName> nodes) implements Reason {}
 
     record DefinitionChanged(String resource) implements Reason {}

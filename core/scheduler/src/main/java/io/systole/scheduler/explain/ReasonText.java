@@ -4,6 +4,7 @@ import static java.util.stream.Collectors.joining;
 
 import io.systole.model.NodeName;
 import io.systole.model.Score;
+import io.systole.scheduler.observe.AlarmState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -78,6 +79,8 @@ final class ReasonText {
             case Reason.Blocked(var name) ->
                     name
                             + " is blocked: it may still be active, so nothing is done to it until it is cleaned up";
+            case Reason.AskedAgain(var name, var node, var detail) ->
+                    new AlarmState.Open(name, node, detail).tell();
             case Reason.InDoubt(var name) ->
                     "a migration of %s has failed, and where it runs is still being found out"
                             .formatted(name);

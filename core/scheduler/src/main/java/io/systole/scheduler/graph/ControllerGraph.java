@@ -99,6 +99,7 @@ public final class ControllerGraph {
                         .<Note>map(Note.MigrationFailures::new)
                         .or(() -> number(step, MigrationMeta.CHECK).map(Note.ArrivalCheck::new))
                         .or(() -> number(step, ChangeCheck.NAME).map(Note.ChangeCheck::new))
+                        .or(step::secondOpinion)
                         .orElse(Note.NONE);
         var number = new StepNumber(step.id(), note);
         return (number(step, ChangeCheck.KEPT).isPresent() ? number.kept() : number).written();

@@ -63,10 +63,7 @@ public record ArrivalCheck(int level, Answer answer) {
     }
 
     public static boolean isResult(HistoryEntry entry) {
-        return entry.attribute(NAME).isPresent()
-                || entry.transitionKey()
-                        .filter(key -> StepNumber.noteIn(key.action()) instanceof Note.ArrivalCheck)
-                        .isPresent();
+        return entry.attribute(NAME).isPresent() || entry.note() instanceof Note.ArrivalCheck;
     }
 
     /// The entries without results of such checks.

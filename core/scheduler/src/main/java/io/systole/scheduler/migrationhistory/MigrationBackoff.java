@@ -77,10 +77,7 @@ public final class MigrationBackoff {
     }
 
     private static int notedFailures(HistoryEntry entry) {
-        return entry.transitionKey()
-                .map(key -> StepNumber.noteIn(key.action()))
-                .map(note -> note instanceof Note.MigrationFailures(int inARow) ? inARow : 0)
-                .orElse(0);
+        return entry.note() instanceof Note.MigrationFailures(int inARow) ? inARow : 0;
     }
 
     private long lastFailure(String name, Node target, List<MigrationAttempt> attempts) {

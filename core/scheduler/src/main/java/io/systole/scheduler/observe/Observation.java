@@ -121,6 +121,10 @@ public final class Observation {
         return states;
     }
 
+    public List<AlarmState> alarms() {
+        return situation.alarms().stream().map(AlarmState::of).toList();
+    }
+
     /// Attributes of the nodes that are online.
     public List<NodeAttributes> attributes() {
         return new AttributeObserver(situation).look();

@@ -111,6 +111,17 @@ public final class PlanDraft {
             Interval interval,
             @Nullable Node node,
             Necessity need) {
+        Action action = unlisted(resource, task, interval, node, need);
+        actionIndex(resource).add(action);
+        return action;
+    }
+
+    private Action unlisted(
+            Resource resource,
+            TaskName task,
+            Interval interval,
+            @Nullable Node node,
+            Necessity need) {
         String key = resource.id() + "_" + task + "_" + interval.millis();
         var action =
                 new Action(
@@ -120,7 +131,15 @@ public final class PlanDraft {
         if (need == Necessity.REQUIRED) action.require();
         if (task.equals(Task.FORGET_HISTORY)) action.allowOnCoordinator();
         register(action);
-        actionIndex(resource).add(action);
+
+        return action;
+    }
+
+    /// A required operation beside any that has the same key. It can't be looked up, so no order by task applies to it.
+    public Action another(Resource resource, TaskName task, Interval interval, Node node) {
+        Action action = unlisted(resource, task, interval, node, Necessity.REQUIRED);
+        action.setOwnParameters(details.parametersOf(action, node));
+        updateRunnable(action);
         return action;
     }
 

@@ -2,6 +2,7 @@ package io.systole.scheduler.situation;
 
 import io.systole.cib.rule.RuleContext.Changes;
 import io.systole.cib.status.TicketState;
+import io.systole.scheduler.alarm.Alarm;
 import io.systole.scheduler.inventory.Inventory;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
@@ -56,6 +57,9 @@ public interface Situation {
     boolean canFence(Node node);
 
     List<RecoveryNeed> findings();
+
+    /// Failed monitors of running resources that don't count as failures, or not yet.
+    List<Alarm> alarms();
 
     List<ScoreChange> scoreChanges();
 

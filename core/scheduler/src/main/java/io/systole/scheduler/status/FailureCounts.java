@@ -5,6 +5,7 @@ import io.systole.cib.status.HistoryEntry;
 import io.systole.model.Interval;
 import io.systole.model.LenientParser;
 import io.systole.model.Score;
+import io.systole.scheduler.alarm.Alarm;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.migrationhistory.StatusIndex;
@@ -40,6 +41,15 @@ final class FailureCounts {
     FailureCounts(SituationBuilder builder, StatusIndex status) {
         this.builder = builder;
         this.status = status;
+    }
+
+    /// Leaves the alarm out of the counts.
+    void discount(Alarm alarm) {
+        alarm.realFailCounts()
+                .forEach((name, count) ->
+                        on(alarm.node())
+                                .counts
+                                .replace(name.substring(COUNT.length()), count.toString()));
     }
 
     boolean existOn(Node node) {

@@ -7,5 +7,6 @@ record HistoryContext(
         SituationBuilder builder,
         StatusIndex status,
         RecoveryRequests requests,
+        FailureCounts counts,
         FailureExpiry expiry,
         MigrationPolicy migrationPolicy) {}

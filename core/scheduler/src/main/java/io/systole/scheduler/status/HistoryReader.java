@@ -5,6 +5,9 @@ import io.systole.cib.status.ResourceHistory;
 import io.systole.model.ExecutionStatus;
 import io.systole.model.LenientParser;
 import io.systole.model.Role;
+import io.systole.model.Task;
+import io.systole.scheduler.alarm.Alarm;
+import io.systole.scheduler.alarm.AlarmReader;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.migrationhistory.ArrivalCheck;
@@ -13,7 +16,9 @@ import io.systole.scheduler.migrationhistory.HistoryOrder;
 import io.systole.scheduler.situation.Activity.Lock;
 import io.systole.scheduler.situation.OperationHistory;
 import io.systole.scheduler.situation.RecoveryNeed;
+import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
@@ -52,9 +57,20 @@ final class HistoryReader {
         Role before = activity.role;
         activity.role = Role.UNKNOWN;
         var entries = HistoryOrder.sorted(context.migrationPolicy().relevant(history.entries()));
+        Optional<Alarm> alarm =
+                node.online && !node.maintenance && activity.managed
+                        ? AlarmReader.read(
+                                builder.inventoryBuilder,
+                                resource,
+                                node.node,
+                                history.id(),
+                                entries)
+                        : Optional.empty();
+        if (alarm.isPresent()) entries = setAside(alarm.get(), node, entries);
         Set<HistoryEntry> rescheduled = new HashSet<>();
         var replay = new HistoryReplay(context, resource, node, rescheduled);
         for (HistoryEntry entry : entries) replay.read(entry);
+        if (alarm.isPresent()) replay.raiseToActive();
 
         if (ArrivalCheck.isDue(entries)) activity.uncheckedOn = Optional.of(node.node);
         entries = ArrivalCheck.withoutResults(entries);
@@ -75,6 +91,26 @@ final class HistoryReader {
         activity.limitNextRole();
         if (before.above(activity.role)) activity.role = before;
         return leftBehind;
+    }
+
+    /// @return the entries without the alarm, and without the questions that it has left pending
+    private List<HistoryEntry> setAside(
+            Alarm alarm, NodeConditionBuilder node, List<HistoryEntry> entries) {
+        builder.alarms.add(alarm);
+        context.counts().discount(alarm);
+        if (alarm.isOpen()) builder.list(alarm.resource(), node, alarm.failures().getLast(), false);
+        var counted = new ArrayList<>(entries);
+        counted.removeAll(alarm.failures());
+        if (!alarm.needsSteps()) return counted;
+        for (Alarm.Monitor monitor : alarm.monitors()) {
+            counted.removeIf(it ->
+                    it.interval().equals(monitor.interval())
+                            && it.status() == ExecutionStatus.PENDING.code());
+            builder.findings.add(
+                    new RecoveryNeed.RecurringActive(
+                            alarm.resource(), node.node, Task.MONITOR, monitor.interval()));
+        }
+        return counted;
     }
 
     private void readLock(

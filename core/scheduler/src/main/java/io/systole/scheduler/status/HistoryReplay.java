@@ -335,7 +335,7 @@ final class HistoryReplay {
         return new MigrationReader(builder, status, resource, node);
     }
 
-    private void raiseToActive() {
+    void raiseToActive() {
         if (activity.role.below(Role.STARTED)) activity.role = activity.activeRole();
     }
 

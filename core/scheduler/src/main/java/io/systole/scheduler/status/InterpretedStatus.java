@@ -2,6 +2,7 @@ package io.systole.scheduler.status;
 
 import io.systole.cib.rule.RuleContext.Changes;
 import io.systole.cib.status.TicketState;
+import io.systole.scheduler.alarm.Alarm;
 import io.systole.scheduler.inventory.Inventory;
 import io.systole.scheduler.inventory.InventoryBuilder;
 import io.systole.scheduler.inventory.Node;
@@ -151,6 +152,15 @@ public final class InterpretedStatus implements Situation {
     @Override
     public boolean canFence(Node node) {
         return new FencingDemands(builder).isPossible(node);
+    }
+
+    @Override
+    public List<Alarm> alarms() {
+        return builder.alarms.stream()
+                .filter(it ->
+                        !of(it.resource()).failed()
+                                && of(it.resource()).active().contains(it.node()))
+                .toList();
     }
 
     @Override

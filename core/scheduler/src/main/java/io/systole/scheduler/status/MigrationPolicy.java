@@ -145,7 +145,7 @@ sealed interface MigrationPolicy {
                     .orElseGet(() -> MigratedResource.instanceOn(host, name));
         }
 
-        /// Explicit `on-fail` settings for migrations take precedence, and nothing is probed for unmanaged resources.
+        /// Explicit `on-fail` settings for migrations take precedence.
         /// (RESET_REMOTE is only the default for connections.)
         private boolean appliesTo(Primitive resource) {
             return applies.computeIfAbsent(resource, this::isLeftToPolicy);
@@ -153,7 +153,6 @@ sealed interface MigrationPolicy {
 
         private boolean isLeftToPolicy(Primitive resource) {
             return !resource.isFenceDevice()
-                    && !resource.options().unmanaged()
                     && isLeftToPolicy(resource, Task.MIGRATE_TO)
                     && isLeftToPolicy(resource, Task.MIGRATE_FROM);
         }
@@ -296,6 +295,7 @@ sealed interface MigrationPolicy {
                         .ifPresent(node -> assumeActive(resource, node));
             if (resource.isMigratable() && !activity.active.isEmpty())
                 activity.failedTargets = backoff.of(resource, activity.name());
+            if (resource.options().unmanaged()) probeOnly(activity, outcome);
             if (!activity.managed || activity.active.isEmpty()) return;
             if (activity.requestedRole == Role.STOPPED || resource.isRemoved()) {
                 outcome.ifPresent(it -> stopWherever(activity, it));
@@ -312,6 +312,14 @@ sealed interface MigrationPolicy {
             } else if (!activity.failed) {
                 activity.requiredNode = unfinished(resource, activity);
             }
+        }
+
+        /// Nothing will finish the migration of an unmanaged resource. Probes tell how far it has come.
+        private static void probeOnly(
+                ActivityBuilder activity, Optional<MigrationConclusion> outcome) {
+            outcome.ifPresent(it -> it.nodesToProbe().forEach(activity.knownOn::remove));
+            activity.partialMigration.ifPresent(
+                    it -> List.of(it.source(), it.target()).forEach(activity.knownOn::remove));
         }
 
         /// For a resource that may run only once, any node will do.

@@ -3,6 +3,7 @@ package io.systole.scheduler.status;
 import io.systole.cib.status.HistoryEntry;
 import io.systole.model.Policy;
 import io.systole.model.Score;
+import io.systole.scheduler.alarm.Alarm;
 import io.systole.scheduler.inventory.InventoryBuilder;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
@@ -25,6 +26,7 @@ import org.jspecify.annotations.Nullable;
 final class SituationBuilder {
     final InventoryBuilder inventoryBuilder;
     final List<RecoveryNeed> findings = new ArrayList<>();
+    final List<Alarm> alarms = new ArrayList<>();
     final List<ScoreChange> scoreChanges = new ArrayList<>();
     final List<FailedOperation> failedOperations = new ArrayList<>();
     final List<DeferredFailureCheck> deferredChecks = new ArrayList<>();

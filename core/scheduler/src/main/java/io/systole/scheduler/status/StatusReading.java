@@ -49,7 +49,8 @@ final class StatusReading {
                 new FailureHandling(builder, requests, identity, guests, containersToStop);
         this.histories =
                 new HistoryReader(
-                        new HistoryContext(builder, status, requests, expiry, migrationPolicy),
+                        new HistoryContext(
+                                builder, status, requests, counts, expiry, migrationPolicy),
                         identity,
                         failureHandling);
     }

@@ -174,6 +174,7 @@ final class RemedyFinder {
                     Reason.Unmanaged _,
                     Reason.Blocked _,
                     Reason.InDoubt _,
+                    Reason.AskedAgain _,
                     Reason.ActiveTwice _,
                     Reason.DefinitionChanged _,
                     Reason.Kept _,

@@ -3,9 +3,11 @@ package io.systole.random.continuity;
 import io.systole.cib.Cib;
 import io.systole.cib.status.HistoryEntry;
 import io.systole.cib.status.NodeState;
+import io.systole.model.ExitCode;
 import io.systole.model.LenientParser;
 import io.systole.model.Policy;
 import io.systole.model.Role;
+import io.systole.model.StepNumber.Note;
 import io.systole.model.Task;
 import io.systole.model.TaskName;
 import io.systole.scheduler.constraint.Constraints;
@@ -17,10 +19,12 @@ import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.inventory.Resource;
 import io.systole.scheduler.situation.Activity;
 import io.systole.scheduler.situation.FailedOperation;
+import io.systole.scheduler.situation.OperationHistory;
 import io.systole.scheduler.situation.Situation;
 import io.systole.scheduler.status.InterpretedStatus;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -29,6 +33,8 @@ import java.util.stream.LongStream;
 
 /// What the document says before anything is decided: what runs where, and in which condition.
 final class DocumentFacts {
+    private static final int SECONDS_TO_SHUT_DOWN = 600;
+
     private final Situation situation;
     private final Constraints constraints;
     private final Set<Primitive> changed = new HashSet<>();
@@ -113,6 +119,25 @@ final class DocumentFacts {
                                 && entry.attribute("transition-key")
                                         .filter(key -> key.startsWith("-1:-1:"))
                                         .isPresent());
+    }
+
+    /// A shutdown waits for three failed migrations, or for one until its time runs out.
+    boolean hasUsedUpItsMigrations(Primitive resource, Node home) {
+        var failedTo = new HashMap<String, Integer>();
+        for (OperationHistory history : situation.histories()) {
+            if (history.resource() != resource) continue;
+            for (HistoryEntry entry : history.record().entries()) {
+                boolean tellsOfFailure = entry.isProbe() || entry.exitCode() != ExitCode.OK;
+                if (tellsOfFailure && entry.note() instanceof Note.MigrationFailures(int inARow))
+                    failedTo.merge(
+                            entry.attribute("migrate_target", history.node().name().value()),
+                            inARow,
+                            Math::max);
+            }
+        }
+        long since = LenientParser.integer(home.attribute("shutdown").orElse("")).orElse(0);
+        boolean isLate = situation.now().getEpochSecond() - since >= SECONDS_TO_SHUT_DOWN;
+        return failedTo.values().stream().mapToInt(it -> it).sum() >= (isLate ? 1 : 3);
     }
 
     boolean isChanged(Primitive resource) {

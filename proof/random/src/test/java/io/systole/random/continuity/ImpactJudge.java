@@ -90,7 +90,10 @@ final class ImpactJudge {
         if (isInside(home)) return Optional.of(Necessity.HOST_RESTARTS);
         if (resource.isBundled() && bundleIsInterrupted(resource))
             return Optional.of(Necessity.HOST_RESTARTS);
-        boolean hasToStop = !mayMigrate(resource) || possibleNodes.of(resource).isEmpty();
+        boolean hasToStop =
+                !mayMigrate(resource)
+                        || facts.hasUsedUpItsMigrations(resource, home)
+                        || possibleNodes.of(resource).isEmpty();
         if (facts.situation().of(home).shuttingDown() && hasToStop)
             return Optional.of(Necessity.NODE_LEAVES);
         if (allowsInterruption(resource)) return Optional.of(Necessity.ALLOWED);

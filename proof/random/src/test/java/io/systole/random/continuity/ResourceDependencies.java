@@ -129,8 +129,13 @@ final class ResourceDependencies {
                             && members.stream().allMatch(member -> isOn(member, home.get()));
             if (beside) return members.stream().map(it -> new Need(id, List.of(it), 1)).toList();
         }
+        // An instance of a group serves only if its last member runs.
         var all = new ArrayList<Primitive>();
-        clone.forEachPrimitive(all::add);
+        for (Resource instance : clone.children()) {
+            var members = new ArrayList<Primitive>();
+            instance.forEachPrimitive(members::add);
+            if (!members.isEmpty()) all.add(members.getLast());
+        }
         var running = running(all);
         if (all.isEmpty()) return List.of();
         return List.of(new Need(id, running.isEmpty() ? all : running, 1));

@@ -1,0 +1,41 @@
+package io.systole.control.checkup;
+
+import io.systole.model.StepNumber.Note.SecondOpinion;
+import io.systole.scheduler.observe.AlarmState;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.function.Consumer;
+
+/// Monitors that have lately raised a false alarm.
+final class AlarmCheck {
+
+    private static final Duration LATELY = Duration.ofDays(7);
+
+    private AlarmCheck() {}
+
+    static void examine(Examined cluster, Consumer<Finding> found) {
+        Instant oldest = cluster.snapshot().now().minus(LATELY);
+        for (AlarmState alarm : cluster.snapshot().observe().alarms())
+            if (alarm instanceof AlarmState.Refuted refuted && refuted.before().isAfter(oldest))
+                found.accept(finding(refuted));
+    }
+
+    private static Finding finding(AlarmState.Refuted alarm) {
+        boolean isFrequent = alarm.inARow() > 1;
+        String what =
+                "The monitor of %s has raised %s on %s. Asked again, the host found it running."
+                        .formatted(
+                                alarm.resource(),
+                                isFrequent
+                                        ? alarm.inARow() + " false alarms in a row"
+                                        : "a false alarm",
+                                alarm.node());
+        String why =
+                "After %d within minutes of each other, the next one restarts it. Look for the cause, such as a timeout that is too short for a busy host."
+                        .formatted(SecondOpinion.MOST_ALARMS);
+        String command = "systole history " + alarm.resource();
+        return isFrequent
+                ? Finding.warning(what, why, command)
+                : Finding.advice(what, why, command);
+    }
+}

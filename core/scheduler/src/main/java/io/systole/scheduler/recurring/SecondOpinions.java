@@ -1,0 +1,71 @@
+package io.systole.scheduler.recurring;
+
+import io.systole.model.StepNumber.Note.SecondOpinion;
+import io.systole.model.Task;
+import io.systole.scheduler.alarm.Alarm;
+import io.systole.scheduler.plan.Action;
+import io.systole.scheduler.plan.Necessity;
+import io.systole.scheduler.plan.OrderFlag;
+import io.systole.scheduler.plan.PlanDraft;
+import io.systole.scheduler.planning.Planning;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/// Plans the monitors by which a host is asked again after an [Alarm], and the clearing of a false one.
+///
+/// They are added to the settled plan and wait for nothing else in it, so no other resource can keep a failure from being
+/// confirmed. All else that happens to the resource on that host comes after them.
+public final class SecondOpinions {
+
+    /// Time for a guest to come back from a reboot, or for its hypervisor's daemon from a restart.
+    private static final Duration PAUSE = Duration.ofSeconds(2);
+
+    private SecondOpinions() {}
+
+    public static void plan(Planning planning) {
+        for (Alarm alarm : planning.situation().alarms())
+            if (alarm.needsSteps() && !planning.assignment().of(alarm.node()).needsReset())
+                plan(planning, alarm);
+    }
+
+    private static void plan(Planning planning, Alarm alarm) {
+        PlanDraft draft = planning.draft();
+        List<Action> later =
+                draft.actionsOf(alarm.resource()).stream()
+                        .filter(it ->
+                                it.node().equals(Optional.of(alarm.node()))
+                                        && !it.isPseudo()
+                                        && !it.is(Task.CLEAR_FAILCOUNT))
+                        .toList();
+        Optional<Action> clearing = clearing(planning, alarm);
+        for (Alarm.Monitor wanted : alarm.monitors()) {
+            Action monitor =
+                    draft.another(alarm.resource(), Task.MONITOR, wanted.interval(), alarm.node());
+            monitor.setMeta(SecondOpinion.META, Integer.toString(wanted.note().code()));
+            monitor.setMeta("op_target_rc", Integer.toString(wanted.expectedExitCode()));
+            monitor.setMeta("start-delay", Long.toString(alarm.isOpen() ? PAUSE.toMillis() : 0));
+            // Only so that the controller doesn't count the same failure again.
+            if (alarm.isOpen()) monitor.setMeta("on-fail", "ignore");
+            // A new failure that is cleared by accident shows again.
+            clearing.ifPresent(it -> draft.relate(it, monitor, OrderFlag.PLAIN));
+            for (Action action : later) draft.relate(monitor, action, OrderFlag.PLAIN);
+        }
+    }
+
+    /// The controller can only clear all failures. Beside real ones, the daemon corrects the count.
+    private static Optional<Action> clearing(Planning planning, Alarm alarm) {
+        if (alarm.stage() != Alarm.Stage.REFUTED
+                || planning.situation().ownFailCount(alarm.resource(), alarm.node()) > 0)
+            return Optional.empty();
+        Action clear =
+                planning.draft()
+                        .obtain(
+                                alarm.resource(),
+                                Task.CLEAR_FAILCOUNT,
+                                alarm.node(),
+                                Necessity.REQUIRED);
+        clear.setMeta("op_no_wait", "true");
+        return Optional.of(clear);
+    }
+}

@@ -1,0 +1,216 @@
+package io.systole.rehearsal;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.systole.cib.xml.CibReader;
+import io.systole.cib.xml.ReadResult;
+import io.systole.control.Drain;
+import io.systole.model.NodeName;
+import io.systole.model.Policy;
+import io.systole.model.Task;
+import io.systole.scheduler.Scheduler;
+import io.systole.scheduler.observe.AlarmState;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/// `db` runs on n2, and `web`, which depends on it, on n3. The DC is n1.
+class SecondOpinionTest {
+
+    private static final NodeName HOME = new NodeName("n2");
+    private static final String MONITOR =
+            "<op id='m' name='monitor' interval='10s' timeout='30s'/>";
+
+    private final List<AgentCall> calls = new ArrayList<>();
+
+    private RehearsedCluster cluster(String meta, String value) {
+        return cluster("VirtualDomain", MONITOR, meta, value);
+    }
+
+    private RehearsedCluster cluster(String agent, String operations, String meta, String value) {
+        String xml =
+                """
+                <cib validate-with='pacemaker-3.9' crm_feature_set='3.19.0'><configuration><crm_config/>
+                  <nodes><node id='1' uname='n1'/><node id='2' uname='n2'/><node id='3' uname='n3'/></nodes>
+                  <resources>
+                    <primitive id='fence' class='stonith' type='fence_xvm'/>
+                    <primitive id='db' class='ocf' provider='heartbeat' type='%s'><operations>%s</operations>
+                      <meta_attributes id='meta'><nvpair id='pair' name='%s' value='%s'/></meta_attributes></primitive>
+                    <primitive id='web' class='ocf' provider='heartbeat' type='VirtualDomain'/>
+                  </resources>
+                  <constraints><rsc_order id='order' first='db' then='web'/>
+                    <rsc_location id='db-home' rsc='db' node='n2' score='9'/><rsc_location id='web-home' rsc='web' node='n3' score='9'/></constraints>
+                  <rsc_defaults><meta_attributes id='all'><nvpair id='live' name='allow-migrate' value='true'/></meta_attributes></rsc_defaults>
+                </configuration><status/></cib>\
+                """
+                        .formatted(agent, operations, meta, value);
+        var cluster =
+                new RehearsedCluster(
+                        ((ReadResult.Read) CibReader.read(xml, "cib.xml")).cib().root(),
+                        RehearsedCluster.Setup.usual(1)
+                                .with((call, _) -> {
+                                    calls.add(call);
+                                    return Optional.empty();
+                                }));
+        cluster.powerOn();
+        pass(cluster, 60);
+        calls.clear();
+        return cluster;
+    }
+
+    private static void pass(RehearsedCluster cluster, int seconds) {
+        cluster.runTo(cluster.now().plusSeconds(seconds));
+    }
+
+    private List<String> started() {
+        return calls.stream()
+                .filter(it -> it.is(Task.START) && !it.resource().equals("fence"))
+                .map(AgentCall::resource)
+                .toList();
+    }
+
+    private static void falseAlarms(RehearsedCluster cluster, int count, int secondsApart) {
+        for (int i = 0; i < count; i++) {
+            cluster.falseAlarm("db");
+            pass(cluster, secondsApart);
+        }
+    }
+
+    @Test
+    void aFalseAlarmLeavesNothingForEitherPolicyToDo() {
+        var cluster = cluster("migration-threshold", "1");
+        falseAlarms(cluster, 1, 60);
+        assertTrue(!calls.isEmpty() && calls.stream().allMatch(AgentCall::recurs), calls::toString);
+        for (Policy policy : Policy.values())
+            assertFalse(
+                    Scheduler.schedule(
+                                    CibReader.understand(cluster.document()), cluster.now(), policy)
+                            .graph()
+                            .hasWork());
+    }
+
+    @Test
+    void aDeadVmIsRecoveredSecondsLaterAndCountsOnceAlsoAfterAFalseAlarm() {
+        var cluster = cluster("migration-threshold", "2");
+        falseAlarms(cluster, 1, 60);
+        cluster.crash("db");
+        pass(cluster, 19);
+        assertEquals(List.of(HOME), cluster.running().hosts("db"));
+    }
+
+    @Test
+    void aFalseAlarmNeitherAddsToRealFailuresNorErasesThem() {
+        var cluster = cluster("migration-threshold", "2");
+        cluster.crash("db");
+        pass(cluster, 60);
+        falseAlarms(cluster, 2, 100);
+        assertEquals(List.of(HOME), cluster.running().hosts("db"));
+        var alarms =
+                Scheduler.observe(
+                                CibReader.understand(cluster.document()),
+                                cluster.now(),
+                                Policy.CONTINUITY)
+                        .alarms();
+        assertEquals(
+                Map.of("fail-count-db#monitor_10000", 1),
+                ((AlarmState.Refuted) alarms.getFirst()).failCounts());
+        cluster.crash("db");
+        pass(cluster, 60);
+        assertNotEquals(HOME, cluster.running().host("db").orElseThrow());
+    }
+
+    @Test
+    void theThirdQuestionMayStillSaveTheVm() {
+        var cluster = cluster("priority", "0");
+        cluster.hangMonitor("db", 3);
+        pass(cluster, 300);
+        assertEquals(List.of(), started());
+    }
+
+    @Test
+    void threeUnansweredQuestionsAreAFailureWhoeverIsTheDc() {
+        var cluster = cluster("priority", "0");
+        cluster.hangMonitor("db", 99);
+        pass(cluster, 72);
+        cluster.killController(new NodeName("n1"));
+        while (calls.stream().noneMatch(it -> it.is(Task.STOP)) && calls.size() < 99)
+            cluster.step();
+        assertEquals(3, calls.stream().filter(AgentCall::recurs).count());
+    }
+
+    @Test
+    void theFourthAlarmInARowIsAFailure() {
+        var cluster = cluster("priority", "0");
+        falseAlarms(cluster, 3, 120);
+        assertEquals(List.of(), started());
+        falseAlarms(cluster, 1, 120);
+        assertEquals(List.of("db", "web"), started());
+    }
+
+    @Test
+    void rareAlarmsNeverAddUp() {
+        falseAlarms(cluster("priority", "0"), 9, 700);
+        assertEquals(List.of(), started());
+    }
+
+    @Test
+    void eachMonitorIsAskedAtItsOwnDepth() {
+        String deep =
+                "<op id='d' name='monitor' interval='60s'><instance_attributes id='i'><nvpair id='l' name='OCF_CHECK_LEVEL' value='10'/></instance_attributes></op>";
+        var cluster = cluster("VirtualDomain", MONITOR + deep, "priority", "0");
+        cluster.sicken("db");
+        pass(cluster, 100);
+        assertEquals(
+                List.of(0, 10),
+                calls.stream()
+                        .takeWhile(AgentCall::recurs)
+                        .map(AgentCall::level)
+                        .sorted()
+                        .toList());
+        assertEquals(List.of("db", "web"), started());
+    }
+
+    @Test
+    void withoutRetriesTheFirstFailureCounts() {
+        falseAlarms(cluster("monitor-retries", "0"), 1, 60);
+        assertEquals(List.of("db", "web"), started());
+    }
+
+    @Test
+    void aServiceGetsASecondOpinionOnlyByChoice() {
+        falseAlarms(cluster("Dummy", MONITOR, "monitor-retries", "1"), 1, 60);
+        assertEquals(List.of(), started());
+        falseAlarms(cluster("Dummy", MONITOR, "priority", "0"), 1, 60);
+        assertEquals(List.of("db", "web"), started());
+    }
+
+    @Test
+    void onFailFenceIsNotDelayed() {
+        var cluster =
+                cluster(
+                        "VirtualDomain",
+                        MONITOR.replace("/>", " on-fail='fence'/>"),
+                        "priority",
+                        "0");
+        falseAlarms(cluster, 1, 17);
+        assertEquals(HOME, cluster.fencings().getFirst().host());
+    }
+
+    @Test
+    void noMigrationComesBetweenTheQuestionAndTheRecovery() {
+        var cluster = cluster("priority", "0");
+        cluster.hangMonitor("db", 2);
+        pass(cluster, 20);
+        cluster.crash("db");
+        cluster.change(
+                cluster.document(),
+                Drain.begin(cluster.document(), new NodeName("n3"), cluster.now()));
+        pass(cluster, 35);
+        assertEquals(List.of("db", "web"), started());
+    }
+}
