@@ -58,6 +58,10 @@
       <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>
     </dependency>
+    <dependency>
+      <groupId>tools.jackson.dataformat</groupId>
+      <artifactId>jackson-dataformat-yaml</artifactId>
+    </dependency>
     <!-- Edits the line that a person types in `systole dev`. -->
     <dependency>
       <groupId>org.jline</groupId>

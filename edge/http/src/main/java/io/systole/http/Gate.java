@@ -1,13 +1,13 @@
 package io.systole.http;
 
 import io.javalin.http.Context;
-import io.systole.control.text.Json;
 import io.systole.http.PageFiles.PageFile;
 import io.systole.http.api.Answer;
 import io.systole.http.api.Refusal;
 import io.systole.http.api.Route;
 import io.systole.http.api.Route.Access;
 import io.systole.http.api.User;
+import io.systole.http.json.Json;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.util.Optional;

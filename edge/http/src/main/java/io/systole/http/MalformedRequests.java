@@ -1,8 +1,8 @@
 package io.systole.http;
 
-import io.systole.control.text.Json;
 import io.systole.http.Connectors.Kind;
 import io.systole.http.api.Refusal;
+import io.systole.http.json.Json;
 import org.eclipse.jetty.http.HttpHeader;
 import org.eclipse.jetty.io.Content;
 import org.eclipse.jetty.server.Request;

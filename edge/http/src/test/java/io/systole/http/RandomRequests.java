@@ -1,6 +1,6 @@
 package io.systole.http;
 
-import io.systole.control.text.Json;
+import io.systole.http.json.Json;
 import io.systole.http.json.JsonReader;
 import io.systole.http.json.MalformedJson;
 import java.util.ArrayList;

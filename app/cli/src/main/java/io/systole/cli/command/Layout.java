@@ -1,8 +1,8 @@
 package io.systole.cli.command;
 
 import io.systole.cli.command.Options.Value;
-import io.systole.control.text.Json;
-import io.systole.control.text.Yaml;
+import io.systole.cli.render.Yaml;
+import io.systole.http.json.Json;
 import java.util.function.Supplier;
 
 /// The output format.

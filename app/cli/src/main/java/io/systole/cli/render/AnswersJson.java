@@ -1,5 +1,6 @@
 package io.systole.cli.render;
 
+import io.systole.http.json.Json;
 import io.systole.model.NodeName;
 import io.systole.model.Role;
 import io.systole.model.Score;
@@ -14,8 +15,6 @@ import io.systole.scheduler.explain.Why;
 import io.systole.scheduler.explain.WhyNot;
 import io.systole.simulator.remedy.Advice;
 import io.systole.simulator.remedy.Advised;
-import io.systole.simulator.remedy.Way;
-import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -42,8 +41,8 @@ final class AnswersJson {
         WhyNot whyNot = advised.answer();
         var map = new LinkedHashMap<String, Object>();
         map.put("resource", whyNot.resource());
-        map.put("node", whyNot.node().value());
-        map.put("verdict", word(whyNot.verdict()));
+        map.put("node", whyNot.node());
+        map.put("verdict", whyNot.verdict());
         map.put("text", whyNot.tell());
         map.put("what", whyNot.what());
         map.put("obstacles", obstacles(whyNot.obstacles(), advised.advice()));
@@ -56,7 +55,7 @@ final class AnswersJson {
         NodeChoice choice = advised.answer();
         var map = new LinkedHashMap<String, Object>();
         map.put("resource", choice.resource());
-        map.put("node", choice.place().map(NodeName::value));
+        map.put("node", choice.place());
         map.put(
                 "nodes",
                 choice.standings().stream()
@@ -68,10 +67,10 @@ final class AnswersJson {
     private static Map<String, Object> standing(
             String resource, NodeRating standing, Advice advice) {
         var map = new LinkedHashMap<String, Object>();
-        map.put("node", standing.node().value());
+        map.put("node", standing.node());
         map.put("chosen", standing.chosen());
         map.put("score", standing.score().points());
-        map.put("contributions", weights(standing.weights()));
+        map.put("contributions", value(standing.weights()));
         var untried =
                 Optional.of(
                         "`--why-not %s=%s` tries what would change it."
@@ -86,30 +85,19 @@ final class AnswersJson {
         return map;
     }
 
-    private static List<Map<String, Object>> weights(List<ScorePart> weights) {
-        return weights.stream().map(AnswersJson::weight).toList();
+    private record Weight(Enum<?> cause, Optional<String> by, int points, String text) {}
+
+    private static Weight weight(ScorePart part) {
+        var by = Optional.of(part.by()).filter(it -> !it.isEmpty());
+        return new Weight(part.kind(), by, part.points().points(), part.tell());
     }
 
-    private static Map<String, Object> weight(ScorePart weight) {
-        var map = new LinkedHashMap<String, Object>();
-        map.put("cause", word(weight.kind()));
-        map.put("by", weight.by().isEmpty() ? Optional.empty() : Optional.of(weight.by()));
-        map.put("points", weight.points().points());
-        map.put("text", weight.tell());
-        return map;
-    }
+    private record Remedy(String text, String condition, String effect, List<String> commands) {}
 
-    private static List<Map<String, Object>> remedies(Advice advice) {
-        return advice.ways().stream().map(AnswersJson::remedy).toList();
-    }
-
-    private static Map<String, Object> remedy(Way way) {
-        var map = new LinkedHashMap<String, Object>();
-        map.put("text", way.deed());
-        map.put("condition", way.condition());
-        map.put("effect", way.effect());
-        map.put("commands", way.commands());
-        return map;
+    private static List<Remedy> remedies(Advice advice) {
+        return advice.ways().stream()
+                .map(it -> new Remedy(it.deed(), it.condition(), it.effect(), it.commands()))
+                .toList();
     }
 
     private static List<Map<String, Object>> obstacles(List<Cause> causes, Advice advice) {
@@ -132,13 +120,7 @@ final class AnswersJson {
     /// A member for each component of a record: `otherNode` is called `other-node`.
     private static Map<String, Object> members(Record whole) {
         var map = new LinkedHashMap<String, Object>();
-        for (var component : whole.getClass().getRecordComponents()) {
-            try {
-                map.put(dashed(component.getName()), value(component.getAccessor().invoke(whole)));
-            } catch (ReflectiveOperationException impossible) {
-                throw new IllegalStateException(component + " can't be read", impossible);
-            }
-        }
+        Json.members(whole).forEach((name, it) -> map.put(dashed(name), value(it)));
         return map;
     }
 
@@ -151,9 +133,9 @@ final class AnswersJson {
             case NodeName node -> node.value();
             case Outcome outcome -> outcome.clause();
             case TaskName task -> task.toString();
-            case Instant time -> time.toString();
+
             case Role role -> role.toString();
-            case Enum<?> constant -> word(constant);
+
             case Record part -> members(part);
             default -> value;
         };
@@ -162,10 +144,5 @@ final class AnswersJson {
     /// `NodeUnfit` as `node-unfit`.
     static String dashed(String name) {
         return name.replaceAll("(?<=.)(?=[A-Z])", "-").toLowerCase(Locale.ROOT);
-    }
-
-    /// `STAYS_AWAY` as `stays-away`.
-    private static String word(Enum<?> value) {
-        return value.name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 }

@@ -1,14 +1,11 @@
 package io.systole.cli.render;
 
-import io.systole.model.NodeName;
 import io.systole.scheduler.outage.HeldResource;
 import io.systole.scheduler.outage.ResourceImpact.Outage;
 import io.systole.simulator.audit.Audit;
 import io.systole.simulator.audit.AuditFinding;
-import io.systole.simulator.audit.HostEvent;
 import io.systole.simulator.audit.Trial;
 import java.util.LinkedHashMap;
-import java.util.Locale;
 import java.util.Map;
 
 /// What would hurt one day, for programs.
@@ -24,11 +21,11 @@ public final class AuditJson {
 
     private static Map<String, Object> finding(AuditFinding finding) {
         var map = new LinkedHashMap<String, Object>();
-        map.put("event", word(finding.event()));
-        map.put("hosts", finding.hosts().stream().map(NodeName::value).toList());
+        map.put("event", finding.event());
+        map.put("hosts", finding.hosts());
         map.put("resources", finding.resources());
         map.put("for-good", finding.effect() == AuditFinding.Effect.DOWN);
-        map.put("effect", finding.effect().name().toLowerCase(Locale.ROOT));
+        map.put("effect", finding.effect());
         map.put("root", finding.root());
         map.put("because", finding.because());
         map.put("rules", finding.rules());
@@ -49,16 +46,12 @@ public final class AuditJson {
 
     private static Map<String, Object> trial(Trial trial) {
         var map = new LinkedHashMap<String, Object>();
-        map.put("event", word(trial.event()));
-        map.put("host", trial.host().value());
-        map.put("policy", trial.policy().toString());
+        map.put("event", trial.event());
+        map.put("host", trial.host());
+        map.put("policy", trial.policy());
         map.put("interrupted", trial.outages().stream().map(Outage::resource).toList());
         map.put("needlessly", trial.surprises().stream().map(Outage::resource).toList());
         map.put("stays", trial.stays().stream().map(HeldResource::resource).toList());
         return map;
-    }
-
-    private static String word(HostEvent event) {
-        return event.name().toLowerCase(Locale.ROOT);
     }
 }

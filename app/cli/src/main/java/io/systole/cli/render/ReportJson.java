@@ -2,7 +2,6 @@ package io.systole.cli.render;
 
 import io.systole.cib.Problem;
 import io.systole.control.text.Answers;
-import io.systole.model.NodeName;
 import io.systole.scheduler.Schedule;
 import io.systole.scheduler.explain.CopyLimitWarning;
 import io.systole.scheduler.explain.NodeChange;
@@ -16,7 +15,6 @@ import io.systole.transition.Step;
 import io.systole.transition.TransitionGraph.Synapse;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
@@ -53,7 +51,7 @@ public final class ReportJson {
     private static Map<String, Object> problem(Problem problem) {
         var map = new LinkedHashMap<String, Object>();
         map.put("line", problem.line());
-        map.put("severity", problem.severity().name().toLowerCase(Locale.ROOT));
+        map.put("severity", problem.severity());
         map.put("text", problem.what());
         map.put("consequence", problem.consequence());
         map.put("advice", problem.advice());
@@ -73,8 +71,8 @@ public final class ReportJson {
 
     private static Map<String, Object> node(NodeStatus node) {
         var map = new LinkedHashMap<String, Object>();
-        map.put("name", node.name().value());
-        map.put("kind", node.kind().name().toLowerCase(Locale.ROOT));
+        map.put("name", node.name());
+        map.put("kind", node.kind());
         map.put("state", node.state().toString());
         map.put("online", node.isOnline());
         map.put("health", node.health());
@@ -118,7 +116,7 @@ public final class ReportJson {
         map.put("failed", single.failed());
         map.put("removed", single.removed());
         var where = single.places().isEmpty() ? single.node().stream().toList() : single.places();
-        map.put("on", where.stream().map(NodeName::value).toList());
+        map.put("on", where);
         map.put("flags", single.flags());
         map.put("missing", single.missing());
     }
@@ -168,7 +166,7 @@ public final class ReportJson {
 
     private static Map<String, Object> nodeChange(NodeChange change) {
         var map = new LinkedHashMap<String, Object>();
-        map.put("node", change.node().value());
+        map.put("node", change.node());
         switch (change) {
             case NodeChange.Fence fence -> {
                 map.put("verb", "Fence");
@@ -185,8 +183,8 @@ public final class ReportJson {
         var map = new LinkedHashMap<String, Object>();
         map.put("verb", change.verb().toString());
         map.put("resource", change.resource());
-        map.put("from", change.from().map(NodeName::value));
-        map.put("to", change.to().map(NodeName::value));
+        map.put("from", change.from());
+        map.put("to", change.to());
         map.put("role", change.currentRole().toString());
         map.put("next-role", change.nextRole().toString());
         map.put("reason", change.reason());
@@ -203,7 +201,7 @@ public final class ReportJson {
         Step step = synapse.step();
         var map = new LinkedHashMap<String, Object>();
         map.put("id", step.id());
-        map.put("kind", step.kind().name().toLowerCase(Locale.ROOT));
+        map.put("kind", step.kind());
         map.put("operation", step.operation().toString());
         map.put("key", step.key());
         map.put("node", step.target().map(Step.Target::name));
@@ -217,7 +215,7 @@ public final class ReportJson {
 
     private static Map<String, Object> execution(RunOutcome execution) {
         var map = new LinkedHashMap<String, Object>();
-        map.put("outcome", execution.outcome().name().toLowerCase(Locale.ROOT));
+        map.put("outcome", execution.outcome());
         map.put("lines", execution.lines().stream().map(RunOutcome.Line::text).toList());
         return map;
     }

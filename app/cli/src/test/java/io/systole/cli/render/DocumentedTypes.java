@@ -67,7 +67,7 @@ final class DocumentedTypes {
             boolean right =
                     switch (type) {
                         case "text" -> value instanceof String;
-                        case "number" -> value instanceof Long;
+                        case "number" -> value instanceof Integer || value instanceof Long;
                         case "truth" -> value instanceof Boolean;
                         default ->
                                 throw new AssertionError(

@@ -2,7 +2,7 @@ package io.systole.cli.render;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.systole.control.text.Json;
+import io.systole.http.json.Json;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,5 +1,6 @@
 package io.systole.cli.render;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -8,7 +9,8 @@ import io.systole.cib.xml.CibReader;
 import io.systole.cib.xml.ReadResult;
 import io.systole.control.OperatorWords;
 import io.systole.control.text.Answers;
-import io.systole.control.text.Json;
+import io.systole.http.json.Json;
+import io.systole.http.json.JsonReader;
 import io.systole.model.NodeName;
 import io.systole.model.Policy;
 import io.systole.scheduler.explain.Reason;
@@ -105,7 +107,10 @@ class ReportJsonTest {
 
     private static void assertAsDocumented(SimulationReport story) throws IOException {
         var types = DocumentedTypes.read(document());
-        assertEquals(List.of(), types.complaints(JsonReader.read(askAll(story)), "document"));
+        assertEquals(
+                List.of(),
+                types.complaints(
+                        assertDoesNotThrow(() -> JsonReader.read(askAll(story))), "document"));
     }
 
     @Test

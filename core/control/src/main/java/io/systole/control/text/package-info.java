@@ -1,4 +1,4 @@
-/// Answers, plans and states, as text for people and as JSON for programs.
+/// Answers, plans and states in words.
 @NullMarked
 package io.systole.control.text;
 

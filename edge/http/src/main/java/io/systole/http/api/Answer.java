@@ -1,7 +1,7 @@
 package io.systole.http.api;
 
-import io.systole.control.text.Json;
 import io.systole.http.feed.EventReader;
+import io.systole.http.json.Json;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.Map;

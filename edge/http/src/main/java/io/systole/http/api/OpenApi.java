@@ -1,9 +1,9 @@
 package io.systole.http.api;
 
-import io.systole.control.text.Json;
 import io.systole.http.api.Route.Access;
 import io.systole.http.api.Route.Content;
 import io.systole.http.feed.Event;
+import io.systole.http.json.Json;
 import io.systole.http.json.Schemas;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

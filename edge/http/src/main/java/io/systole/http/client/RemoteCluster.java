@@ -16,8 +16,8 @@ import io.systole.control.history.PastDecisions;
 import io.systole.control.quorum.Votes;
 import io.systole.control.request.ClusterTime;
 import io.systole.control.secret.Disclosure;
-import io.systole.control.text.Json;
 import io.systole.http.client.RemoteException.Reason;
+import io.systole.http.json.Json;
 import io.systole.model.NodeName;
 import io.systole.model.Policy;
 import java.io.BufferedReader;
@@ -28,16 +28,13 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
 /// A cluster behind the API of one of its hosts. To be used by any thread.
 ///
@@ -71,8 +68,8 @@ public final class RemoteCluster implements Cluster, ClusterTime, AutoCloseable 
 
     /// The policy by which the cluster decides.
     public Policy policy() {
-        return Policy.named(String.valueOf(server.json("/v1/state").get("policy")))
-                .orElse(Policy.PACEMAKER);
+        record State(Policy policy) {}
+        return server.get("/v1/state", State.class).policy();
     }
 
     // ---- Time.
@@ -160,23 +157,22 @@ public final class RemoteCluster implements Cluster, ClusterTime, AutoCloseable 
     }
 
     public ConfigurationHistory configurations(Instant from, Disclosure disclosure) {
-        var changes = new ArrayList<Change>();
-        if (server.json("/v1/configurations?from=" + from + "&" + query(disclosure))
-                        .get("configurations")
-                instanceof List<?> all)
-            for (Object change : all) changes.add(change((Map<?, ?>) change));
-        return new ConfigurationHistory(changes, this::configuration);
-    }
-
-    private static Change change(Map<?, ?> json) {
-        List<?> lines = json.get("changes") instanceof List<?> it ? it : List.of();
-        List<?> edits = json.get("edits") instanceof List<?> it ? it : lines;
-        return new Change(
-                String.valueOf(json.get("number")),
-                Instant.parse(String.valueOf(json.get("at"))),
-                Optional.ofNullable(json.get("by")).map(Object::toString),
-                lines.stream().map(Object::toString).toList(),
-                edits.stream().map(Object::toString).toList());
+        // An older server does not tell the edits.
+        record Told(
+                String number,
+                Instant at,
+                Optional<String> by,
+                List<String> changes,
+                Optional<List<String>> edits) {
+            Change change() {
+                return new Change(number, at, by, changes, edits.orElse(changes));
+            }
+        }
+        record All(List<Told> configurations) {}
+        All all =
+                server.get("/v1/configurations?from=" + from + "&" + query(disclosure), All.class);
+        return new ConfigurationHistory(
+                all.configurations().stream().map(Told::change).toList(), this::configuration);
     }
 
     private Element configuration(Change after) {
@@ -223,10 +219,7 @@ public final class RemoteCluster implements Cluster, ClusterTime, AutoCloseable 
     /// Returns when it has begun.
     @Override
     public Optional<String> fence(NodeName host, FenceAction action) {
-        var request = new LinkedHashMap<String, Object>();
-        request.put("host", host);
-        request.put("action", action);
-        return server.post("/v1/fencings", Json.line(request));
+        return server.post("/v1/fencings", Json.line(Map.of("host", host, "action", action)));
     }
 
     @Override
@@ -236,22 +229,8 @@ public final class RemoteCluster implements Cluster, ClusterTime, AutoCloseable 
 
     @Override
     public List<PastFencing> fencings() {
-        var fencings = new ArrayList<PastFencing>();
-        if (server.json("/v1/fencings").get("history") instanceof List<?> history)
-            for (Object fencing : history) fencings.add(fencing((Map<?, ?>) fencing));
-        return fencings;
-    }
-
-    private static PastFencing fencing(Map<?, ?> json) {
-        String action = String.valueOf(json.get("action")).toUpperCase(Locale.ROOT);
-        return new PastFencing(
-                new NodeName(String.valueOf(json.get("host"))),
-                FenceAction.valueOf(action),
-                json.get("by") instanceof String by
-                        ? Optional.of(new NodeName(by))
-                        : Optional.empty(),
-                Instant.parse(String.valueOf(json.get("at"))),
-                Boolean.TRUE.equals(json.get("worked")));
+        record Fencings(List<PastFencing> history) {}
+        return server.get("/v1/fencings", Fencings.class).history();
     }
 
     // ---- Votes.
@@ -260,35 +239,11 @@ public final class RemoteCluster implements Cluster, ClusterTime, AutoCloseable 
     @Override
     public Optional<Votes> votes() {
         try {
-            return server.json("/v1/quorum").get("votes") instanceof Map<?, ?> votes
-                    ? Optional.of(votes(votes))
-                    : Optional.empty();
+            record Quorum(Optional<Votes> votes) {}
+            return server.get("/v1/quorum", Quorum.class).votes();
         } catch (RemoteException unknown) {
             return Optional.empty();
         }
-    }
-
-    private static Votes votes(Map<?, ?> json) {
-        var voters = new ArrayList<Votes.Voter>();
-        if (json.get("hosts") instanceof List<?> hosts)
-            for (Object host : hosts)
-                if (host instanceof Map<?, ?> it)
-                    voters.add(
-                            new Votes.Voter(
-                                    new NodeName(String.valueOf(it.get("host"))),
-                                    count(it, "votes"),
-                                    Boolean.TRUE.equals(it.get("hasDevice"))));
-        return new Votes(
-                voters,
-                count(json, "device"),
-                count(json, "expected"),
-                count(json, "needed"),
-                Boolean.TRUE.equals(json.get("waitForAll")),
-                Boolean.TRUE.equals(json.get("tieBreaker")));
-    }
-
-    private static int count(Map<?, ?> json, String name) {
-        return (int) number(json.get(name)).orElse(0);
     }
 
     /// A command that waits outlasts a server that is away for a while.
@@ -305,28 +260,24 @@ public final class RemoteCluster implements Cluster, ClusterTime, AutoCloseable 
 
     @Override
     public Map<String, MigrationProgress> migrations() {
+        record Copying(Optional<Double> share, OptionalLong rate, OptionalLong left) {
+            Optional<MigrationProgress> progress() {
+                return share.map(it -> new MigrationProgress(it, rate, left));
+            }
+        }
+        record Resource(String id, Optional<Copying> migration) {}
+        record State(List<Resource> resources) {}
         var progress = new LinkedHashMap<String, MigrationProgress>();
-        if (server.json("/v1/state").get("resources") instanceof List<?> resources)
-            for (Object resource : resources)
-                if (resource instanceof Map<?, ?> it
-                        && it.get("migration") instanceof Map<?, ?> migration
-                        && migration.get("share") instanceof Number share)
-                    progress.put(
-                            String.valueOf(it.get("id")),
-                            new MigrationProgress(
-                                    share.doubleValue(),
-                                    number(migration.get("rate")),
-                                    number(migration.get("left"))));
+        for (Resource resource : server.get("/v1/state", State.class).resources())
+            resource.migration()
+                    .flatMap(Copying::progress)
+                    .ifPresent(it -> progress.put(resource.id(), it));
         return progress;
     }
 
     @Override
     public List<DomainTrouble> domainTroubles() {
-        return troubles.of(() -> server.json("/v1/state"));
-    }
-
-    private static OptionalLong number(@Nullable Object value) {
-        return value instanceof Number it ? OptionalLong.of(it.longValue()) : OptionalLong.empty();
+        return troubles.of(server);
     }
 
     @Override

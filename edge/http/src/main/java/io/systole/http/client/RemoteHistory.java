@@ -23,9 +23,8 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Predicate;
 
@@ -57,19 +56,18 @@ record RemoteHistory(RemoteCluster cluster, RemoteServer server, Disclosure disc
         Set<Gap> gaps = new LinkedHashSet<>();
         Instant before = now().plusSeconds(1);
         while (true) {
-            Map<?, ?> page =
-                    server.json("/v1/decisions?limit=%d&before=%s".formatted(PAGE, before));
-            for (Map<?, ?> gap : maps(page, "gaps"))
-                gaps.add(new Gap(time(gap, "from"), time(gap, "until")));
-            for (Map<?, ?> event : maps(page, "hosts")) hosts.add(hostEvent(event));
-            List<Map<?, ?>> decisions = maps(page, "decisions");
-            for (Map<?, ?> decision : decisions) {
-                before = time(decision, "at");
+            Page page =
+                    server.get(
+                            "/v1/decisions?limit=%d&before=%s".formatted(PAGE, before), Page.class);
+            gaps.addAll(page.gaps());
+            hosts.addAll(page.hosts());
+            for (Listed decision : page.decisions()) {
+                before = decision.at();
                 if (before.isBefore(from)) break;
-                if (maps(decision, "moves").stream().map(RemoteHistory::movement).anyMatch(isMeant))
-                    numbers.add(text(decision, "number"));
+                if (decision.moves().stream().map(Move::movement).anyMatch(isMeant))
+                    numbers.add(decision.number());
             }
-            if (decisions.size() < PAGE || before.isBefore(from)) break;
+            if (page.decisions().size() < PAGE || before.isBefore(from)) break;
         }
         var explained =
                 numbers.reversed().stream()
@@ -99,82 +97,56 @@ record RemoteHistory(RemoteCluster cluster, RemoteServer server, Disclosure disc
     public List<ExplainedDecision> find(String number) {
         String path = "/v1/decisions/" + URLEncoder.encode(number, StandardCharsets.UTF_8);
         try {
-            return List.of(decision(server.json(path + "?" + RemoteCluster.query(disclosure))));
+            return List.of(
+                    server.get(path + "?" + RemoteCluster.query(disclosure), Explained.class)
+                            .decision());
         } catch (RemoteException refused) {
             if (refused.reason() == Reason.UNKNOWN) return List.of();
             throw refused;
         }
     }
 
-    // ---- Out of JSON.
+    // ---- What is read of the answers.
 
-    private static ExplainedDecision decision(Map<?, ?> json) {
-        return new ExplainedDecision(
-                text(json, "number"),
-                time(json, "at"),
-                Policy.named(text(json, "policy")).orElse(Policy.PACEMAKER),
-                maps(json, "moves").stream()
-                        .map(move -> new ExplainedMovement(movement(move), texts(move, "because")))
-                        .toList(),
-                texts(json, "configuration"));
+    private record Page(List<Listed> decisions, List<HostEvent> hosts, List<Gap> gaps) {}
+
+    private record Listed(String number, Instant at, List<Move> moves) {}
+
+    private record Explained(
+            String number,
+            Instant at,
+            Policy policy,
+            List<Move> moves,
+            List<String> configuration) {
+        ExplainedDecision decision() {
+            var movements =
+                    moves.stream().map(it -> new ExplainedMovement(it.movement(), it.because()));
+            return new ExplainedDecision(number, at, policy, movements.toList(), configuration);
+        }
     }
 
-    private static Movement movement(Map<?, ?> json) {
-        return new Movement(
-                text(json, "resource"),
-                Manner.valueOf(text(json, "how").toUpperCase(Locale.ROOT)),
-                host(json, "from"),
-                host(json, "to"),
-                time(json, "began"),
-                result(json),
-                json.get("down") instanceof Number seconds
-                        ? Optional.of(Duration.ofSeconds(seconds.longValue()))
-                        : Optional.empty(),
-                Boolean.TRUE.equals(json.get("afterLoss")));
-    }
+    private record Move(
+            String resource,
+            Manner how,
+            Optional<NodeName> from,
+            Optional<NodeName> to,
+            Instant began,
+            OptionalLong took,
+            Optional<String> failure,
+            OptionalLong down,
+            boolean afterLoss,
+            List<String> because) {
+        Movement movement() {
+            var downtime = down.stream().mapToObj(Duration::ofSeconds).findFirst();
+            return new Movement(resource, how, from, to, began, result(), downtime, afterLoss);
+        }
 
-    private static HostEvent hostEvent(Map<?, ?> json) {
-        return new HostEvent(
-                Optional.ofNullable(json.get("number")).map(Object::toString),
-                time(json, "at"),
-                new NodeName(text(json, "host")),
-                HostEvent.Kind.valueOf(
-                        text(json, "what").toUpperCase(Locale.ROOT).replace('-', '_')),
-                texts(json, "resources"),
-                host(json, "by"));
-    }
-
-    private static Result result(Map<?, ?> json) {
-        if (!(json.get("took") instanceof Number seconds)) return new Result.Unfinished();
-        var took = Duration.ofSeconds(seconds.longValue());
-        return json.get("failure") instanceof String reason
-                ? new Result.Failed(reason, took)
-                : new Result.Done(took);
-    }
-
-    private static Optional<NodeName> host(Map<?, ?> json, String name) {
-        return json.get(name) instanceof String host
-                ? Optional.of(new NodeName(host))
-                : Optional.empty();
-    }
-
-    private static String text(Map<?, ?> json, String name) {
-        return String.valueOf(json.get(name));
-    }
-
-    private static Instant time(Map<?, ?> json, String name) {
-        return Instant.parse(text(json, name));
-    }
-
-    private static List<String> texts(Map<?, ?> json, String name) {
-        List<?> all = json.get(name) instanceof List<?> it ? it : List.of();
-        return all.stream().map(Object::toString).toList();
-    }
-
-    private static List<Map<?, ?>> maps(Map<?, ?> json, String name) {
-        var found = new ArrayList<Map<?, ?>>();
-        if (json.get(name) instanceof List<?> all)
-            for (Object it : all) if (it instanceof Map<?, ?> members) found.add(members);
-        return found;
+        private Result result() {
+            if (took.isEmpty()) return new Result.Unfinished();
+            var time = Duration.ofSeconds(took.getAsLong());
+            return failure.isPresent()
+                    ? new Result.Failed(failure.get(), time)
+                    : new Result.Done(time);
+        }
     }
 }

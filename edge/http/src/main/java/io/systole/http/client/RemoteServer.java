@@ -1,8 +1,8 @@
 package io.systole.http.client;
 
 import io.systole.http.client.RemoteException.Reason;
-import io.systole.http.json.JsonReader;
 import io.systole.http.json.MalformedJson;
+import io.systole.http.json.RecordReader;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
@@ -14,7 +14,6 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Base64;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import javax.net.ssl.SSLException;
@@ -59,17 +58,20 @@ public final class RemoteServer implements AutoCloseable {
         return checked(send(request(path).timeout(LONGEST)));
     }
 
-    Map<?, ?> json(String path) {
-        return parsed(get(path).body());
+    <R extends Record> R get(String path, Class<R> type) {
+        return parsed(get(path).body(), type);
     }
 
-    private Map<?, ?> parsed(String text) {
+    private <R extends Record> R parsed(String text, Class<R> type) {
         try {
-            if (JsonReader.read(text) instanceof Map<?, ?> members) return members;
+            return RecordReader.readPart(text, type);
         } catch (MalformedJson wrong) {
-            // Told below.
+            throw new RemoteException(
+                    Reason.REFUSED,
+                    url
+                            + " gives no answer of a Systole server of this version. "
+                            + wrong.reason());
         }
-        throw new RemoteException(Reason.REFUSED, url + " gives no answer of a Systole server.");
     }
 
     /// @return why it was refused, if it was
@@ -130,9 +132,9 @@ public final class RemoteServer implements AutoCloseable {
 
     private Optional<String> refusal(HttpResponse<String> response) {
         if (response.statusCode() < FAILURE) return Optional.empty();
-        Map<?, ?> problem = parsed(response.body());
-        String remedy = problem.get("remedy") instanceof String it ? " " + it : "";
-        String reason = problem.get("detail") + remedy;
+        record Problem(String detail, Optional<String> remedy) {}
+        var problem = parsed(response.body(), Problem.class);
+        String reason = problem.detail() + problem.remedy().map(it -> " " + it).orElse("");
         boolean isForbidden = response.statusCode() == 401 || response.statusCode() == 403;
         if (isForbidden) throw new RemoteException(Reason.NOT_ALLOWED, url + ": " + reason);
         return Optional.of(reason);

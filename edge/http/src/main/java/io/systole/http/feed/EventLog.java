@@ -1,6 +1,6 @@
 package io.systole.http.feed;
 
-import io.systole.control.text.Json;
+import io.systole.http.json.Json;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;

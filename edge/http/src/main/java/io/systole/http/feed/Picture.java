@@ -4,7 +4,7 @@ import io.systole.cib.document.Element;
 import io.systole.control.ClusterView;
 import io.systole.control.Snapshot;
 import io.systole.control.status.ClusterStatus;
-import io.systole.control.text.Json;
+import io.systole.http.json.Json;
 import java.time.Instant;
 
 /// All that is known of the cluster at a moment. It is made once, for everybody who asks.

@@ -11,30 +11,39 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /// Makes records of JSON objects, and says what is wrong with those that do not fit.
 ///
 /// Lists, maps, truths and optional members may be left out.
 public final class RecordReader {
-    private RecordReader() {}
+    private final boolean isStrict;
+
+    private RecordReader(boolean isStrict) {
+        this.isStrict = isStrict;
+    }
 
     public static <R extends Record> R read(String json, Class<R> type) throws MalformedJson {
-        return record(JsonReader.read(json), type, "The body");
+        return new RecordReader(true).record(JsonReader.read(json), type, "The body");
+    }
+
+    /// Ignores the members that the record does not have.
+    public static <R extends Record> R readPart(String json, Class<R> type) throws MalformedJson {
+        return new RecordReader(false).record(JsonReader.read(json), type, "The body");
     }
 
     /// @param what for messages, with a capital letter
-    private static <R extends Record> R record(Object value, Class<R> type, String what)
+    private <R extends Record> R record(Object value, Class<R> type, String what)
             throws MalformedJson {
         if (!(value instanceof Map<?, ?> members))
             throw new MalformedJson(what + " must be an object.");
         RecordComponent[] components = type.getRecordComponents();
         List<String> known = Arrays.stream(components).map(RecordComponent::getName).toList();
         for (Object name : members.keySet())
-            if (!known.contains(name))
+            if (isStrict && !known.contains(name))
                 throw new MalformedJson(
                         "There is no member '%s'. %s"
                                 .formatted(
@@ -52,14 +61,15 @@ public final class RecordReader {
         Class<?>[] types =
                 Arrays.stream(components).map(RecordComponent::getType).toArray(Class<?>[]::new);
         try {
-            return type.getDeclaredConstructor(types).newInstance(arguments);
+            var constructor = type.getDeclaredConstructor(types);
+            constructor.setAccessible(true);
+            return constructor.newInstance(arguments);
         } catch (ReflectiveOperationException impossible) {
             throw new IllegalStateException(type + " can't be made", impossible);
         }
     }
 
-    private static Object value(@Nullable Object value, Type type, String name)
-            throws MalformedJson {
+    private Object value(@Nullable Object value, Type type, String name) throws MalformedJson {
         if (type instanceof ParameterizedType it) {
             Type part = it.getActualTypeArguments()[it.getActualTypeArguments().length - 1];
             if (it.getRawType() == Optional.class)
@@ -67,6 +77,10 @@ public final class RecordReader {
             if (it.getRawType() == List.class) return list(value, part, name);
             if (it.getRawType() == Map.class) return map(value, part, name);
         }
+        if (type == OptionalLong.class)
+            return value instanceof Number it
+                    ? OptionalLong.of(it.longValue())
+                    : OptionalLong.empty();
         if (type == boolean.class) {
             if (value == null) return false;
             if (value instanceof Boolean) return value;
@@ -76,9 +90,15 @@ public final class RecordReader {
         return single(value, (Class<?>) type, name);
     }
 
-    private static Object single(Object value, Class<?> type, String name) throws MalformedJson {
+    private Object single(Object value, Class<?> type, String name) throws MalformedJson {
         if (type.isRecord() && type != NodeName.class)
             return record(value, type.asSubclass(Record.class), "'" + name + "'");
+        if (type == int.class || type == Double.class) {
+            if (!(value instanceof Number number))
+                throw new MalformedJson("'%s' must be a number.".formatted(name));
+            if (type == int.class) return number.intValue();
+            return number.doubleValue();
+        }
         if (!(value instanceof String text))
             throw new MalformedJson("'%s' must be a text.".formatted(name));
         if (type == String.class) return text;
@@ -99,7 +119,7 @@ public final class RecordReader {
     private static Object constant(String text, Class<?> type, String name) throws MalformedJson {
         var words = new ArrayList<String>();
         for (Object constant : type.getEnumConstants()) {
-            String word = word((Enum<?>) constant);
+            String word = Json.word((Enum<?>) constant);
             if (word.equals(text)) return constant;
             words.add(word);
         }
@@ -107,13 +127,7 @@ public final class RecordReader {
                 "'%s' must be one of: %s.".formatted(name, String.join(", ", words)));
     }
 
-    /// `AT_RISK` as `at-risk`
-    static String word(Enum<?> constant) {
-        return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
-    }
-
-    private static List<Object> list(@Nullable Object value, Type part, String name)
-            throws MalformedJson {
+    private List<Object> list(@Nullable Object value, Type part, String name) throws MalformedJson {
         if (value == null) return List.of();
         if (!(value instanceof List<?> items))
             throw new MalformedJson("'%s' must be a list.".formatted(name));
@@ -122,7 +136,7 @@ public final class RecordReader {
         return List.copyOf(read);
     }
 
-    private static Map<String, Object> map(@Nullable Object value, Type part, String name)
+    private Map<String, Object> map(@Nullable Object value, Type part, String name)
             throws MalformedJson {
         if (value == null) return Map.of();
         if (!(value instanceof Map<?, ?> members))

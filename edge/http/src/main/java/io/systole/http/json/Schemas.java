@@ -1,7 +1,6 @@
 package io.systole.http.json;
 
 import io.systole.model.NodeName;
-import io.systole.model.Policy;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
@@ -89,14 +88,14 @@ public final class Schemas {
         if (type == Instant.class) return Map.of("type", "string", "format", "date-time");
         if (type == boolean.class || type == Boolean.class) return Map.of("type", "boolean");
         if (type == double.class || type == Double.class) return Map.of("type", "number");
-        if (type == Policy.class) return words(Policy.values());
+
         if (type.isEnum()) return words((Enum<?>[]) type.getEnumConstants());
         if (type.isRecord()) return reference(type, optional);
         return Map.of("type", "integer");
     }
 
     private static Map<String, Object> words(Enum<?>... constants) {
-        List<String> words = Arrays.stream(constants).map(RecordReader::word).toList();
+        List<String> words = Arrays.stream(constants).map(Json::word).toList();
         return Map.of("type", "string", "enum", words);
     }
 }

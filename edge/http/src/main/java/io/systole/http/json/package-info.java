@@ -1,4 +1,4 @@
-/// JSON from outside as records, and the description of records for other programs.
+/// Records as JSON, JSON as records, and the description of records for other programs.
 @NullMarked
 package io.systole.http.json;
 

@@ -1,4 +1,4 @@
-package io.systole.control.text;
+package io.systole.cli.render;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -33,6 +33,12 @@ class YamlTest {
                     - {}
                 """,
                 Yaml.write(List.of(host)));
+    }
+
+    @Test
+    void linesAndEmptyListsSurvive() {
+        assertEquals("[]\n", Yaml.write(List.of()));
+        assertEquals("- |-\n  a: b\n  # c\n", Yaml.write(List.of("a: b\n# c")));
     }
 
     @Test

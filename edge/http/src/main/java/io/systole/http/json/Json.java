@@ -1,0 +1,117 @@
+package io.systole.http.json;
+
+import io.systole.model.NodeName;
+import java.io.StringWriter;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.ObjectWriteContext;
+import tools.jackson.core.PrettyPrinter;
+import tools.jackson.core.TokenStreamFactory;
+import tools.jackson.core.json.JsonFactory;
+import tools.jackson.core.util.DefaultIndenter;
+import tools.jackson.core.util.DefaultPrettyPrinter;
+import tools.jackson.core.util.Separators;
+
+/// Writes records, maps, lists, texts, numbers and truths by Jackson's generators.
+///
+/// A record is an object with a member for each component. An empty `Optional` leaves its member out.
+public final class Json {
+    private static final JsonFactory FACTORY = new JsonFactory();
+
+    private static final class Indented extends ObjectWriteContext.Base {
+        @Override
+        public PrettyPrinter getPrettyPrinter() {
+            var separators =
+                    Separators.createDefaultInstance()
+                            .withObjectNameValueSpacing(Separators.Spacing.AFTER)
+                            .withObjectEmptySeparator("");
+            return new DefaultPrettyPrinter(separators).withArrayIndenter(new DefaultIndenter());
+        }
+    }
+
+    private Json() {}
+
+    /// Indented by two blanks, with lists of single values in one line.
+    public static String write(Object value) {
+        return write(value, FACTORY, new Indented()) + "\n";
+    }
+
+    /// In one line, for programs.
+    public static String line(Object value) {
+        return write(value, FACTORY, ObjectWriteContext.empty());
+    }
+
+    /// The same values in any format of Jackson.
+    public static String write(Object value, TokenStreamFactory format, ObjectWriteContext layout) {
+        var text = new StringWriter();
+        try (JsonGenerator out = format.createGenerator(layout, text)) {
+            write(value, out);
+        }
+        return text.toString();
+    }
+
+    private static void write(Object value, JsonGenerator out) {
+        switch (value) {
+            case NodeName name -> out.writeString(name.value());
+            case Enum<?> constant -> out.writeString(word(constant));
+            case Boolean truth -> out.writeBoolean(truth);
+            case Double number -> out.writeNumber(number);
+            case Number number -> out.writeNumber(number.longValue());
+            case Record whole -> write(members(whole), out);
+            case Map<?, ?> map -> {
+                out.writeStartObject();
+                map.forEach((name, it) -> member(name.toString(), it, out));
+                out.writeEndObject();
+            }
+            case Collection<?> list
+                    when out.getPrettyPrinter() != null
+                            && list.stream().noneMatch(Json::hasParts) ->
+                    out.writeRawValue(list.stream().map(Json::line).toList().toString());
+            case Collection<?> list -> {
+                out.writeStartArray();
+                list.forEach(it -> write(it, out));
+                out.writeEndArray();
+            }
+            default -> out.writeString(value.toString());
+        }
+    }
+
+    private static void member(String name, Object value, JsonGenerator out) {
+        switch (value) {
+            case Optional<?> maybe -> maybe.ifPresent(it -> member(name, it, out));
+            case OptionalLong maybe -> maybe.ifPresent(it -> member(name, it, out));
+            default -> write(value, out.writeName(name));
+        }
+    }
+
+    private static boolean hasParts(Object it) {
+        return it instanceof Record
+                ? !(it instanceof NodeName)
+                : it instanceof Map || it instanceof Collection;
+    }
+
+    public static Map<String, Object> members(Record whole) {
+        var members = new LinkedHashMap<String, Object>();
+        for (var part : whole.getClass().getRecordComponents()) {
+
+            var accessor = part.getAccessor();
+            accessor.setAccessible(true);
+            try {
+                members.put(part.getName(), accessor.invoke(whole));
+            } catch (ReflectiveOperationException impossible) {
+                throw new IllegalStateException(part + " can't be read", impossible);
+            }
+        }
+        return members;
+    }
+
+    /// `AT_RISK` as `at-risk`
+    static String word(Enum<?> constant) {
+        return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+}
