@@ -20,7 +20,7 @@ class PromisedApiTest {
     @Test
     void routesAndEventsKeepTheirParametersAndFields() throws Exception {
         var promised = new Offers(Files.readString(Promised.file("openapi.json")));
-        var offered = new Offers(served());
+        var offered = new Offers(served("/v1/openapi.json"));
         Promised.assertKept(promised.all, offered.all);
         // Of a request that was possible before, nothing more is demanded.
         Promised.assertKept(
@@ -30,7 +30,7 @@ class PromisedApiTest {
                 promised.demands);
     }
 
-    static String served() throws Exception {
+    static String served(String path) throws Exception {
         var dev =
                 new DevSession(
                         Documents.read(Example.FOUNDING).root(),
@@ -39,8 +39,7 @@ class PromisedApiTest {
                         1,
                         Thread::sleep);
         try (var server = dev.serve(0);
-                var in =
-                        URI.create(server.url()).resolve("/v1/openapi.json").toURL().openStream()) {
+                var in = URI.create(server.url()).resolve(path).toURL().openStream()) {
             return new String(in.readAllBytes(), UTF_8);
         }
     }

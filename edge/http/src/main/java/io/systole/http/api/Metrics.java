@@ -1,14 +1,13 @@
 package io.systole.http.api;
 
 import io.systole.control.status.ClusterStatus;
+import io.systole.control.status.HostStatus;
+import io.systole.control.status.PlacedResource;
 import io.systole.control.status.Protection.Level;
 import io.systole.http.feed.ClusterFeed;
+import java.util.Collections;
+import java.util.List;
 import java.util.Locale;
-import java.util.Map;
-import java.util.TreeMap;
-import java.util.function.Function;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /// What a monitoring system wants to know, as Prometheus reads it.
 final class Metrics {
@@ -30,11 +29,15 @@ final class Metrics {
         metrics.add("quorum", "1 if the cluster has quorum", number(status.quorum()));
         metrics.add("settled", "1 if nothing is under way", number(status.settled()));
         metrics.add(
-                "hosts", "Hosts by state", count(status.hosts().stream(), host -> host.state()));
+                "hosts",
+                "Hosts by state",
+                HostStatus.State.values(),
+                status.hosts().stream().map(HostStatus::state).toList());
         metrics.add(
                 "resources",
                 "Resources by state",
-                count(status.resources().stream(), resource -> resource.state()));
+                PlacedResource.State.values(),
+                status.resources().stream().map(PlacedResource::state).toList());
         metrics.add("event_readers", "Connections that wait for events", feed.readers());
         metrics.add("questions", "Questions that wait for the scheduler", questions.waiting());
         metrics.add(
@@ -50,14 +53,6 @@ final class Metrics {
         return truth ? 1 : 0;
     }
 
-    private static <T> Map<String, Long> count(Stream<T> things, Function<T, Enum<?>> state) {
-        return things.collect(
-                Collectors.groupingBy(
-                        thing -> state.apply(thing).name().toLowerCase(Locale.ROOT),
-                        TreeMap::new,
-                        Collectors.counting()));
-    }
-
     private void describe(String name, String help) {
         text.append("# HELP systole_%s %s%n# TYPE systole_%s gauge%n".formatted(name, help, name));
     }
@@ -67,9 +62,12 @@ final class Metrics {
         text.append("systole_%s %s%n".formatted(name, value));
     }
 
-    private void add(String name, String help, Map<String, Long> byState) {
+    private void add(String name, String help, Enum<?>[] states, List<?> found) {
         describe(name, help);
-        byState.forEach((state, value) ->
-                text.append("systole_%s{state=\"%s\"} %s%n".formatted(name, state, value)));
+        for (Enum<?> state : states) {
+            String word = state.name().toLowerCase(Locale.ROOT);
+            int count = Collections.frequency(found, state);
+            text.append("systole_%s{state=\"%s\"} %s%n".formatted(name, word, count));
+        }
     }
 }
