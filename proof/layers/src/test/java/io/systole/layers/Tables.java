@@ -137,7 +137,7 @@ final class Tables {
                             """
                             json   |
                             client | json
-                            feed   |
+                            feed   | json
                             api    | json feed
                             .      | json feed api
                             """),
@@ -154,7 +154,7 @@ final class Tables {
                             "cli",
                             """
                             render      |
-                            command     |
+                            command     | render
                             files       | command
                             conformance | command
                             simulate    | render command files
@@ -181,7 +181,7 @@ final class Tables {
                     scheduler  | . observe check explain outage
                     simulator  | . remedy audit
                     control    | . secret access quorum text xen history status request comparison review checkup
-                    http       | . client
+                    http       | . json client
                     pacemaker  | libqb wire archive tools handover watch progress xen live journal
                     """);
 
