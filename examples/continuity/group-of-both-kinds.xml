@@ -1,6 +1,6 @@
 <!--
 nodes xen1 xen2
-service db on xen1
+service db on xen1 on-preference=relocate
 vm web on xen1 migratable
 group pair of db web
 locate pair on xen2 INFINITY
@@ -25,6 +25,9 @@ locate pair on xen2 INFINITY
 <resources>
 <group id="pair">
 <primitive id="db" class="ocf" provider="pacemaker" type="Dummy">
+<meta_attributes id="db-meta">
+<nvpair id="db-on-preference" name="on-preference" value="relocate"/>
+</meta_attributes>
 </primitive>
 <primitive id="web" class="ocf" provider="heartbeat" type="VirtualDomain">
 <meta_attributes id="web-meta">

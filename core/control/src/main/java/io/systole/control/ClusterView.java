@@ -24,12 +24,14 @@ import java.util.SortedSet;
 /// @param nextTry   when the scheduler will retry something by itself
 /// @param outdated  when time alone may change the answers
 /// @param stays     resources that should leave their node, but are held there
+/// @param forgone   moves that are not made for a mere preference
 public record ClusterView(
         Snapshot snapshot,
         boolean isSettled,
         Optional<Instant> nextTry,
         Optional<Instant> outdated,
-        List<HeldResource> stays) {
+        List<HeldResource> stays,
+        List<Schedule.Forgone> forgone) {
 
     private static final String FEATURE_SET = "3.19.0";
 
@@ -57,12 +59,14 @@ public record ClusterView(
                 recheck,
                 decision.graph().hasWork()
                         ? decision.schedule().stays()
-                        : Advisor.stays(decision.schedule()));
+                        : Advisor.stays(decision.schedule()),
+                decision.schedule().forgone());
     }
 
     /// Without asking the scheduler.
     public static ClusterView unsettled(Snapshot snapshot) {
-        return new ClusterView(snapshot, false, Optional.empty(), Optional.empty(), List.of());
+        return new ClusterView(
+                snapshot, false, Optional.empty(), Optional.empty(), List.of(), List.of());
     }
 
     /// Of a simulated cluster, which keeps the histories of migrations.
@@ -73,7 +77,8 @@ public record ClusterView(
                 !schedule.graph().hasWork(),
                 schedule.nextRetry(),
                 Optional.empty(),
-                Advisor.stays(schedule));
+                Advisor.stays(schedule),
+                schedule.forgone());
     }
 
     public Element document() {

@@ -1,5 +1,6 @@
 package io.systole.scheduler;
 
+import io.systole.model.Task;
 import io.systole.scheduler.constraint.Constraints;
 import io.systole.scheduler.hold.HoldPlanner;
 import io.systole.scheduler.placement.Holds;
@@ -38,7 +39,30 @@ final class ReplanningLoop {
         }
         CandidatePlan settled = best(rounds);
         Holds released = holdPlanner.releaseForShutdown(settled.analysis(), settled.assignment());
-        return released.equals(settled.assignment().holds()) ? settled : planning.apply(released);
+        return released.equals(settled.assignment().holds())
+                ? withRoomForStopped(settled)
+                : planning.apply(released);
+    }
+
+    /// Room is made only if all of it works at once, and nothing else suffers.
+    private CandidatePlan withRoomForStopped(CandidatePlan settled) {
+        Holds holds = holdPlanner.withRoomForStopped(settled.analysis(), settled.assignment());
+        if (holds.equals(settled.assignment().holds())) return settled;
+        CandidatePlan tried = planning.apply(holds);
+        var analysis = tried.analysis();
+        boolean works =
+                holds.all().stream()
+                                .filter(it -> !settled.assignment().holds().concern(it.resource()))
+                                .allMatch(it ->
+                                        analysis.chosen(it.resource()).stream()
+                                                .anyMatch(action ->
+                                                        action.is(Task.START)
+                                                                || action.is(Task.MIGRATE_TO)))
+                        && analysis.interruptions().stream()
+                                .allMatch(it -> settled.analysis().interrupts(it.resource()))
+                        && analysis.stuckActions().isEmpty()
+                        && holdPlanner.extendHolds(analysis, tried.assignment()).equals(holds);
+        return works ? tried : settled;
     }
 
     /// The plan with the lowest penalty, and of equals the latest.

@@ -1,6 +1,7 @@
 package io.systole.scheduler;
 
 import io.systole.cib.Cib;
+import io.systole.model.NodeName;
 import io.systole.model.Policy;
 import io.systole.scheduler.check.Breach;
 import io.systole.scheduler.check.CheckedGraph;
@@ -8,6 +9,7 @@ import io.systole.scheduler.check.PlanCheck;
 import io.systole.scheduler.constraint.Constraints;
 import io.systole.scheduler.explain.Explanation;
 import io.systole.scheduler.graph.GraphPictureWriter;
+import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.outage.HeldResource;
 import io.systole.scheduler.outage.ImpactReport;
 import io.systole.scheduler.placement.Assignment;
@@ -108,6 +110,28 @@ public final class Schedule {
     /// With causes, and without advice.
     public ImpactReport impact() {
         return explanation.impact();
+    }
+
+    /// A move that only a preference speaks for, and that would interrupt a service.
+    ///
+    /// @param resource the primitive that stays
+    /// @param movable  that, or its group
+    /// @param isLive   whether all of `movable` can migrate
+    public record Forgone(
+            String resource, String movable, boolean isLive, NodeName target, String spared) {}
+
+    public List<Forgone> forgone() {
+        return assignment().forgone().values().stream()
+                .distinct()
+                .map(it ->
+                        new Forgone(
+                                it.leader().id(),
+                                it.leader().top().id(),
+                                it.leader().top().primitives().stream()
+                                        .allMatch(Primitive::isMigratable),
+                                it.target().name(),
+                                it.spared().id()))
+                .toList();
     }
 
     /// What is held where it runs, with only the first reason: no causes are searched for.

@@ -53,8 +53,11 @@ final class AnswerJudge {
         Schedule schedule = Scheduler.schedule(cib, cib.executionDate().orElse(PRESENT), policy);
         var advisor = Advisor.of(schedule);
         for (Outcome outcome : schedule.explanation().outcomes()) {
-            if (outcome.well() && outcome.change().isEmpty() && outcome.role() != Role.UNPROMOTED)
-                continue;
+            if (outcome.well()
+                    && outcome.change().isEmpty()
+                    && outcome.role() != Role.UNPROMOTED
+                    && schedule.forgone().stream()
+                            .noneMatch(it -> it.resource().equals(outcome.resource()))) continue;
             Why why = schedule.explanation().why(outcome.resource()).getFirst();
             String about = name + " " + policy + ": " + why.what();
             answers++;
@@ -114,6 +117,10 @@ final class AnswerJudge {
                                                             .map(ResourceChange::currentRole)
                                                             .orElse(it.role())
                                                     == Role.PROMOTED);
+                    case Goal.AsPreferred(var name) ->
+                            !nodes.apply(name).isEmpty()
+                                    && input.with(after).schedule().forgone().stream()
+                                            .noneMatch(it -> it.resource().equals(name));
                     case Goal.RunsOn _, Goal.RunsUnfenced _, Goal.All _ ->
                             throw new AssertionError("no answer to why: " + goal);
                 };

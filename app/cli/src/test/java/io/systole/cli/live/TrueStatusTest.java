@@ -61,6 +61,63 @@ class TrueStatusTest extends TextbookCommands {
     }
 
     @Test
+    void aServiceThatPrefersAnotherHostStaysUntilTheToldCommandIsGiven() {
+        configure(
+                "constraints",
+                Element.of(
+                        "rsc_location",
+                        "id",
+                        "home",
+                        "rsc",
+                        "front",
+                        "node",
+                        "kvm1",
+                        "score",
+                        "INFINITY"));
+        expect(
+                "status",
+                0,
+                "Protected: ",
+                "kvm2",
+                "prefers kvm1, but the move would restart it. To accept that: systole relocate front kvm1");
+        expect("drain kvm3 --plan", 10);
+        expect("relocate front kvm1 --yes", 0, "front runs on kvm1");
+        expect("status", 0);
+        assertNotTold("prefers");
+    }
+
+    @Test
+    void aVmThatWouldTakeAServiceAlongStaysUntilTheToldCommandIsGiven() {
+        configure(
+                "constraints",
+                Element.of(
+                        "rsc_colocation",
+                        "id",
+                        "with",
+                        "rsc",
+                        "front",
+                        "with-rsc",
+                        "db",
+                        "score",
+                        "INFINITY"));
+        configure(
+                "constraints",
+                Element.of(
+                        "rsc_location",
+                        "id",
+                        "home",
+                        "rsc",
+                        "db",
+                        "node",
+                        "kvm1",
+                        "score",
+                        "INFINITY"));
+        expect("status", 0, "db    kvm2  running, prefers kvm1", "systole migrate db kvm1");
+        expect("migrate db kvm1 --yes", 0);
+        expect("status", 0, "db    kvm1  running\n");
+    }
+
+    @Test
     void aFencingLevelNeedsAllItsDevices() {
         configure(
                 "fencing-topology",

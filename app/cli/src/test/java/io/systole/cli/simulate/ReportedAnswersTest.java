@@ -128,8 +128,19 @@ class ReportedAnswersTest {
 
     @Test
     void aSingleMigrationMakesRoom() {
+        assertTold("simulate 14c-knapsack-one-move --why kvm-c", "systole migrate kvm-a large");
         assertTold(
-                "simulate 14c-knapsack-one-move --policy continuity --why kvm-c",
-                "systole migrate kvm-a large");
+                "simulate 14c-knapsack-one-move --policy continuity --why kvm-c --why kvm-a",
+                "kvm-c starts on small",
+                "kvm-a migrates live from small to large");
+    }
+
+    @Test
+    void aHealthyServiceIsNotStoppedToReturn() {
+        assertTold(
+                "simulate 28-failback-inf --policy continuity --why job",
+                "it stays on n2",
+                "systole relocate job n1",
+                "pcs constraint delete location-job-n1-INFINITY");
     }
 }

@@ -53,6 +53,7 @@ final class ResourceChecks {
                     "remote-allow-migrate",
                     "on-drain",
                     "on-move",
+                    "on-preference",
                     "on-change",
                     "monitor-retries",
                     "migration-attempts",
@@ -314,6 +315,15 @@ final class ResourceChecks {
                             "value of " + name,
                             value,
                             ON_CHANGE,
+                            IGNORED);
+            case "on-preference" ->
+                    problems.oneOf(
+                            Severity.WARNING,
+                            pair,
+                            subject,
+                            name + " policy",
+                            value,
+                            AllowedValues.of("live", "relocate"),
                             IGNORED);
             case "clone-max" -> copies(pair, subject, name, value, CloneDefinition.MOST_COPIES);
             case "monitor-retries" -> {

@@ -136,7 +136,21 @@ final class PlacedResources {
                         group,
                         migration,
                         Wish.of(document, group.orElse(id), now),
-                        note(status, state)));
+                        note(status, state)
+                                .or(() -> preference(id).filter(_ -> state == State.RUNNING))));
+    }
+
+    private Optional<String> preference(String id) {
+        return view.forgone().stream()
+                .filter(it -> it.resource().equals(id))
+                .findFirst()
+                .map(it ->
+                        "prefers %s, but the move would restart %s. To accept that: systole %s %s %1$s"
+                                .formatted(
+                                        it.target(),
+                                        it.spared().equals(id) ? "it" : it.spared(),
+                                        it.isLive() ? "migrate" : "relocate",
+                                        it.movable()));
     }
 
     private State state(PrimitiveState status, List<NodeName> hosts) {

@@ -13,6 +13,7 @@ import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.inventory.Requires;
 import io.systole.scheduler.inventory.Resource;
 import io.systole.scheduler.placement.Assignment;
+import io.systole.scheduler.placement.ForgoneMove;
 import io.systole.scheduler.placement.Hold;
 import io.systole.scheduler.placement.NodeOrder;
 import io.systole.scheduler.placement.NodeScores;
@@ -27,7 +28,9 @@ import io.systole.scheduler.situation.NodeCondition;
 import io.systole.scheduler.situation.Situation;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -55,6 +58,7 @@ final class AssignmentBuilder implements PromotionBuilder {
     private final List<List<Resource>> children = new ArrayList<>();
     private final List<ScoreLine> scoreLines = new ArrayList<>();
     private final List<UtilizationLine> utilizationLines = new ArrayList<>();
+    private final Map<Primitive, ForgoneMove> forgone = new LinkedHashMap<>();
 
     AssignmentBuilder(
             Inventory inventory, Situation situation, Constraints constraints, ScoreTables first) {
@@ -280,6 +284,10 @@ final class AssignmentBuilder implements PromotionBuilder {
         scoreLines.add(line);
     }
 
+    void note(Primitive staying, ForgoneMove move) {
+        forgone.putIfAbsent(staying, move);
+    }
+
     void note(UtilizationLine line) {
         utilizationLines.add(line);
     }
@@ -366,6 +374,7 @@ final class AssignmentBuilder implements PromotionBuilder {
                 first,
                 scoreLines,
                 utilizationLines,
+                forgone,
                 preferencesComplete);
     }
 

@@ -20,6 +20,7 @@ import io.systole.scheduler.promotion.PromotionScores;
 import io.systole.scheduler.situation.Situation;
 import java.util.BitSet;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /// What the assigners share, and the one entry point for placing a resource.
 ///
@@ -36,19 +37,25 @@ final class AssignmentContext {
     final PromotionScores promotionScores;
     private final BitSet choosingRoles = new BitSet();
     final Rebalancing rebalancing;
+    final MerePreferences merePreferences;
     private final PrimitiveAssigner primitives;
     private final GroupAssigner groups;
     private final CloneAssigner clones;
     private final BundleAssigner bundles;
 
     AssignmentContext(
-            Inventory inventory, Situation situation, Constraints constraints, ScoreTables scores) {
+            Inventory inventory,
+            Situation situation,
+            Constraints constraints,
+            ScoreTables scores,
+            Predicate<Resource> mayForgo) {
         this.inventory = inventory;
         this.situation = situation;
         this.constraints = constraints;
         this.builder = new AssignmentBuilder(inventory, situation, constraints, scores);
         this.rebalancing = Rebalancing.under(inventory.policy(), inventory, situation);
         this.partners = constraints.partners(new Progress());
+        this.merePreferences = new MerePreferences(this, mayForgo);
         this.influence = new Influence(builder);
         var places = new SamePlace(builder, inventory);
         this.preferences =

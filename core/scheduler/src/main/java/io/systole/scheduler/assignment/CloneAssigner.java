@@ -69,7 +69,8 @@ final class CloneAssigner {
                         context.colocationScores,
                         context.preferences,
                         context.influence,
-                        context.instanceOrder()),
+                        context.instanceOrder(),
+                        context.merePreferences::keepsRole),
                 frozen ? RoleChoice.Quorum.FROZEN : RoleChoice.Quorum.MAY_PROMOTE,
                 () -> context.beginRoleChoice(clone));
     }

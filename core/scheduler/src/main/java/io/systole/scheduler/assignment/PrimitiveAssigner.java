@@ -133,6 +133,7 @@ final class PrimitiveAssigner {
         var target = wanted.or(capacity::recommended);
         best(primitive, target)
                 .filter(node -> isAcceptable(primitive, node))
+                .map(node -> context.merePreferences.choose(primitive, node))
                 .ifPresentOrElse(
                         node -> builder.place(primitive, node),
                         () -> {

@@ -31,7 +31,8 @@ final class HealthReader {
                                 resource,
                                 Role.UNKNOWN,
                                 ResourceDiscovery.ALWAYS,
-                                List.of(new Location.Wish(node, score))));
+                                List.of(new Location.Wish(node, score)),
+                                false));
             }
         }
     }

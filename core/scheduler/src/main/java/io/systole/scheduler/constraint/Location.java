@@ -10,8 +10,14 @@ import java.util.List;
 /// The scores of a resource for certain nodes, with rules already evaluated.
 ///
 /// @param role UNKNOWN: any
+/// @param isStanding it only names nodes: no command has made it, and it follows neither time, health nor attributes
 public record Location(
-        String id, Resource resource, Role role, ResourceDiscovery discovery, List<Wish> wishes) {
+        String id,
+        Resource resource,
+        Role role,
+        ResourceDiscovery discovery,
+        List<Wish> wishes,
+        boolean isStanding) {
     public record Wish(Node node, Score score) {}
 
     public Location {

@@ -1,6 +1,7 @@
 package io.systole.scheduler.constraint;
 
 import io.systole.cib.config.ConstraintDefinition.LocationDefinition;
+import io.systole.cib.config.RequestedLocation;
 import io.systole.cib.config.ResourceSet;
 import io.systole.cib.rule.Condition;
 import io.systole.cib.rule.RuleContext;
@@ -188,7 +189,20 @@ final class LocationReader {
                     case "exclusive" -> ResourceDiscovery.EXCLUSIVE;
                     default -> ResourceDiscovery.ALWAYS;
                 };
-        found.accept(new Location(definition.id(), resource, role, discovery, wishes));
+        boolean isStanding =
+                !definition.id().startsWith(RequestedLocation.PREFER)
+                        && !definition.id().startsWith(RequestedLocation.BAN)
+                        && definition.rules().stream().allMatch(LocationReader::onlyNamesNodes);
+        found.accept(new Location(definition.id(), resource, role, discovery, wishes, isStanding));
+    }
+
+    private static boolean onlyNamesNodes(Condition condition) {
+        if (condition instanceof Condition.Rule rule)
+            return !rule.attributes().containsKey("score-attribute")
+                    && rule.conditions().stream().allMatch(LocationReader::onlyNamesNodes);
+        return condition instanceof Condition.NodeAttribute(_, var test)
+                && List.of("#uname", "#id", "#kind", "#site-name")
+                        .contains(test.getOrDefault("attribute", ""));
     }
 
     private Optional<Score> parse(String text) {

@@ -151,7 +151,9 @@ final class CauseSearch {
 
     private static Cause kept(Hold hold, List<Cause> why) {
         String name = hold.resource().plainName();
-        return new Reason.Kept(name, hold.node().name(), List.of(hold.because())).from(why);
+        return new Reason.Kept(
+                        name, hold.node().name(), List.of(hold.because()), hold.isTemporary())
+                .from(why);
     }
 
     private List<Cause> held(Hold hold) {
@@ -246,6 +248,8 @@ final class CauseSearch {
         if (!home.equals(place) || outcome.change().isEmpty())
             home.ifPresent(node -> found.addAll(unfit(node)));
         if (!home.equals(place)) home.ifPresent(nodes::add);
+        else if (outcome.change().isEmpty())
+            decided.forgone(primitive).ifPresent(it -> found.add(it.end()));
         if (place.isEmpty()) {
             // Where other instances run, this one is not missed.
             var free = new ArrayList<>(decided.nodesFor(primitive));

@@ -99,6 +99,17 @@ final class DecidedPlan {
         return assignment.node(primitive).filter(node::equals).isPresent();
     }
 
+    /// Why it stays, if the scores alone would move it.
+    Optional<Reason.MerePreference> forgone(Primitive primitive) {
+        return Optional.ofNullable(assignment.forgone().get(primitive))
+                .map(it ->
+                        new Reason.MerePreference(
+                                it.leader().top().id(),
+                                it.target().name(),
+                                it.spared().top().id(),
+                                ScorePart.wishes(assignment.scores(it.leader()), it.target())));
+    }
+
     boolean isLeftAlone(Primitive primitive) {
         return !assignment.isManaged(primitive) || situation.of(primitive).isLocationUncertain();
     }

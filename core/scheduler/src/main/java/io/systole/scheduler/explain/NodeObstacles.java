@@ -40,6 +40,7 @@ final class NodeObstacles {
     static boolean isPreference(Reason reason) {
         return reason instanceof Reason.Outweighed
                 || reason instanceof Reason.Tied
+                || reason instanceof Reason.MerePreference
                 || reason instanceof Reason.PlacedEarlier;
     }
 
@@ -297,6 +298,17 @@ final class NodeObstacles {
                             .from(why));
         }
         if (barred || scores.of(node).isMinusInfinity()) return Optional.empty();
+        var forgone =
+                decided.forgone(primitive)
+                        .filter(it -> !here.equals(there) || it.node().equals(node.name()));
+        if (forgone.isPresent())
+            return forgone.map(it ->
+                    new Reason.MerePreference(
+                                    it.resource(),
+                                    node.name(),
+                                    it.partner(),
+                                    ScorePart.wishes(scores, node))
+                            .end());
         if (!here.equals(there))
             return Optional.of(new Reason.PlacedEarlier(name, other.name()).end());
         var by = tieBreak(primitive, other);

@@ -118,7 +118,8 @@ public sealed interface Reason {
     record NotLive(String resource, String detail, boolean unset) implements Reason {}
 
     /// It is held on a node, or sent there, lest something be interrupted.
-    record Kept(String resource, NodeName otherNode, List<String> because) implements Reason {}
+    record Kept(String resource, NodeName otherNode, List<String> because, boolean sent)
+            implements Reason {}
 
     /// What a hold prevents.
     record Spared(Outcome partnerOutcome) implements Reason {}
@@ -151,6 +152,11 @@ public sealed interface Reason {
             implements Reason {}
 
     record Tied(String resource, NodeName node, NodeName otherNode, Score score, TieBreak decidedBy)
+            implements Reason {}
+
+    /// Only a preference speaks for the node, and the move would stop the partner, which may be the resource itself.
+    record MerePreference(
+            String resource, NodeName node, String partner, List<ScorePart> contributions)
             implements Reason {}
 
     /// The scores alone don't tell: it was placed while others, since changed, were in force.

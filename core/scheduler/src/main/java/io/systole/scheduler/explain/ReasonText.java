@@ -88,8 +88,13 @@ final class ReasonText {
                     it.resource() + " is active in more than one place: " + list(it.nodes());
             case Reason.DefinitionChanged(var name) -> "the definition of " + name + " was changed";
             case Reason.NotLive it -> it.resource() + " can't migrate live: " + it.detail();
-            case Reason.Kept(var name, var node, var because) ->
-                    "%s is kept on %s: %s".formatted(name, node, String.join("; ", because));
+            case Reason.Kept(var name, var node, var because, var isSent) ->
+                    "%s is %s %s: %s"
+                            .formatted(
+                                    name,
+                                    isSent ? "sent to" : "kept on",
+                                    node,
+                                    String.join("; ", because));
             case Reason.Spared(var other) -> "otherwise " + other.clause();
             case Reason.MayRelocate(var name) ->
                     name + " may be stopped and started: on-drain=relocate applies to it";
@@ -114,6 +119,20 @@ final class ReasonText {
                             .formatted(name, node);
             case Reason.Prevented it ->
                     it.resource() + " has its place on " + it.node() + ", but can't run there";
+            case Reason.MerePreference(var name, var node, var spared, var parts) ->
+                    "%s would rather be on %s%s, but %s can't migrate live, and is not stopped for a mere preference"
+                            .formatted(
+                                    name,
+                                    node,
+                                    parts.isEmpty()
+                                            ? ""
+                                            : " ("
+                                                    + list(
+                                                            parts.stream()
+                                                                    .map(ScorePart::tell)
+                                                                    .toList())
+                                                    + ")",
+                                    spared);
             case Reason.Stays it -> stays(it);
             case Reason.PromotionLocation(var name, var node, var by) ->
                     name

@@ -38,6 +38,12 @@ final class RoleCauses {
             return List.of(
                     new Reason.Setting(Optional.of(clone.configuredId()), "promoted-max", "0")
                             .end());
+        var forgone =
+                clone.primitives().stream()
+                        .flatMap(it -> decided.forgone(it).stream())
+                        .filter(it -> it.node().equals(node.name()))
+                        .findFirst();
+        if (forgone.isPresent()) return List.of(forgone.get().end());
         var found = new ArrayList<>(own.quorum());
         found.addAll(search.unfit(node));
         found.addAll(own.trouble(instance));

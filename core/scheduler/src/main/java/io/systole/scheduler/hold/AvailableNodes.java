@@ -23,6 +23,7 @@ final class AvailableNodes {
     private final RunningResources running;
     private final Map<Primitive, Node> reserved = new HashMap<>();
     private final Set<Primitive> relocated = new HashSet<>();
+    private final Map<Node, Utilization> rooms = new HashMap<>();
 
     AvailableNodes(Situation situation, Assignment assignment, RunningResources running) {
         this.situation = situation;
@@ -53,11 +54,12 @@ final class AvailableNodes {
     /// From now on the resource needs capacity on this node, too.
     void reserve(Primitive resource, Node node) {
         reserved.put(resource, node);
+        rooms.clear();
     }
 
     /// From now on the resource needs capacity on this node only.
     void relocate(Primitive resource, Node node) {
-        reserved.put(resource, node);
+        reserve(resource, node);
         relocated.add(resource);
     }
 
@@ -71,6 +73,10 @@ final class AvailableNodes {
     }
 
     Utilization room(Node node) {
+        return rooms.computeIfAbsent(node, this::countRoom);
+    }
+
+    private Utilization countRoom(Node node) {
         Utilization room = Utilization.read(node.utilization());
         for (Resource other : situation.inventory().all())
             if (other instanceof Primitive primitive && countsOn(primitive, node))

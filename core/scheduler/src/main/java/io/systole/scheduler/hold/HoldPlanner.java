@@ -72,7 +72,7 @@ public final class HoldPlanner {
         var nodes = new AvailableNodes(review.situation(), review.assignment(), review.running());
         return List.of(
                 new StopDuringShutdown(review),
-                new NoRoomForDrainedVm(review, nodes),
+                new RoomByMigration(review, nodes),
                 new ArrivalWithItsInstance(review),
                 new StopForLackOfRoom(review, nodes),
                 new StopWithoutConsent(review));
@@ -81,6 +81,14 @@ public final class HoldPlanner {
     /// The present holds, without those that would keep a node from shutting down for ever.
     public Holds releaseForShutdown(ImpactAnalysis analysis, Assignment assignment) {
         return shutdowns.releaseStuck(assignment.holds(), analysis);
+    }
+
+    /// The present holds, and those that make room for VMs that are down.
+    public Holds withRoomForStopped(ImpactAnalysis analysis, Assignment assignment) {
+        var review =
+                new PlanReview(situation, constraints, running, shutdowns, assignment, analysis);
+        var nodes = new AvailableNodes(situation, assignment, running);
+        return review.holds().with(new RoomByMigration(review, nodes).forStopped(), List.of());
     }
 
     /// Whether each resource that goes on keeps what it needs.

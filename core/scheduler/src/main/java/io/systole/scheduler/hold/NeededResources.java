@@ -27,6 +27,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -201,7 +202,13 @@ final class NeededResources {
                         review.running().node(needed),
                         isHeld ? Strength.KEEP_RUNNING : Strength.KEEP_NODE,
                         new HoldReason.NeededBy(
-                                user, node, situation.of(user).isLocationUncertain())));
+                                user,
+                                node,
+                                situation.of(user).isLocationUncertain(),
+                                has(user, Task.MIGRATE_FROM)
+                                        && review.assignment()
+                                                .node(user)
+                                                .equals(Optional.of(node)))));
         open.add(needed);
     }
 }

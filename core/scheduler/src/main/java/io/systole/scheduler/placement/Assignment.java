@@ -11,6 +11,7 @@ import io.systole.scheduler.situation.Activity;
 import io.systole.scheduler.situation.NodeCondition;
 import io.systole.scheduler.situation.RecoveryNeed;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -25,6 +26,7 @@ public final class Assignment {
     private final ScoreTables initialScores;
     private final List<ScoreLine> scoreLines;
     private final List<UtilizationLine> utilizationLines;
+    private final Map<Primitive, ForgoneMove> forgone;
     private final boolean allColocationsCounted;
 
     /// @param placements by resource index
@@ -40,7 +42,9 @@ public final class Assignment {
             ScoreTables initialScores,
             List<ScoreLine> scoreLines,
             List<UtilizationLine> utilizationLines,
+            Map<Primitive, ForgoneMove> forgone,
             boolean allColocationsCounted) {
+        this.forgone = Collections.unmodifiableMap(forgone);
         this.placements = List.copyOf(placements);
         this.conditions = List.copyOf(conditions);
         this.topLevel = List.copyOf(topLevel);
@@ -88,7 +92,13 @@ public final class Assignment {
                 initialScores,
                 scoreLines,
                 utilizationLines,
+                forgone,
                 allColocationsCounted);
+    }
+
+    /// The moves that are not made, by each resource that would have taken part.
+    public Map<Primitive, ForgoneMove> forgone() {
+        return forgone;
     }
 
     /// Whether all colocations were taken into account. If many resources are colocated with each other, that can take

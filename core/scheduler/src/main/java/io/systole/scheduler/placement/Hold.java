@@ -34,11 +34,13 @@ public record Hold(Primitive resource, Node node, Strength strength, HoldReason 
             case HoldReason.Accompanies(var other, var bond) ->
                     "it must be together with %s (%s), which stays"
                             .formatted(other.plainName(), bond);
-            case HoldReason.NeededBy(var user, var where, var isUncertain) ->
+            case HoldReason.NeededBy(var user, var where, var isUncertain, var migrates) ->
                     user.plainName()
                             + (isUncertain
                                     ? " needs it, and where that runs is still being found out"
-                                    : " stays on " + where + " and needs it");
+                                    : (migrates ? " migrates to " : " stays on ")
+                                            + where
+                                            + " and needs it");
             case HoldReason.Evades(var instance, var home) ->
                     "%s is stopped on %s, and another instance is well on %s"
                             .formatted(instance.plainName(), home, node);

@@ -16,7 +16,8 @@ public sealed interface HoldReason {
     /// @param bond the id of the constraint, group or bundle that says so
     record Accompanies(Primitive other, String bond) implements HoldReason {}
 
-    record NeededBy(Primitive user, Node node, boolean isUncertain) implements HoldReason {}
+    record NeededBy(Primitive user, Node node, boolean isUncertain, boolean migrates)
+            implements HoldReason {}
 
     /// It leaves before the instance that it uses is stopped.
     record Evades(Primitive instance, Node node) implements HoldReason {}

@@ -25,6 +25,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiPredicate;
+import java.util.function.Function;
 
 /// Chooses the roles of a promotable clone's instances after they have been placed.
 ///
@@ -56,12 +58,14 @@ public final class RoleChoice {
     }
 
     /// @param placementOrder decides between instances that are otherwise equal
+    /// @param keepsRole whether the promoted instance stays so against a rival that its agent rates no higher
     public record Helpers(
             PromotionScores scores,
             ColocationScores colocationScores,
             DependentPreferences preferences,
             Influence influence,
-            Comparator<Resource> placementOrder) {}
+            Comparator<Resource> placementOrder,
+            BiPredicate<Resource, Resource> keepsRole) {}
 
     /// @param beforeSorting called before the instances are sorted; from then on the clone represents its bundle in
     ///      colocations
@@ -190,7 +194,27 @@ public final class RoleChoice {
                         .thenComparing(builder::currentRole)
                         .reversed()
                         .thenComparing(helpers.placementOrder());
-        builder.reorder(clone, MergeSort.sorted(builder.children(clone), order));
+        var sorted = new ArrayList<Resource>(MergeSort.sorted(builder.children(clone), order));
+        for (int i = 1; i < sorted.size(); i++)
+            if (keepsRole(sorted.get(i), sorted.getFirst(), helpers))
+                sorted.addFirst(sorted.remove(i));
+        builder.reorder(clone, sorted);
+    }
+
+    private boolean keepsRole(Resource instance, Resource rival, Helpers helpers) {
+        Function<Resource, Score> byAgent =
+                it ->
+                        builder.location(it)
+                                .flatMap(node -> helpers.scores().of(it, node))
+                                .orElse(Score.ZERO);
+        return clone.copies().promotedMax() == 1
+                && builder.currentRole(instance) == Role.PROMOTED
+                && builder.currentRole(rival) != Role.PROMOTED
+                && !promotionPriority(instance).isNegative()
+                && isPromotable(instance)
+                && isPromotable(rival)
+                && byAgent.apply(rival).compareTo(byAgent.apply(instance)) <= 0
+                && helpers.keepsRole().test(instance, rival);
     }
 
     private void forbid(Resource resource) {

@@ -193,6 +193,8 @@ public final class Advisor {
         if (it.role() == Role.UNPROMOTED
                 && all.stream().noneMatch(other -> other.role() == Role.PROMOTED))
             return Optional.of(new Goal.Promoted(name));
+        if (reasons.stream().anyMatch(Reason.MerePreference.class::isInstance))
+            return Optional.of(new Goal.AsPreferred(name));
         boolean isDown =
                 reasons.stream()
                         .anyMatch(reason ->

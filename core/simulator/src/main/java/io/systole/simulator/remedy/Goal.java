@@ -27,6 +27,9 @@ public sealed interface Goal {
     /// It is gone from that node, and runs on another.
     record Leaves(String resource, NodeName node) implements Goal {}
 
+    /// It runs well, and no preference of it is left unmet.
+    record AsPreferred(String resource) implements Goal {}
+
     record Stopped(String resource) implements Goal {}
 
     record All(List<Goal> goals) implements Goal {}
@@ -38,6 +41,7 @@ public sealed interface Goal {
             case RunsOn it -> "To have it on " + it.node();
             case Promoted _ -> "To have it promoted";
             case Spared _, All _ -> "To avoid it";
+            case AsPreferred _ -> "To settle it";
             case Leaves _ -> "To let it go";
             case Stopped _ -> "To be rid of it";
         };
@@ -68,6 +72,10 @@ public sealed interface Goal {
                     outcomes.stream().anyMatch(Outcome::well)
                             && outcomes.stream().noneMatch(it -> it.after().contains(node));
             case Stopped _ -> outcomes.stream().allMatch(it -> it.after().isEmpty());
+            case AsPreferred _ ->
+                    outcomes.stream().allMatch(Outcome::well)
+                            && Cause.reasons(causes(plan)).stream()
+                                    .noneMatch(Reason.MerePreference.class::isInstance);
             case All(var goals) -> goals.stream().allMatch(it -> it.isMet(plan));
         };
     }
@@ -78,6 +86,7 @@ public sealed interface Goal {
             case Runs it -> plan.outcomes(it.resource());
             case RunsUnfenced it -> plan.outcomes(it.resource());
             case Promoted it -> plan.outcomes(it.resource());
+            case AsPreferred it -> plan.outcomes(it.resource());
             case Leaves it -> plan.outcomes(it.resource());
             case Stopped it -> plan.outcomes(it.resource());
             case RunsOn(var name, var node) ->

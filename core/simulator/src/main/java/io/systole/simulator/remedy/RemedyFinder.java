@@ -22,6 +22,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /// Proposes remedies for causes. It may propose what does not help, for each one is tried.
@@ -125,6 +126,16 @@ final class RemedyFinder {
                     Stream.concat(
                             prefer(it.resource(), it.node(), it.otherScore()),
                             preferences(it.otherContributions(), cause));
+            case Reason.MerePreference it ->
+                    Stream.of(
+                                    move(it.resource(), it.node()),
+                                    remedies.meta(
+                                            it.partner(),
+                                            "on-preference",
+                                            "relocate",
+                                            Harm.SETTING),
+                                    preferences(it.contributions(), cause))
+                            .flatMap(Function.identity());
             case Reason.Tied it -> prefer(it.resource(), it.node(), it.score());
             case Reason.Stays it -> preferences(it.contributions(), cause);
             case Reason.PromotionScore it ->

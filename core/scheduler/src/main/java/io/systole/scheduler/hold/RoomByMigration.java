@@ -1,0 +1,146 @@
+package io.systole.scheduler.hold;
+
+import io.systole.scheduler.constraint.Colocation;
+import io.systole.scheduler.inventory.Clone;
+import io.systole.scheduler.inventory.ClusterOptions;
+import io.systole.scheduler.inventory.Node;
+import io.systole.scheduler.inventory.Primitive;
+import io.systole.scheduler.inventory.Resource;
+import io.systole.scheduler.outage.Interruption;
+import io.systole.scheduler.placement.Hold;
+import io.systole.scheduler.placement.Hold.Strength;
+import io.systole.scheduler.placement.HoldReason;
+import io.systole.scheduler.placement.Utilization;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/// Makes room for a VM that fits on no node: one that must leave a drained node, or one that is down. Another VM migrates live,
+/// and the first one takes its place.
+///
+/// Moves one other VM at most, and only one that must run with nothing but clones. Afterwards both fit where they are, so
+/// neither moves back.
+final class RoomByMigration implements HoldRule {
+    private final PlanReview review;
+    private final AvailableNodes nodes;
+
+    RoomByMigration(PlanReview review, AvailableNodes nodes) {
+        this.review = review;
+        this.nodes = nodes;
+    }
+
+    @Override
+    public Optional<Prevention> prevent(Interruption interruption) {
+        Primitive resource = interruption.resource();
+        boolean mustLeave =
+                interruption.hasNoPlace() && review.situation().of(interruption.from()).isDrained();
+        if (!mustLeave || !resource.isMigratable() || !review.running().canBeHeld(resource))
+            return Optional.empty();
+        return Optional.of(makeRoom(resource))
+                .filter(it -> !it.isEmpty())
+                .map(it -> new Prevention(it, List.of()));
+    }
+
+    /// For those that are down, and lack nothing else. The highest priority comes first.
+    List<Hold> forStopped() {
+        var holds = new ArrayList<Hold>();
+        if (review.situation().inventory().options().placement()
+                == ClusterOptions.PlacementStrategy.DEFAULT) return holds;
+        for (Resource resource : review.assignment().topLevel())
+            if (resource instanceof Primitive it
+                    && review.assignment().node(it).isEmpty()
+                    && couldStart(it)) holds.addAll(makeRoom(it));
+        return holds;
+    }
+
+    private boolean couldStart(Primitive resource) {
+        var firsts = review.constraints().dependencies(resource);
+        var placed =
+                firsts.stream()
+                        .filter(it -> review.assignment().node(it).isPresent())
+                        .map(Primitive::baseId)
+                        .toList();
+        return review.analysis().fenced().containsAll(review.situation().of(resource).active())
+                && !resource.isRemoved()
+                && firsts.stream().map(Primitive::baseId).allMatch(placed::contains);
+    }
+
+    private List<Hold> makeRoom(Primitive resource) {
+        if (!isFree(resource)) return List.of();
+        var residents =
+                review.situation().inventory().nodes().stream()
+                        .filter(node -> nodes.lacksOnlyRoom(resource, node))
+                        .flatMap(node -> review.situation().runningOn(node).stream())
+                        .filter(review.running()::canBeHeld)
+                        .toList();
+        Utilization need = ArrivalConflicts.need(resource);
+        for (Primitive other : smallestFirst(residents)) {
+            Node target = review.running().node(other);
+            boolean suffices =
+                    nodes.room(target).plus(ArrivalConflicts.need(other)).suffices(need)
+                            && mayMove(other, target);
+            if (!suffices) continue;
+            var third = nodeFor(other, target);
+            if (third.isEmpty()
+                    || (!review.running().isWell(resource) && isBound(other, target, third.get())))
+                continue;
+            nodes.relocate(other, third.get());
+            nodes.relocate(resource, target);
+            return List.of(
+                    new Hold(
+                            other,
+                            third.get(),
+                            Strength.TEMPORARY,
+                            new HoldReason.MakesRoom(resource, target)),
+                    new Hold(
+                            resource, target, Strength.TEMPORARY, new HoldReason.TakesRoom(other)));
+        }
+        return List.of();
+    }
+
+    private static List<Primitive> smallestFirst(List<Primitive> running) {
+        var sorted = new ArrayList<>(running);
+        sorted.sort(
+                Comparator.comparingInt(it ->
+                        ArrivalConflicts.need(it).byName().values().stream()
+                                .mapToInt(Integer::intValue)
+                                .sum()));
+        return sorted;
+    }
+
+    private Optional<Node> nodeFor(Primitive other, Node except) {
+        return review.assignment().preferredNodes(other).stream()
+                .filter(node -> node != except && nodes.isOpen(other, node))
+                .findFirst();
+    }
+
+    /// It is pinned to its node, or would want to go back.
+    private boolean isBound(Primitive other, Node home, Node third) {
+        var scores = review.assignment().scores(other);
+        long stickiness = Math.max(0, other.options().stickiness());
+        return scores.of(home).isInfinity()
+                || scores.of(home).points() - stickiness > scores.of(third).points() + stickiness;
+    }
+
+    private boolean mayMove(Primitive other, Node home) {
+        return other.isMigratable()
+                && review.situation().of(other).migratable()
+                && review.situation().of(other).requiredNode().isEmpty()
+                && review.assignment().node(other).filter(home::equals).isPresent()
+                && !review.situation().of(other).startPending()
+                && !review.analysis().interrupts(other)
+                && isFree(other);
+    }
+
+    /// It need not run with others than clones, and has no hold yet.
+    private boolean isFree(Primitive resource) {
+        if (resource.parent().isPresent()) return false;
+        if (review.assignment().holds().of(resource).isPresent() || nodes.isRelocated(resource))
+            return false;
+        for (Colocation colocation : review.running().colocations(resource))
+            if (colocation.score().isInfinity() && !(colocation.primary() instanceof Clone))
+                return false;
+        return true;
+    }
+}
