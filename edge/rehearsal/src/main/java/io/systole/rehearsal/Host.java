@@ -27,7 +27,24 @@ public final class Host {
     }
 
     /// A recurring monitor: it reports only when its result changes.
-    private record Monitor(AgentCall call, Duration interval, Consumer<AgentResult> report) {}
+    private static final class Monitor {
+        final AgentCall call;
+        final Duration interval;
+        final Consumer<AgentResult> report;
+        AgentResult last;
+        int dueRuns;
+
+        Monitor(
+                AgentCall call,
+                Duration interval,
+                AgentResult first,
+                Consumer<AgentResult> report) {
+            this.call = call;
+            this.interval = interval;
+            this.last = first;
+            this.report = report;
+        }
+    }
 
     private final NodeName name;
     private final SimulatedTime time;
@@ -161,8 +178,12 @@ public final class Host {
 
     // ---- Recurring monitors.
 
-    void monitor(AgentCall call, Duration interval, Consumer<AgentResult> report) {
-        monitors.put(call.resource() + "/" + interval, new Monitor(call, interval, report));
+    /// Only runs that may have another result are played.
+    void monitor(
+            AgentCall call, Duration interval, AgentResult first, Consumer<AgentResult> report) {
+        var monitor = new Monitor(call, interval, first, report);
+        monitors.put(call.resource() + "/" + interval, monitor);
+        if (first.exitCode() == ExitCode.ERROR) runSoon(monitor, Optional.empty());
     }
 
     void cancelMonitor(String resource, Duration interval) {
@@ -174,7 +195,7 @@ public final class Host {
         switch (call.action()) {
             case Task.STOP, Task.MIGRATE_TO, Task.DEMOTE, Task.PROMOTE ->
                     monitors.values()
-                            .removeIf(monitor -> monitor.call().resource().equals(call.resource()));
+                            .removeIf(monitor -> monitor.call.resource().equals(call.resource()));
             default -> {}
         }
     }
@@ -182,39 +203,38 @@ public final class Host {
     /// Whether a monitor will notice a change of the resource.
     boolean watches(String resource) {
         return monitors.values().stream()
-                .anyMatch(monitor -> monitor.call().resource().equals(resource));
+                .anyMatch(monitor -> monitor.call.resource().equals(resource));
     }
 
     /// Lets the next run of each monitor of the resource report what it finds, or the given exit code.
-    ///
-    /// @return the time until the last of them has reported
-    Duration reportSoon(String resource, Optional<Integer> exitCode) {
-        Duration longest = Duration.ZERO;
-        for (Monitor monitor : List.copyOf(monitors.values())) {
-            if (!monitor.call().resource().equals(resource)) continue;
-            if (monitor.interval().compareTo(longest) > 0) longest = monitor.interval();
-            time.after(
-                    monitor.interval(),
-                    () -> {
-                        if (!monitors.containsValue(monitor)) return;
-                        boolean hangs = agents.hang(monitor.call()).isPresent();
-                        int code =
-                                hangs
-                                        ? ExitCode.ERROR
-                                        : exitCode.orElseGet(() ->
-                                                agents.perform(monitor.call(), name, time.now()));
-                        monitor.report()
-                                .accept(
-                                        new AgentResult(
-                                                hangs
-                                                        ? ExecutionStatus.TIMED_OUT
-                                                        : ExecutionStatus.DONE,
-                                                code,
-                                                "",
-                                                time.now(),
-                                                Duration.ZERO));
-                    });
-        }
-        return longest;
+    void reportSoon(String resource, Optional<Integer> exitCode) {
+        for (Monitor monitor : monitors.values())
+            if (monitor.call.resource().equals(resource)) runSoon(monitor, exitCode);
+    }
+
+    /// Whether a monitor is yet to report a change.
+    boolean hasNews() {
+        return monitors.values().stream().anyMatch(it -> it.dueRuns > 0);
+    }
+
+    private void runSoon(Monitor monitor, Optional<Integer> exitCode) {
+        monitor.dueRuns++;
+        time.after(
+                monitor.interval,
+                () -> {
+                    monitor.dueRuns--;
+                    if (!monitors.containsValue(monitor)) return;
+                    boolean hangs = agents.hang(monitor.call).isPresent();
+                    var status = hangs ? ExecutionStatus.TIMED_OUT : ExecutionStatus.DONE;
+                    int code =
+                            hangs
+                                    ? ExitCode.ERROR
+                                    : exitCode.orElseGet(
+                                            () -> agents.perform(monitor.call, name, time.now()));
+                    if (hangs || exitCode.isPresent()) runSoon(monitor, Optional.empty());
+                    if (status == monitor.last.status() && code == monitor.last.exitCode()) return;
+                    monitor.last = new AgentResult(status, code, "", time.now(), Duration.ZERO);
+                    monitor.report.accept(monitor.last);
+                });
     }
 }

@@ -67,10 +67,11 @@ final class HostOperations {
                 delay,
                 result -> {
                     long number = NodeStates.nextCall(document.now(), node);
-                    if (step.intervalMillis() > 0 && result.isAsExpected(key.expectedExitCode()))
+                    if (step.intervalMillis() > 0)
                         host.monitor(
                                 call,
                                 Duration.ofMillis(step.intervalMillis()),
+                                result,
                                 later -> recordMonitor(node, key, step, number, later, controller));
                     record(node, key, step, result, controller);
                 });
@@ -126,9 +127,8 @@ final class HostOperations {
             long call,
             AgentResult result,
             Controller controller) {
-        if (result.isAsExpected(key.expectedExitCode())) return;
         write(node, key, step, call, result);
-        countFailure(node, step);
+        if (!result.isAsExpected(key.expectedExitCode())) countFailure(node, step);
         controller.changed();
     }
 

@@ -72,7 +72,6 @@ public final class RehearsedCluster implements Cluster {
     private final List<PastFencing> fencings = new ArrayList<>();
     private boolean isFencingBroken;
     private int boots;
-    private int pendingNotices;
 
     /// Starts with all hosts off.
     ///
@@ -154,7 +153,7 @@ public final class RehearsedCluster implements Cluster {
     /// No transition is running, and the cluster has noticed every change.
     public boolean isIdle() {
         return controller.isIdle()
-                && pendingNotices == 0
+                && hosts.values().stream().noneMatch(Host::hasNews)
                 && hosts.values().stream().allMatch(this::isKnown);
     }
 
@@ -447,8 +446,6 @@ public final class RehearsedCluster implements Cluster {
     }
 
     private void noticeSoon(NodeName host, String resource, Optional<Integer> exitCode) {
-        pendingNotices++;
-        Duration latest = host(host).reportSoon(resource, exitCode);
-        time.after(latest.plusMillis(1), () -> pendingNotices--);
+        host(host).reportSoon(resource, exitCode);
     }
 }

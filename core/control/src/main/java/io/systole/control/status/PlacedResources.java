@@ -112,7 +112,11 @@ final class PlacedResources {
                 past.withoutStopping(
                         id,
                         status.nodes().isEmpty()
-                                ? status.pending().map(PrimitiveState.Pending::node).stream()
+                                ? status
+                                        .pending()
+                                        .filter(it -> !it.task().equals(Task.MONITOR))
+                                        .map(PrimitiveState.Pending::node)
+                                        .stream()
                                         .toList()
                                 : status.nodes());
         Optional<NodeName> host = hosts.stream().findFirst();

@@ -79,6 +79,7 @@ final class ImpactJudge {
         Node home = interruption.home();
         if (facts.isNotWanted(resource)) return Optional.of(Necessity.NOT_WANTED);
         if (facts.mayBeIncompleteCopy(resource)) return Optional.of(Necessity.INCOMPLETE_COPY);
+        if (facts.isWithoutQuorum(resource)) return Optional.of(Necessity.NO_QUORUM);
         if (hasFailed(resource)) return Optional.of(Necessity.FAILED);
         if (resource.launched().stream().anyMatch(it -> facts.of(it).failed()))
             return Optional.of(Necessity.INNER_RESOURCE_FAILED);
@@ -86,7 +87,6 @@ final class ImpactJudge {
         if (facts.isActiveTwice(resource)) return Optional.of(Necessity.ACTIVE_TWICE);
         if (facts.isChanged(resource)) return Optional.of(Necessity.CHANGED);
         if (!facts.isReachable(home)) return Optional.of(Necessity.NODE_LOST);
-        if (facts.isWithoutQuorum(resource)) return Optional.of(Necessity.NO_QUORUM);
         if (isInside(home)) return Optional.of(Necessity.HOST_RESTARTS);
         if (resource.isBundled() && bundleIsInterrupted(resource))
             return Optional.of(Necessity.HOST_RESTARTS);

@@ -18,6 +18,7 @@ final class MigratableCluster {
     private final List<String> nodes = new ArrayList<>();
     private final List<String> machines = new ArrayList<>();
     private final List<String> singles = new ArrayList<>();
+    private final List<String> askedAgain = new ArrayList<>();
     private final List<Element> resources = new ArrayList<>();
     private final List<Element> constraints = new ArrayList<>();
     private final boolean fencing;
@@ -46,6 +47,11 @@ final class MigratableCluster {
     /// Resources that may run only once.
     List<String> singles() {
         return List.copyOf(singles);
+    }
+
+    /// Resources with a monitor whose failure gets a second opinion.
+    List<String> askedAgain() {
+        return List.copyOf(askedAgain);
     }
 
     List<Disk> disks() {
@@ -236,25 +242,29 @@ final class MigratableCluster {
                         "heartbeat",
                         "type",
                         type);
-        if (!oneIn(4))
-            primitive =
-                    primitive.adding(
-                            Element.of("operations")
-                                    .adding(
-                                            Element.of(
-                                                    "op",
-                                                    "id",
-                                                    name + "-monitor",
-                                                    "name",
-                                                    "monitor",
-                                                    "interval",
-                                                    "10s")));
+        if (!oneIn(4)) primitive = watched(primitive);
         if (utilization)
             primitive =
                     primitive.adding(
                             Element.of("utilization", "id", id("set"))
                                     .adding(pair("memory", one("1", "2"))));
         return primitive;
+    }
+
+    private Element watched(Element primitive) {
+        var operations = Element.of("operations").adding(monitor("10s"));
+        if (oneIn(6)) operations = operations.adding(monitor("30s"));
+        boolean isMachine = machines.contains(primitive.id());
+        if (!isMachine && oneIn(2)) return primitive.adding(operations);
+        askedAgain.add(primitive.id());
+        var meta = Element.of("meta_attributes", "id", id("set"));
+        if (!isMachine) meta = meta.adding(pair("monitor-retries", "3"));
+        if (oneIn(8)) meta = meta.adding(pair("migration-threshold", "2"));
+        return primitive.adding(operations).adding(meta);
+    }
+
+    private Element monitor(String interval) {
+        return Element.of("op", "id", id("op"), "name", "monitor", "interval", interval);
     }
 
     private String group(Element... members) {

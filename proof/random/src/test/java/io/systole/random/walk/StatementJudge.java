@@ -107,7 +107,8 @@ final class StatementJudge {
     // ---- The state.
 
     /// @param faulty resources that may have died without a monitor that could notice
-    void atRest(Set<String> faulty) {
+    /// @param watched those whose death must be noticed all the same
+    void atRest(Set<String> faulty, List<String> watched) {
         if (random.nextInt(SAMPLE) > 0) return;
         for (PlacedResource resource : status().resources()) {
             List<NodeName> really = cluster.running().hosts(resource.id());
@@ -115,7 +116,8 @@ final class StatementJudge {
                     switch (resource.state()) {
                         case RUNNING ->
                                 really.containsAll(resource.hosts())
-                                        || faulty.contains(resource.id());
+                                        || (faulty.contains(resource.id())
+                                                && !watched.contains(resource.id()));
                         case DOWN, DISABLED -> really.isEmpty();
                         case FAILED -> really.isEmpty() || faulty.contains(resource.id());
                         case MIGRATING, STARTING, STOPPING, UNKNOWN -> true;

@@ -24,8 +24,10 @@ import io.systole.transition.TransitionGraph;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
@@ -40,6 +42,8 @@ final class Walk {
 
     /// Agents stop failing if the cluster has not settled after so many transitions.
     private static final int FAULTY_TRANSITIONS = 40;
+
+    private static final int FORGIVEN_ALARMS = 2;
 
     private static final Duration SOON = Duration.ofMinutes(1);
     private static final Duration LONGEST_SHUTDOWN = Duration.ofHours(2);
@@ -105,6 +109,7 @@ final class Walk {
     private final Set<String> faulty = new HashSet<>();
 
     private final Set<String> everFailed = new HashSet<>();
+    private final Map<String, Integer> alarms = new HashMap<>();
 
     /// Hosts that have lost their power, which the plan under way may not know.
     private final Set<NodeName> disturbed = new HashSet<>();
@@ -162,7 +167,8 @@ final class Walk {
     private void settled() {
         if (shutdownSince.filter(cluster.now().minus(LONGEST_SHUTDOWN)::isAfter).isPresent())
             broken("a host can't shut down");
-        statements.atRest(faulty);
+
+        statements.atRest(faulty, configuration.askedAgain());
         int before = cluster.transitions();
         event();
         transitionsAtEvent = before;
@@ -302,7 +308,7 @@ final class Walk {
         Host host = one(cluster.hosts());
         NodeName name = host.name();
         long up = cluster.hosts().stream().filter(Host::isUp).count();
-        switch (random.nextInt(18)) {
+        switch (random.nextInt(21)) {
             case 0, 1, 2 -> {
                 record(() -> "event: drain " + name);
                 change(document -> Drain.begin(document, name, cluster.now()));
@@ -366,12 +372,34 @@ final class Walk {
                             ResourceSettings.managed(
                                     Wish.removed(document, resource), resource, true));
             }
+            case 18, 19 -> falseAlarm();
+            case 20 -> {
+                String resource = one(configuration.singles());
+                record(() -> "event: " + resource + " falls sick");
+                faulty.add(resource);
+                everFailed.add(resource);
+                cluster.sicken(resource);
+            }
             default -> {
                 String any = one(configuration.singles());
                 record(() -> "event: clean up " + any);
                 cluster.cleanUp(any);
             }
         }
+    }
+
+    /// The resource stays healthy, so it must not be stopped. Often something else happens while its host is asked.
+    private void falseAlarm() {
+        if (configuration.askedAgain().isEmpty() || !isSettled()) return;
+        String resource = one(configuration.askedAgain());
+        if (alarms.merge(resource, 1, Integer::sum) > FORGIVEN_ALARMS) return;
+        int timeouts = random.nextInt(4);
+        record(() -> "event: false alarm of " + resource + ", timeouts: " + timeouts);
+        if (timeouts == 0) cluster.falseAlarm(resource);
+        else cluster.hangMonitor(resource, timeouts);
+        if (random.nextBoolean()) return;
+        cluster.runTo(cluster.now().plusSeconds(8 + random.nextInt(30)));
+        event();
     }
 
     private void change(UnaryOperator<Element> edit) {
