@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
+import java.util.function.Function;
 
 /// A document, and what the scheduler decides for it.
 ///
@@ -41,6 +42,15 @@ public record ClusterView(
     }
 
     public static ClusterView of(Snapshot snapshot) {
+        return of(snapshot, Advisor::stays);
+    }
+
+    /// Quicker, as no remedies are tried for what stays.
+    public static ClusterView withoutAdvice(Snapshot snapshot) {
+        return of(snapshot, Schedule::stays);
+    }
+
+    private static ClusterView of(Snapshot snapshot, Function<Schedule, List<HeldResource>> stays) {
         Element document = snapshot.document();
         Instant now = snapshot.now();
         if (!CibDocument.isAnyHostOnline(document) || ActiveOnHost.isAnyOperationPending(document))
@@ -59,7 +69,7 @@ public record ClusterView(
                 recheck,
                 decision.graph().hasWork()
                         ? decision.schedule().stays()
-                        : Advisor.stays(decision.schedule()),
+                        : stays.apply(decision.schedule()),
                 decision.schedule().forgone());
     }
 

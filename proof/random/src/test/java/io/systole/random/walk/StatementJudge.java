@@ -137,7 +137,7 @@ final class StatementJudge {
                         cluster.now(),
                         _ -> Policy.CONTINUITY,
                         cluster.reports());
-        return ClusterStatus.of(snapshot, ClusterView.of(snapshot), Map.of());
+        return ClusterStatus.of(snapshot, ClusterView.withoutAdvice(snapshot), Map.of());
     }
 
     // ---- Promises.

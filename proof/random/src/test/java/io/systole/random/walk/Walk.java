@@ -8,6 +8,7 @@ import io.systole.control.Drain;
 import io.systole.control.FollowUp;
 import io.systole.control.Migration;
 import io.systole.control.ResourceSettings;
+import io.systole.control.Snapshot;
 import io.systole.control.Wish;
 import io.systole.model.NodeName;
 import io.systole.model.Policy;
@@ -158,7 +159,9 @@ final class Walk {
 
     private boolean followUp() {
         if (!FollowUp.isAwaited(cluster.document())) return false;
-        var view = ClusterView.of(cluster.document(), cluster.now(), Policy.CONTINUITY);
+        var view =
+                ClusterView.withoutAdvice(
+                        new Snapshot(cluster.document(), cluster.now(), _ -> Policy.CONTINUITY));
         Optional<Element> due = FollowUp.due(view);
         due.ifPresent(changed -> cluster.change(cluster.document(), changed));
         return due.isPresent();
