@@ -42,12 +42,11 @@ final class NodeLoads implements NodeOrder.Load {
         Node node = demand.node();
         var before = of(node);
         if (node.isGuest()) {
-            change(node, ChangedConditions.needsReset(before));
+            change(node, before.toBeReset());
         } else if (!before.unclean() || before.isBeingEvacuated()) {
             change(
                     node,
-                    ChangedConditions.unclean(
-                            before,
+                    before.toBeFenced(
                             new FencingDemand(demand.reason(), demand.considerPriorityDelay())));
         }
     }
@@ -56,9 +55,7 @@ final class NodeLoads implements NodeOrder.Load {
     void connectionPlaced(Node remote, Optional<Node> host, Role nextRole) {
         var before = of(remote);
         boolean up = host.isPresent() && nextRole != Role.STOPPED;
-        change(
-                remote,
-                up ? ChangedConditions.online(before) : ChangedConditions.shuttingDown(before));
+        change(remote, up ? before.toBeConnected() : before.toBeDisconnected());
     }
 
     private void change(Node node, NodeCondition condition) {

@@ -52,7 +52,7 @@ public final class FencingPlanner {
             NodeCondition condition = assignment.of(node);
             boolean isCoordinator = situation.coordinator().filter(node::equals).isPresent();
             if (node.isGuest()) {
-                if (condition.needsReset() && anyManaged && situation.canFence(node))
+                if (condition.contact().needsReset() && anyManaged && situation.canFence(node))
                     resetGuest(node);
                 continue;
             }

@@ -59,7 +59,7 @@ final class StepWriter {
         for (Node node : situation.inventory().nodes()) {
             var condition = assignment.of(node);
             if (node.isPacemakerRemote()
-                    && condition.maintenance() != condition.recordedMaintenance()) {
+                    && condition.maintenance() != condition.contact().recordedMaintenance()) {
                 changes.put(node.id(), condition.maintenance());
             }
         }

@@ -80,7 +80,7 @@ final class NotifyWriter {
             var condition = assignment.of(node);
             boolean isFenced =
                     stop.filter(Action::isPseudo).isPresent()
-                            && (condition.unclean() || condition.needsReset());
+                            && (condition.unclean() || condition.contact().needsReset());
             if (isFenced) continue;
             notify(primitive, NotificationPhase.PRE, task, node, phases, pairs);
             boolean keepsRunning =

@@ -31,7 +31,8 @@ public final class ReadinessRules implements Readiness {
         if (action.node().isEmpty()) return IMPOSSIBLE;
         Node node = action.node().get();
         NodeCondition condition = assignment.of(node);
-        boolean reachable = condition.online() || (node.isGuest() && !condition.needsReset());
+        boolean reachable =
+                condition.online() || (node.isGuest() && !condition.contact().needsReset());
         if (!action.mayRunOnCoordinator() && (!reachable || condition.pending())) return IMPOSSIBLE;
         if (action.prerequisite() == Action.Prerequisite.NOTHING) {
             boolean lostGuest = node.isGuest() && !situation.canFence(node);

@@ -113,7 +113,8 @@ public final class ActionSelection {
         for (Node node : situation.inventory().nodes()) {
             var condition = assignment.of(node);
             if (!node.isPacemakerRemote()
-                    || condition.maintenance() == condition.recordedMaintenance()) continue;
+                    || condition.maintenance() == condition.contact().recordedMaintenance())
+                continue;
             Action told = draft.clusterAction(Task.TELL_MAINTENANCE.toString(), Optional.empty());
             told.setPseudo(true);
             told.show();
@@ -143,7 +144,7 @@ public final class ActionSelection {
         if (action.mayRunOnCoordinator()) return true;
         Node node = action.node().get();
         var condition = assignment.of(node);
-        if (node.isGuest() && !condition.needsReset()) return true;
+        if (node.isGuest() && !condition.contact().needsReset()) return true;
         return condition.online() && (!condition.unclean() || isEvacuation(action, condition));
     }
 

@@ -59,7 +59,7 @@ public final class Probes {
         for (Node node : situation.inventory().nodes()) {
             NodeCondition condition = assignment.of(node);
             if (!condition.online() || condition.unclean()) continue;
-            if (node.isPacemakerRemote() && !condition.probesAllowed()) continue;
+            if (node.isPacemakerRemote() && !condition.contact().probesAllowed()) continue;
             for (Resource resource : assignment.topLevel()) probeIfUnknown(resource, node);
         }
     }
@@ -149,7 +149,7 @@ public final class Probes {
         }
         NodeCondition condition = assignment.of(node);
         boolean leaves =
-                condition.needsReset()
+                condition.contact().needsReset()
                         || condition.unclean()
                         || vm.failed()
                         || assignment.nextRole(launcher) == Role.STOPPED

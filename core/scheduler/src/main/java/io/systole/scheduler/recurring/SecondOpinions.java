@@ -25,7 +25,8 @@ public final class SecondOpinions {
 
     public static void plan(Planning planning) {
         for (Alarm alarm : planning.situation().alarms())
-            if (alarm.needsSteps() && !planning.assignment().of(alarm.node()).needsReset())
+            if (alarm.needsSteps()
+                    && !planning.assignment().of(alarm.node()).contact().needsReset())
                 plan(planning, alarm);
     }
 

@@ -35,7 +35,7 @@ enum RemoteState {
             if (!activity.failed()) return STOPPED;
             boolean willReconnect =
                     connection.options().reconnectInterval().isPresent()
-                            && assignment.of(node).fenced()
+                            && assignment.of(node).contact().fenced()
                             && !situation.isShutdownRequested(node);
             return willReconnect ? UNKNOWN : FAILED;
         }

@@ -6,36 +6,55 @@ import java.util.Optional;
 
 /// The current state of a node.
 ///
-/// @param online            able to run operations
-/// @param unclean           it is unknown what runs there: it must be fenced before anything is recovered
-/// @param pending           still joining
-/// @param standbyOnFail     in standby because of a failure
-/// @param expectedUp        it was a member and did not leave cleanly
-/// @param seen              its state was reported
-/// @param fenced            a remote node that has been fenced
-/// @param needsReset        a guest or remote node that must be fenced by restarting the resource that contains it
-/// @param recordedMaintenance the maintenance mode last reported to the remote node's executor
-/// @param probesAllowed     resources may be probed there
-/// @param recordScore       the node's own score: −INFINITY if it can't run anything
-/// @param priority          sum of the priorities of the active resources (for the fencing delay)
-/// @param fencing           why it must be fenced, if it must
+/// @param recordScore the node's own score: −INFINITY if it can't run anything
+/// @param priority    sum of the priorities of the active resources (for the fencing delay)
+/// @param fencing     why it must be fenced, if it must
 public record NodeCondition(
-        boolean online,
-        boolean unclean,
-        boolean pending,
-        boolean standby,
-        boolean standbyOnFail,
+        State state,
+        Standby standbyKind,
         boolean maintenance,
         boolean shuttingDown,
-        boolean expectedUp,
-        boolean seen,
-        boolean fenced,
-        boolean needsReset,
-        boolean recordedMaintenance,
-        boolean probesAllowed,
+        Contact contact,
         Score recordScore,
         int priority,
         Optional<FencingDemand> fencing) {
+
+    public enum State {
+        ONLINE,
+        OFFLINE,
+        UNCLEAN_ONLINE,
+        UNCLEAN_OFFLINE;
+
+        public static State of(boolean online, boolean unclean) {
+            if (unclean) return online ? UNCLEAN_ONLINE : UNCLEAN_OFFLINE;
+            return online ? ONLINE : OFFLINE;
+        }
+    }
+
+    /// Why the node is in standby. A node that is still joining always is.
+    public enum Standby {
+        NONE,
+        REQUESTED,
+        JOINING,
+        AFTER_FAILURE,
+        JOINING_AFTER_FAILURE
+    }
+
+    /// What matters only for remote and guest nodes.
+    ///
+    /// @param seen                its state was reported
+    /// @param needsReset          it must be fenced by restarting the resource that contains it, or connects to it
+    /// @param recordedMaintenance the maintenance mode last reported to its executor
+    public record Contact(
+            boolean seen,
+            boolean fenced,
+            boolean needsReset,
+            boolean recordedMaintenance,
+            boolean probesAllowed) {
+        private Contact toBeReset() {
+            return new Contact(seen, fenced, true, recordedMaintenance, probesAllowed);
+        }
+    }
 
     /// @param considerPriorityDelay the option `priority-fencing-delay` applies
     /// @param evacuateUntil         the node is alive, and until then healthy resources may migrate away before it is
@@ -47,45 +66,77 @@ public record NodeCondition(
         }
     }
 
+    /// Able to run operations.
+    public boolean online() {
+        return state == State.ONLINE || state == State.UNCLEAN_ONLINE;
+    }
+
+    /// It is unknown what runs there: it must be fenced before anything is recovered.
+    public boolean unclean() {
+        return state == State.UNCLEAN_ONLINE || state == State.UNCLEAN_OFFLINE;
+    }
+
+    public boolean isClean() {
+        return state == State.ONLINE;
+    }
+
+    public boolean standby() {
+        return standbyKind != Standby.NONE;
+    }
+
+    /// Still joining.
+    public boolean pending() {
+        return standbyKind == Standby.JOINING || standbyKind == Standby.JOINING_AFTER_FAILURE;
+    }
+
+    public boolean standbyOnFail() {
+        return standbyKind == Standby.AFTER_FAILURE || standbyKind == Standby.JOINING_AFTER_FAILURE;
+    }
+
     /// It will be fenced, but is alive and is emptied first.
     public boolean isBeingEvacuated() {
-        return online && unclean && fencing.flatMap(FencingDemand::evacuateUntil).isPresent();
+        return state == State.UNCLEAN_ONLINE
+                && fencing.flatMap(FencingDemand::evacuateUntil).isPresent();
     }
 
     /// Whether it is to be emptied although nothing has failed.
     public boolean isDrained() {
-        return shuttingDown || (standby && !standbyOnFail);
+        return shuttingDown || (standby() && !standbyOnFail());
     }
 
     /// Whether it can run new resources, regardless of scores.
     public boolean isUsable() {
-        return online && !shuttingDown && !unclean && !standby && !maintenance;
+        return isClean() && !shuttingDown && !standby() && !maintenance;
     }
 
     /// The condition after the node has turned out to be unreachable.
     ///
     /// @param reset whether the resource that contains it, or connects to it, must be restarted
     public NodeCondition lost(FencingDemand demand, boolean reset) {
-        return new NodeCondition(
-                online,
-                true,
-                pending,
-                standby,
-                standbyOnFail,
-                maintenance,
-                shuttingDown,
-                expectedUp,
-                seen,
-                fenced,
-                needsReset || reset,
-                recordedMaintenance,
-                probesAllowed,
-                recordScore,
-                priority,
-                Optional.of(isBeingEvacuated() ? demand : fencing.orElse(demand)));
+        var lost = toBeFenced(isBeingEvacuated() ? demand : fencing.orElse(demand));
+        return reset ? lost.toBeReset() : lost;
     }
 
-    public boolean isClean() {
-        return online && !unclean;
+    public NodeCondition toBeFenced(FencingDemand demand) {
+        return with(State.of(online(), true), shuttingDown, contact, Optional.of(demand));
+    }
+
+    public NodeCondition toBeReset() {
+        return with(state, shuttingDown, contact.toBeReset(), fencing);
+    }
+
+    /// A node that was never seen no longer counts as unclean once its connection is planned to be up.
+    public NodeCondition toBeConnected() {
+        return with(State.of(true, unclean() && contact.seen()), shuttingDown, contact, fencing);
+    }
+
+    public NodeCondition toBeDisconnected() {
+        return with(state, true, contact, fencing);
+    }
+
+    private NodeCondition with(
+            State next, boolean leaves, Contact reached, Optional<FencingDemand> demand) {
+        return new NodeCondition(
+                next, standbyKind, maintenance, leaves, reached, recordScore, priority, demand);
     }
 }

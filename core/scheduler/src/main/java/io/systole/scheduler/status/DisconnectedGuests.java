@@ -80,7 +80,6 @@ sealed interface DisconnectedGuests {
             }
             wait(activity, activity.active.getFirst());
             builder.of(guest).pending = true;
-            builder.of(guest).standby = true;
             for (Primitive inside : List.copyOf(builder.of(guest).running))
                 wait(builder.of(inside), guest);
         }

@@ -127,10 +127,7 @@ final class FailureHandling {
                                     node.node,
                                     evacuations.demand(
                                             node, resource.id() + " failed there", failedAt));
-            case STANDBY -> {
-                node.standby = true;
-                node.standbyOnFail = true;
-            }
+            case STANDBY -> node.standbyOnFail = true;
             case BLOCK -> activity.block();
             case BAN -> builder.ban(resource, node.node, "on-fail=migrate");
             case STOP -> activity.requestedRole = Role.STOPPED;

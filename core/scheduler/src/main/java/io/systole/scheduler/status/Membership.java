@@ -24,13 +24,11 @@ record Membership(
 
     /// @param pending   still joining, so nothing may run there yet
     /// @param fencing   why it must be fenced, if it must
-    /// @param expectedUp it was a member and did not leave cleanly
     /// @param recheckAt when the result changes without a new document (epoch seconds)
     record Assessment(
             boolean online,
             boolean pending,
             Optional<NodeCondition.FencingDemand> fencing,
-            boolean expectedUp,
             OptionalLong recheckAt) {}
 
     static Membership of(
@@ -82,11 +80,7 @@ record Membership(
         if (online > 0) return clean(join.equalsIgnoreCase("member"));
         if (!isExpectedUp()) return clean(false);
         return new Assessment(
-                false,
-                false,
-                demand("peer is unexpectedly down", false),
-                true,
-                OptionalLong.empty());
+                false, false, demand("peer is unexpectedly down", false), OptionalLong.empty());
     }
 
     /// The first condition that holds decides.
@@ -97,7 +91,6 @@ record Membership(
                     false,
                     false,
                     demand("peer has not been seen by the cluster", false),
-                    isExpectedUp(),
                     OptionalLong.empty());
         }
         if (join.equals("banned")) return fence("peer failed Pacemaker membership criteria");
@@ -111,7 +104,6 @@ record Membership(
                     false,
                     false,
                     demand("peer is no longer part of the cluster", true),
-                    isExpectedUp(),
                     OptionalLong.empty());
         }
         if (online <= 0) return fence("peer process is no longer available");
@@ -135,17 +127,15 @@ record Membership(
     }
 
     private Assessment clean(boolean isOnline) {
-        return new Assessment(
-                isOnline, false, Optional.empty(), isExpectedUp(), OptionalLong.empty());
+        return new Assessment(isOnline, false, Optional.empty(), OptionalLong.empty());
     }
 
     private Assessment pending(OptionalLong recheckAt) {
-        return new Assessment(member > 0, true, Optional.empty(), isExpectedUp(), recheckAt);
+        return new Assessment(member > 0, true, Optional.empty(), recheckAt);
     }
 
     private Assessment fence(String reason) {
-        return new Assessment(
-                member > 0, false, demand(reason, false), isExpectedUp(), OptionalLong.empty());
+        return new Assessment(member > 0, false, demand(reason, false), OptionalLong.empty());
     }
 
     private static Optional<NodeCondition.FencingDemand> demand(

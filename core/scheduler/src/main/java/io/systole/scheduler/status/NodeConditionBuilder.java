@@ -5,6 +5,7 @@ import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.situation.NodeCondition;
 import io.systole.scheduler.situation.NodeCondition.FencingDemand;
+import io.systole.scheduler.situation.NodeCondition.Standby;
 import io.systole.scheduler.situation.OperationHistory;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,7 +23,6 @@ final class NodeConditionBuilder {
     boolean standbyOnFail;
     boolean maintenance;
     boolean shuttingDown;
-    boolean expectedUp;
     boolean seen;
     boolean fenced;
     boolean needsReset;
@@ -46,21 +46,20 @@ final class NodeConditionBuilder {
         return online && fencing.flatMap(FencingDemand::evacuateUntil).isPresent();
     }
 
+    private Standby standbyKind() {
+        if (pending) return standbyOnFail ? Standby.JOINING_AFTER_FAILURE : Standby.JOINING;
+        if (standbyOnFail) return Standby.AFTER_FAILURE;
+        return standby ? Standby.REQUESTED : Standby.NONE;
+    }
+
     NodeCondition freeze() {
         return new NodeCondition(
-                online,
-                unclean,
-                pending,
-                standby,
-                standbyOnFail,
+                NodeCondition.State.of(online, unclean),
+                standbyKind(),
                 maintenance,
                 shuttingDown,
-                expectedUp,
-                seen,
-                fenced,
-                needsReset,
-                recordedMaintenance,
-                probesAllowed,
+                new NodeCondition.Contact(
+                        seen, fenced, needsReset, recordedMaintenance, probesAllowed),
                 node.isInsideBundle() ? Score.MINUS_INFINITY : recordScore,
                 priority,
                 fencing);

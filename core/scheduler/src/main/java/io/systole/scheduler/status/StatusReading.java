@@ -121,12 +121,8 @@ final class StatusReading {
                         inventoryBuilder.now().getEpochSecond());
         var assessment = membership.judge(inventoryBuilder.options());
         node.shuttingDown = membership.shuttingDown();
-        node.expectedUp = assessment.expectedUp();
         node.online = assessment.online();
-        if (assessment.pending()) {
-            node.standby = true;
-            node.pending = true;
-        }
+        if (assessment.pending()) node.pending = true;
         assessment
                 .recheckAt()
                 .ifPresent(at -> inventoryBuilder.changes().at(Instant.ofEpochSecond(at)));

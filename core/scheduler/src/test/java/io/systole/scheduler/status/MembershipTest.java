@@ -150,6 +150,6 @@ class MembershipTest {
     void aNodeWithoutStateIsUnclean() {
         var seen = see("");
         assertTrue(seen.condition().unclean());
-        assertFalse(seen.condition().seen());
+        assertFalse(seen.condition().contact().seen());
     }
 }
