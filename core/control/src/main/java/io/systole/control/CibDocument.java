@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /// Reads and changes single values of a CIB.
 public final class CibDocument {
@@ -81,11 +82,8 @@ public final class CibDocument {
     }
 
     static Optional<Element> node(Element document, NodeName host) {
-        return document
-                .child("configuration")
-                .flatMap(configuration -> configuration.child("nodes"))
-                .stream()
-                .flatMap(nodes -> nodes.children("node"))
+        return entries(document, "nodes")
+                .filter(it -> it.is("node"))
                 .filter(node -> host.isSame(node.attribute("uname", node.id())))
                 .findFirst();
     }
@@ -199,6 +197,12 @@ public final class CibDocument {
                                 nodes,
                                 node -> host.isSame(node.attribute("uname", node.id())),
                                 change));
+    }
+
+    /// The elements in a section of the configuration.
+    public static Stream<Element> entries(Element document, String section) {
+        return document.child("configuration").flatMap(it -> it.child(section)).stream()
+                .flatMap(it -> it.children().stream());
     }
 
     static Element changingSection(

@@ -174,14 +174,7 @@ public final class HistoryText {
         var json = new LinkedHashMap<String, Object>();
         json.put("decisions", history.decisions().stream().map(HistoryText::json).toList());
         json.put("hosts", history.hosts());
-        json.put("gaps", history.gaps().stream().map(HistoryText::json).toList());
-        return json;
-    }
-
-    private static Map<String, Object> json(Gap gap) {
-        var json = new LinkedHashMap<String, Object>();
-        json.put("from", gap.from());
-        json.put("until", gap.until());
+        json.put("gaps", history.gaps());
         return json;
     }
 
@@ -199,7 +192,7 @@ public final class HistoryText {
         Movement movement = explained.movement();
         var json = new LinkedHashMap<String, Object>();
         json.put("resource", movement.resource());
-        json.put("what", movement.manner().name().toLowerCase(Locale.ROOT));
+        json.put("what", movement.manner());
         json.put("from", movement.from());
         json.put("to", movement.to());
         json.put("began", movement.began());

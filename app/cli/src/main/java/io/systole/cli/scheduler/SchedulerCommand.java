@@ -1,6 +1,7 @@
 package io.systole.cli.scheduler;
 
 import io.systole.cib.document.Element;
+import io.systole.cli.command.ExitCodes;
 import io.systole.cli.command.Failure;
 import io.systole.cli.command.Options;
 import io.systole.cli.command.Options.Value;
@@ -23,15 +24,12 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Model.UsageMessageSpec;
 
 /// `systole scheduler`: which scheduler decides in a running Pacemaker cluster, and by which policy.
 ///
 /// Exit codes: 0 done; 1 failed; 11 `--plan` has found what needs consent; 12 refused, nothing was changed; 64 wrong usage; 69 no cluster answers, or something is not
 /// installed; 75 still under way when the time was up; 77 not allowed.
 public final class SchedulerCommand implements Callable<Integer> {
-    private static final int NEEDS_CONSENT = 11;
-    private static final int BLOCKED = 12;
 
     /// What a wish of the administrator leads to.
     @FunctionalInterface
@@ -62,11 +60,11 @@ public final class SchedulerCommand implements Callable<Integer> {
         options.help();
         options.addTo(command);
         command.name("scheduler")
-                .addSubcommand("status", new SchedulerStatusCommand(this).command())
-                .addSubcommand("use", new SchedulerUseCommand(this).command())
-                .addSubcommand("policy", new SchedulerPolicyCommand(this).command())
-                .addSubcommand("restart", new SchedulerRestartCommand(this).command())
-                .addSubcommand("finish", new SchedulerFinishCommand(this).command())
+                .addSubcommand("status", new SchedulerStatusCommand(this).command)
+                .addSubcommand("use", new SchedulerUseCommand(this).command)
+                .addSubcommand("policy", new SchedulerPolicyCommand(this).command)
+                .addSubcommand("restart", new SchedulerRestartCommand(this).command)
+                .addSubcommand("finish", new SchedulerFinishCommand(this).command)
                 .usageMessage()
                 .header("Tell or change which scheduler decides in this Pacemaker cluster.")
                 .footerHeading("%nExamples:%n")
@@ -123,11 +121,11 @@ public final class SchedulerCommand implements Callable<Integer> {
                 }
                 case Outcome.Planned(var text, var needsConsent) -> {
                     asked.getOut().println(text);
-                    yield needsConsent ? NEEDS_CONSENT : CommandLine.ExitCode.OK;
+                    yield needsConsent ? ExitCodes.OUTAGE : CommandLine.ExitCode.OK;
                 }
                 case Outcome.Refused(var reason, var remedy) -> {
                     asked.getErr().println(reason + "\nNothing has been changed. " + remedy);
-                    yield BLOCKED;
+                    yield ExitCodes.BLOCKED;
                 }
             };
         } catch (ToolException failure) {
@@ -162,21 +160,5 @@ public final class SchedulerCommand implements Callable<Integer> {
                     case FAILED, OUTDATED, INVALID -> 1;
                 };
         return new Failure(exitCode, failure.getMessage());
-    }
-
-    /// What the help of each of these commands says about exit codes.
-    static void describeExitCodes(UsageMessageSpec usage) {
-        usage.sortOptions(false)
-                .exitCodeListHeading("%nExit codes:%n")
-                .exitCodeList(
-                        UsageMessageSpec.keyValuesMap(
-                                "0:done",
-                                "1:failed",
-                                "11:with --plan: something would be stopped, demoted, moved or fenced",
-                                "12:refused, and nothing was changed; the reason is told",
-                                "64:wrong usage",
-                                "69:no cluster answers on this host, or something is not installed",
-                                "75:still under way when the time was up",
-                                "77:only root may do this"));
     }
 }

@@ -1,18 +1,12 @@
 package io.systole.cli.scheduler;
 
-import io.systole.cli.command.Options;
-import io.systole.cli.command.Options.Flag;
 import io.systole.cli.command.Options.Value;
 import io.systole.model.Policy;
 import io.systole.pacemaker.handover.Consent;
-import java.util.concurrent.Callable;
 import java.util.function.Supplier;
-import picocli.CommandLine.Model.CommandSpec;
 
 /// `systole scheduler policy`: by which policy Systole decides in the whole cluster.
-final class SchedulerPolicyCommand implements Callable<Integer> {
-    private final SchedulerCommand parent;
-    private final Options options = new Options();
+final class SchedulerPolicyCommand extends SchedulerSubcommand {
 
     final Value<Policy> policy =
             options.unnamed(
@@ -27,28 +21,16 @@ final class SchedulerPolicyCommand implements Callable<Integer> {
 
     final Value<String> reason = SchedulerCommand.reason(options);
 
-    final Flag help = options.help();
-
-    private final CommandSpec command = CommandSpec.wrapWithoutInspection(this);
-
     SchedulerPolicyCommand(SchedulerCommand parent) {
-        this.parent = parent;
-        options.addTo(command);
-        SchedulerCommand.describeExitCodes(command.usageMessage());
-        command.usageMessage()
-                .header("Choose the policy by which Systole decides in this cluster.")
+        super(parent);
+        usage().header("Choose the policy by which Systole decides in this cluster.")
                 .description(
                         "",
                         "Plans by both policies first, and tells where they differ. Then sets the cluster option scheduling-policy. It takes effect at once, on all hosts.",
                         "")
-                .footerHeading("%nExamples:%n")
                 .footer(
                         "  systole scheduler policy continuity",
                         "  systole scheduler policy pacemaker --plan   what would happen by it");
-    }
-
-    CommandSpec command() {
-        return command;
     }
 
     @Override

@@ -1,22 +1,15 @@
 package io.systole.cli.scheduler;
 
-import io.systole.cli.command.Options;
-import io.systole.cli.command.Options.Flag;
 import io.systole.cli.command.Options.Value;
 import io.systole.pacemaker.handover.Consent;
-import java.util.concurrent.Callable;
 import java.util.function.Supplier;
-import picocli.CommandLine.Model.CommandSpec;
 
 /// `systole scheduler use`: exchanges the scheduler of this host.
-final class SchedulerUseCommand implements Callable<Integer> {
+final class SchedulerUseCommand extends SchedulerSubcommand {
     enum Scheduler {
         systole,
         stock
     }
-
-    private final SchedulerCommand parent;
-    private final Options options = new Options();
 
     final Value<Scheduler> scheduler =
             options.unnamed(
@@ -34,32 +27,20 @@ final class SchedulerUseCommand implements Callable<Integer> {
 
     final Value<String> reason = SchedulerCommand.reason(options);
 
-    final Flag help = options.help();
-
-    private final CommandSpec command = CommandSpec.wrapWithoutInspection(this);
-
     SchedulerUseCommand(SchedulerCommand parent) {
-        this.parent = parent;
-        options.addTo(command);
-        SchedulerCommand.describeExitCodes(command.usageMessage());
-        command.usageMessage()
-                .header("Exchange the scheduler of this host.")
+        super(parent);
+        usage().header("Exchange the scheduler of this host.")
                 .description(
                         "",
                         "Both schedulers plan for the cluster first; where they differ, this is told with the reason."
                                 + " If this host is the DC, the cluster is in maintenance mode for some seconds, so that the"
                                 + " other hosts don't take it for lost. Go from host to host, the DC last.",
                         "")
-                .footerHeading("%nExamples:%n")
                 .footer(
                         "  systole scheduler use systole       Systole decides here",
                         "  systole scheduler use systole --plan   what it would do differently",
                         "  systole scheduler use stock         Pacemaker's own scheduler decides here",
                         "  systole scheduler use stock --yes   the same, and ends the policy continuity");
-    }
-
-    CommandSpec command() {
-        return command;
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.systole.control.request;
 
 import io.systole.cib.check.SpellingSuggestion;
 import io.systole.cib.document.Element;
+import io.systole.control.CibDocument;
 import io.systole.control.ResourceSettings;
 import io.systole.model.NodeName;
 import java.util.List;
@@ -37,11 +38,7 @@ public final class Names {
 
     /// Resources that can be moved on their own: primitives and groups, but not members of groups and fence devices.
     public static List<String> movable(Element document) {
-        return document
-                .child("configuration")
-                .flatMap(configuration -> configuration.child("resources"))
-                .stream()
-                .flatMap(resources -> resources.children().stream())
+        return CibDocument.entries(document, "resources")
                 .filter(resource -> resource.is("primitive") || resource.is("group"))
                 .filter(resource -> !resource.attribute("class", "").equals("stonith"))
                 .map(Element::id)
@@ -50,11 +47,7 @@ public final class Names {
 
     /// Resources that can be started and stopped on their own: also clones, and members of groups, but no fence devices.
     public static List<String> startable(Element document) {
-        return document
-                .child("configuration")
-                .flatMap(configuration -> configuration.child("resources"))
-                .stream()
-                .flatMap(resources -> resources.children().stream())
+        return CibDocument.entries(document, "resources")
                 .flatMap(resource ->
                         resource.is("group")
                                 ? Stream.concat(Stream.of(resource), resource.children("primitive"))
