@@ -1,9 +1,9 @@
 package io.systole.scheduler.explain;
 
 import io.systole.model.Task;
+import io.systole.scheduler.constraint.ConstraintIndex;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.inventory.Resource;
-import io.systole.scheduler.outage.ConstraintIndex;
 import io.systole.scheduler.plan.ActionPlan;
 import io.systole.scheduler.plan.PlannedAction;
 import io.systole.scheduler.plan.PlannedInput;

@@ -1,9 +1,9 @@
 package io.systole.scheduler.explain;
 
 import io.systole.scheduler.constraint.Colocation;
+import io.systole.scheduler.constraint.ConstraintIndex;
 import io.systole.scheduler.inventory.Group;
 import io.systole.scheduler.inventory.Resource;
-import io.systole.scheduler.outage.ConstraintIndex;
 import java.util.Optional;
 
 /// What makes two resources stay together, or apart.

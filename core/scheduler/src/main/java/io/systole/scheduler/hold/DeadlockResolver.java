@@ -1,13 +1,13 @@
 package io.systole.scheduler.hold;
 
 import io.systole.scheduler.inventory.Primitive;
-import io.systole.scheduler.outage.Deadlock;
-import io.systole.scheduler.outage.DeadlockDetector;
 import io.systole.scheduler.placement.Assignment;
 import io.systole.scheduler.placement.Hold;
 import io.systole.scheduler.placement.HoldReason;
 import io.systole.scheduler.placement.Holds;
 import io.systole.scheduler.plan.ActionPlan;
+import io.systole.scheduler.plan.Deadlock;
+import io.systole.scheduler.plan.DeadlockDetector;
 import io.systole.scheduler.situation.Situation;
 import java.util.ArrayList;
 import java.util.HashSet;

@@ -2,12 +2,12 @@ package io.systole.scheduler.hold;
 
 import io.systole.model.Role;
 import io.systole.scheduler.constraint.Colocation;
+import io.systole.scheduler.constraint.ConstraintIndex;
 import io.systole.scheduler.constraint.OnMove;
 import io.systole.scheduler.inventory.Clone;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.inventory.Resource;
-import io.systole.scheduler.outage.ConstraintIndex;
 import io.systole.scheduler.outage.ImpactAnalysis;
 import io.systole.scheduler.outage.Interruption;
 import io.systole.scheduler.placement.Assignment;

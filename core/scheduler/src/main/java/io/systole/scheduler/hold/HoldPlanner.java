@@ -1,8 +1,8 @@
 package io.systole.scheduler.hold;
 
+import io.systole.scheduler.constraint.ConstraintIndex;
 import io.systole.scheduler.constraint.Constraints;
 import io.systole.scheduler.need.Needs;
-import io.systole.scheduler.outage.ConstraintIndex;
 import io.systole.scheduler.outage.ImpactAnalysis;
 import io.systole.scheduler.outage.Interruption;
 import io.systole.scheduler.outage.Justification;

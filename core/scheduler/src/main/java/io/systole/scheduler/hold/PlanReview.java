@@ -1,6 +1,6 @@
 package io.systole.scheduler.hold;
 
-import io.systole.scheduler.outage.ConstraintIndex;
+import io.systole.scheduler.constraint.ConstraintIndex;
 import io.systole.scheduler.outage.ImpactAnalysis;
 import io.systole.scheduler.placement.Assignment;
 import io.systole.scheduler.placement.Holds;

@@ -2,6 +2,7 @@ package io.systole.scheduler.outage;
 
 import io.systole.model.Role;
 import io.systole.model.Task;
+import io.systole.scheduler.constraint.ConstraintIndex;
 import io.systole.scheduler.constraint.TicketEffect;
 import io.systole.scheduler.drift.Difference;
 import io.systole.scheduler.drift.Drift;

@@ -1,5 +1,6 @@
 package io.systole.scheduler.outage;
 
+import io.systole.scheduler.constraint.ConstraintIndex;
 import io.systole.scheduler.constraint.OnMove;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.outage.Interruption.Cause;

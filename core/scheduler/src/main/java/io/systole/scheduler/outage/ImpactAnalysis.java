@@ -1,5 +1,6 @@
 package io.systole.scheduler.outage;
 
+import io.systole.scheduler.constraint.ConstraintIndex;
 import io.systole.scheduler.constraint.Constraints;
 import io.systole.scheduler.drift.Drift;
 import io.systole.scheduler.inventory.Node;
@@ -8,6 +9,7 @@ import io.systole.scheduler.inventory.Resource;
 import io.systole.scheduler.placement.Assignment;
 import io.systole.scheduler.placement.Hold;
 import io.systole.scheduler.plan.ActionPlan;
+import io.systole.scheduler.plan.DeadlockDetector;
 import io.systole.scheduler.plan.MoveKind;
 import io.systole.scheduler.plan.PlannedAction;
 import io.systole.scheduler.situation.Situation;

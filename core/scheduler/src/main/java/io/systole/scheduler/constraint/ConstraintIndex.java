@@ -1,12 +1,7 @@
-package io.systole.scheduler.outage;
+package io.systole.scheduler.constraint;
 
 import io.systole.cib.config.ConstraintDefinition;
 import io.systole.model.Score;
-import io.systole.scheduler.constraint.Colocation;
-import io.systole.scheduler.constraint.Constraints;
-import io.systole.scheduler.constraint.Location;
-import io.systole.scheduler.constraint.OnMove;
-import io.systole.scheduler.constraint.Ordering;
 import io.systole.scheduler.inventory.Inventory;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
@@ -61,7 +56,7 @@ public final class ConstraintIndex {
     }
 
     /// Orderings by which `first` has to be up while `then` is.
-    List<Link> links(Primitive first, Primitive then) {
+    private List<Link> links(Primitive first, Primitive then) {
         var links = new ArrayList<Link>();
         var firsts = first.lineage();
         for (Resource end : then.lineage())
@@ -71,7 +66,7 @@ public final class ConstraintIndex {
     }
 
     /// The ids of these orderings.
-    List<String> between(Primitive first, Primitive then) {
+    public List<String> between(Primitive first, Primitive then) {
         return links(first, then).stream().map(Link::id).distinct().toList();
     }
 
@@ -96,7 +91,7 @@ public final class ConstraintIndex {
     }
 
     /// Ids of the location constraints that ban it from its node.
-    List<String> bans(Primitive resource, Node from) {
+    public List<String> bans(Primitive resource, Node from) {
         var ids = new LinkedHashSet<String>();
         for (Location location : locations(resource))
             if (location.wishes().contains(new Location.Wish(from, Score.MINUS_INFINITY)))
@@ -105,7 +100,7 @@ public final class ConstraintIndex {
     }
 
     /// Ids of mandatory colocations of a dependent with a primary.
-    List<String> colocations(Primitive dependent, Primitive primary) {
+    public List<String> colocations(Primitive dependent, Primitive primary) {
         var ids = new LinkedHashSet<String>();
         var dependents = dependent.lineage();
         for (Resource owner : primary.lineage())

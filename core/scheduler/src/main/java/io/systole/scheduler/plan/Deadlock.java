@@ -1,4 +1,4 @@
-package io.systole.scheduler.outage;
+package io.systole.scheduler.plan;
 
 import io.systole.scheduler.inventory.Primitive;
 import java.util.List;

@@ -1,10 +1,7 @@
-package io.systole.scheduler.outage;
+package io.systole.scheduler.plan;
 
 import io.systole.model.Task;
 import io.systole.scheduler.inventory.Primitive;
-import io.systole.scheduler.plan.ActionPlan;
-import io.systole.scheduler.plan.PlannedAction;
-import io.systole.scheduler.plan.PlannedInput;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -48,7 +45,7 @@ public final class DeadlockDetector {
     }
 
     /// The actions that can never begin. If part of a live migration can't happen, it isn't begun at all.
-    static Set<PlannedAction> stuckActions(ActionPlan plan) {
+    public static Set<PlannedAction> stuckActions(ActionPlan plan) {
         Set<PlannedAction> stuckActions = Set.of();
         while (true) {
             var detector = finished(plan, stuckActions);
