@@ -301,12 +301,11 @@ final class CauseSearch {
     ///
     /// @param isUnexplained also looks at those that the reasons of its actions don't name
     private List<Cause> others(Primitive primitive, boolean isUnexplained) {
-        var suspects = decided.analysis.culprits(primitive);
-        if (isUnexplained) suspects = Stream.concat(suspects, decided.analysis.awaited(primitive));
+        var suspects = decided.analysis.culprits(primitive, isUnexplained);
         var here = new ArrayList<>(situation.of(primitive).active());
         assignment.node(primitive).ifPresent(here::add);
         var concerned =
-                suspects.distinct()
+                suspects
                         .filter(other -> open.stream().noneMatch(it -> it.resource() == other))
                         .filter(this::isRemarkable)
                         .toList();

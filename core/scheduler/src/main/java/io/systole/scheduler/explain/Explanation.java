@@ -222,7 +222,7 @@ public final class Explanation {
         if (verb.filter(it -> it.interrupts() && it != ResourceChange.Verb.RECOVER).isEmpty())
             return false;
         return primitive.isMigratable()
-                || analysis.culprits(primitive).anyMatch(Primitive::isMigratable);
+                || analysis.culprits(primitive, false).anyMatch(Primitive::isMigratable);
     }
 
     /// Every score placement looked at, in the order in which it did.

@@ -26,7 +26,7 @@ public final class ImpactAnalysis {
     private final PlanEffects effects;
     private final List<Interruption> interruptions = new ArrayList<>();
     private final ConstraintIndex constraintIndex;
-    private final CauseFinder causeFinder;
+    private final OwnTrouble own; private final Culprits culprits;
     private final Set<Primitive> leaving;
     private final Assignment assignment;
     private final ActionPlan plan;
@@ -40,8 +40,7 @@ public final class ImpactAnalysis {
         this.situation = situation;
         this.effects = new PlanEffects(situation, assignment, plan);
         this.constraintIndex = new ConstraintIndex(situation.inventory(), constraints);
-        this.causeFinder =
-                new CauseFinder(situation, drift, assignment, plan, effects, constraintIndex);
+        this.own = new OwnTrouble(effects, drift, constraintIndex); this.culprits = new Culprits(effects, constraintIndex, own);
         var consent = new Consent(constraintIndex, effects, situation);
         this.assignment = assignment;
         this.plan = plan;
@@ -50,7 +49,7 @@ public final class ImpactAnalysis {
             if (!(resource instanceof Primitive primitive) || isIgnored(primitive)) continue;
             var effect = effects.interruption(primitive);
             if (effect.isEmpty()) continue;
-            var cause = causeFinder.of(primitive);
+            var cause = culprits.of(primitive);
             var allowed = consent.justification(primitive, cause);
             var it = effect.get();
             interruptions.add(new Interruption(primitive, it.from(), it.to(), cause, allowed));
@@ -142,20 +141,11 @@ public final class ImpactAnalysis {
     }
 
     public boolean isRedefined(Primitive resource) {
-        return causeFinder.isRedefined(resource);
+        return own.isRedefined(resource);
     }
 
-    /// The primitives that the reasons of its actions name.
-    public Stream<Primitive> culprits(Primitive resource) {
-        return new Culprits(plan, effects).named(resource).stream();
-    }
-
-    /// The primitives that it waits for in vain, then all that it is ordered after.
-    public Stream<Primitive> awaited(Primitive resource) {
-        return Stream.concat(
-                new Culprits(plan, effects).awaited(resource),
-                constraintIndex.dependencies(resource).stream());
-    }
+    /// See [Culprits#suspects].
+public Stream<Primitive> culprits(Primitive resource, boolean widely) { return culprits.suspects(resource, widely); }
 
     /// The resources that are held where they are.
     public List<HeldResource> stays(Function<Hold, String> because) {

@@ -23,9 +23,7 @@ final class PlanEffects {
     /// @param to   the node on which it starts again, if any
     record Break(Node from, Optional<Node> to) {}
 
-    private final Situation situation;
-    private final Assignment assignment;
-    private final ActionPlan plan;
+    final Situation situation; final Assignment assignment; final ActionPlan plan;
     private final Map<Primitive, List<PlannedAction>> chosen = new HashMap<>();
     private final Set<Node> fenced = new LinkedHashSet<>();
 
