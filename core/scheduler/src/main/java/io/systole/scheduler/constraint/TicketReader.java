@@ -8,6 +8,7 @@ import io.systole.scheduler.inventory.Inventory;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.inventory.Resource;
+import io.systole.scheduler.situation.FencingReason;
 import io.systole.scheduler.situation.RecoveryNeed;
 import io.systole.scheduler.situation.Situation;
 import java.util.ArrayList;
@@ -129,7 +130,8 @@ final class TicketReader {
                 ban(primitive, ticket);
                 for (Node node : activity.active())
                     demands.add(
-                            new RecoveryNeed.FencingWanted(node, "deadman ticket was lost", false));
+                            new RecoveryNeed.FencingWanted(
+                                    node, FencingReason.OfNode.TICKET_LOST, false));
             }
             case FREEZE -> {
                 if (concerned) effects.add(new TicketEffect.Freeze(primitive, ticket));

@@ -25,7 +25,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /// Finds the causes of what a plan does, or leaves undone, from resource to resource down to where they end.
 ///
@@ -305,8 +304,7 @@ final class CauseSearch {
         var here = new ArrayList<>(situation.of(primitive).active());
         assignment.node(primitive).ifPresent(here::add);
         var concerned =
-                suspects
-                        .filter(other -> open.stream().noneMatch(it -> it.resource() == other))
+                suspects.filter(other -> open.stream().noneMatch(it -> it.resource() == other))
                         .filter(this::isRemarkable)
                         .toList();
         if (concerned.isEmpty()) return List.of();

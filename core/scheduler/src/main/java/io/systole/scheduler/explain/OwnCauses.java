@@ -16,6 +16,7 @@ import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.inventory.Resource;
 import io.systole.scheduler.placement.Assignment;
 import io.systole.scheduler.situation.FailedOperation;
+import io.systole.scheduler.situation.FencingReason;
 import io.systole.scheduler.situation.NodeCondition;
 import io.systole.scheduler.situation.Situation;
 import java.util.ArrayList;
@@ -252,7 +253,17 @@ final class OwnCauses {
         if (condition.standbyOnFail() && why.isEmpty())
             why.addAll(failures(failed -> failed.node() == node));
         if (condition.unclean() && !situation.canFence(node)) why.addAll(quorum());
+        condition.fencing().ifPresent(demand -> why.addAll(behind(demand.reason(), node)));
         return List.of(unfit(node, state(condition), why));
+    }
+
+    private List<Cause> behind(FencingReason reason, Node node) {
+        return switch (reason) {
+            case FencingReason.Failed(var resource) -> failures(resource, node);
+            case FencingReason.OfNode.NO_QUORUM -> quorum();
+            case FencingReason.OfNode.NEVER_SEEN -> List.of(option("startup-fencing", "true"));
+            case FencingReason.OfNode _, FencingReason.Active _ -> List.of();
+        };
     }
 
     private Cause unfit(Node node, NodeState state, List<Cause> why) {
@@ -261,7 +272,7 @@ final class OwnCauses {
                 condition
                         .fencing()
                         .filter(_ -> state == NodeState.UNCLEAN)
-                        .map(NodeCondition.FencingDemand::reason);
+                        .map(it -> it.reason().words());
         return new Reason.NodeUnfit(node.name(), state, detail, condition.online()).from(why);
     }
 

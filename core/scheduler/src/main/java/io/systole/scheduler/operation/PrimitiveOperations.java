@@ -17,6 +17,7 @@ import io.systole.scheduler.plan.PlanDraft;
 import io.systole.scheduler.planning.Planning;
 import io.systole.scheduler.recurring.RecurringMonitors;
 import io.systole.scheduler.situation.Activity;
+import io.systole.scheduler.situation.FencingReason;
 import io.systole.scheduler.situation.RecoveryNeed.FencingWanted;
 import java.util.List;
 import java.util.Optional;
@@ -232,6 +233,7 @@ final class PrimitiveOperations {
         var condition = planning.assignment().of(node);
         if (condition.online() || condition.unclean() || node.isGuest()) return;
         if (!planning.assignment().isManaged(stop.resource().orElseThrow())) return;
-        planning.markLost(List.of(new FencingWanted(node, "stop is unrunnable", false)));
+        planning.markLost(
+                List.of(new FencingWanted(node, FencingReason.OfNode.STOP_IMPOSSIBLE, false)));
     }
 }

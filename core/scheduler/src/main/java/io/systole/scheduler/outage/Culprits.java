@@ -1,53 +1,67 @@
 package io.systole.scheduler.outage;
 
-import io.systole.scheduler.plan.ActionPlan;
-import java.util.ArrayList;
-import io.systole.scheduler.placement.Assignment;
+import io.systole.model.Role;
+import io.systole.model.Task;
+import io.systole.scheduler.constraint.ConstraintIndex;
 import io.systole.scheduler.inventory.Clone;
+import io.systole.scheduler.inventory.Primitive;
+import io.systole.scheduler.inventory.Resource;
+import io.systole.scheduler.outage.Interruption.Cause;
+import io.systole.scheduler.placement.Assignment;
+import io.systole.scheduler.plan.ActionPlan;
+import io.systole.scheduler.plan.PlannedAction;
+import io.systole.scheduler.plan.PlannedInput;
+import io.systole.scheduler.situation.Situation;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
-import io.systole.scheduler.constraint.ConstraintIndex;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import io.systole.scheduler.plan.PlannedAction;
-import io.systole.scheduler.plan.PlannedInput;
-import io.systole.scheduler.inventory.Primitive;
-import io.systole.scheduler.inventory.Resource;
-import io.systole.model.Role;
 import java.util.Set;
-import io.systole.scheduler.situation.Situation;
 import java.util.stream.Stream;
-import io.systole.model.Task;
-import io.systole.scheduler.outage.Interruption.Cause;
 
 /// Whose doing it is that a resource is interrupted, or can't act. Consent is judged and answers are told along the same links.
 final class Culprits {
-private final Situation situation; private final Assignment assignment; private final ActionPlan plan; private final PlanEffects effects; private final ConstraintIndex index; private final OwnTrouble own;
-private final Map<Primitive, Cause> traced = new HashMap<>();
+    private final Situation situation;
+    private final Assignment assignment;
+    private final ActionPlan plan;
+    private final PlanEffects effects;
+    private final ConstraintIndex index;
+    private final OwnTrouble own;
+    private final Map<Primitive, Cause> traced = new HashMap<>();
 
-Culprits(PlanEffects effects, ConstraintIndex index, OwnTrouble own) { this.situation = effects.situation; this.assignment = effects.assignment; this.plan = effects.plan; this.effects = effects; this.index = index; this.own = own; }
+    Culprits(PlanEffects effects, ConstraintIndex index, OwnTrouble own) {
+        this.situation = effects.situation;
+        this.assignment = effects.assignment;
+        this.plan = effects.plan;
+        this.effects = effects;
+        this.index = index;
+        this.own = own;
+    }
 
-/// Where its interruption begins.
-Cause of(Primitive interrupted) { return traced.computeIfAbsent(interrupted, this::trace); }
+    /// Where its interruption begins.
+    Cause of(Primitive interrupted) {
+        return traced.computeIfAbsent(interrupted, this::trace);
+    }
 
-/// The next link of its interruption first, then those that the reasons of its actions name.
-///
-/// @param widely then also those that it waits for in vain, or is ordered after
-Stream<Primitive> suspects(Primitive resource, boolean widely) {
-var found = new ArrayList<Primitive>();
-Cause cause = traced.get(resource);
-if (cause != null && !cause.isOwn()) found.add(cause.chain().get(1));
-found.addAll(named(resource));
-if (widely) {
-var seen = new HashSet<PlannedAction>();
-steps(resource).flatMap(step -> impossible(step, resource, seen)).forEach(found::add);
-found.addAll(index.dependencies(resource));
-}
-return found.stream().distinct();
-}
+    /// The next link of its interruption first, then those that the reasons of its actions name.
+    ///
+    /// @param widely then also those that it waits for in vain, or is ordered after
+    Stream<Primitive> suspects(Primitive resource, boolean widely) {
+        var found = new ArrayList<Primitive>();
+        Cause cause = traced.get(resource);
+        if (cause != null && !cause.isOwn()) found.add(cause.chain().get(1));
+        found.addAll(named(resource));
+        if (widely) {
+            var seen = new HashSet<PlannedAction>();
+            steps(resource).flatMap(step -> impossible(step, resource, seen)).forEach(found::add);
+            found.addAll(index.dependencies(resource));
+        }
+        return found.stream().distinct();
+    }
 
     private Cause trace(Primitive resource) {
         var found = follow(resource, new ArrayList<>(), new HashSet<>());
@@ -156,53 +170,78 @@ return found.stream().distinct();
         return activity.isActive() && !activity.failed() && !activity.blocked();
     }
 
+    private Optional<Cause> follow(Primitive resource, List<Primitive> chain, Set<Primitive> seen) {
+        if (!seen.add(resource)) return Optional.empty();
+        chain.add(resource);
+        var itself = own.of(resource).map(kind -> new Cause(kind, chain));
+        boolean couldLeave = own.couldLeave(resource);
+        if (itself.isPresent() && !couldLeave) return itself;
+        var next = new ArrayList<>(named(resource));
+        if (!couldLeave && cantStart(resource))
+            for (Primitive first : index.dependencies(resource))
+                if (isDown(first) && !isServedByAnother(resource, first)) next.add(first);
+        for (Primitive culprit : next) {
+            var found = follow(culprit, chain, seen);
+            if (found.isPresent()) return found;
+        }
+        if (couldLeave) return own.of(resource).map(kind -> new Cause(kind, chain));
+        if (chain.size() > 1 && isDown(resource))
+            return Optional.of(new Cause(own.fallback(resource), chain));
+        chain.removeLast();
+        return Optional.empty();
+    }
 
-private Optional<Cause> follow(Primitive resource, List<Primitive> chain, Set<Primitive> seen) {
-if (!seen.add(resource)) return Optional.empty();
-chain.add(resource);
-var itself = own.of(resource).map(kind -> new Cause(kind, chain));
-boolean couldLeave = own.couldLeave(resource);
-if (itself.isPresent() && !couldLeave) return itself;
-var next = new ArrayList<>(named(resource));
-if (!couldLeave && cantStart(resource)) for (Primitive first : index.dependencies(resource)) if (isDown(first) && !isServedByAnother(resource, first)) next.add(first);
-for (Primitive culprit : next) { var found = follow(culprit, chain, seen); if (found.isPresent()) return found; }
-if (couldLeave) return own.of(resource).map(kind -> new Cause(kind, chain));
-if (chain.size() > 1 && isDown(resource)) return Optional.of(new Cause(own.fallback(resource), chain));
-chain.removeLast();
-return Optional.empty();
-}
+    private boolean isDown(Primitive resource) {
+        return effects.interruption(resource).isPresent()
+                || (!situation.of(resource).isActive() && cantStart(resource));
+    }
 
-private boolean isDown(Primitive resource) { return effects.interruption(resource).isPresent() || (!situation.of(resource).isActive() && cantStart(resource)); }
+    private boolean cantStart(Primitive resource) {
+        return steps(resource).noneMatch(it -> it.is(Task.START) && plan.isRunnable(it));
+    }
 
-private boolean cantStart(Primitive resource) { return steps(resource).noneMatch(it -> it.is(Task.START) && plan.isRunnable(it)); }
+    // ---- From actions to primitives.
 
-// ---- From actions to primitives.
+    private List<Primitive> named(Primitive resource) {
+        var seen = new HashSet<PlannedAction>();
+        var culprits = steps(resource).flatMap(step -> plan.culprit(step).stream());
+        return culprits.flatMap(it -> behind(it, seen)).toList();
+    }
 
-private List<Primitive> named(Primitive resource) {
-var seen = new HashSet<PlannedAction>();
-var culprits = steps(resource).flatMap(step -> plan.culprit(step).stream());
-return culprits.flatMap(it -> behind(it, seen)).toList();
-}
+    private Stream<Primitive> behind(PlannedAction action, Set<PlannedAction> seen) {
+        if (!seen.add(action)) return Stream.empty();
+        if (action.primitive().isPresent()) return action.primitive().stream();
+        return Stream.concat(
+                plan.culprit(action).stream().flatMap(it -> behind(it, seen)),
+                action.resource()
+                        .map(this::parts)
+                        .orElseGet(() -> inputs(action).flatMap(it -> behind(it, seen))));
+    }
 
-private Stream<Primitive> behind(PlannedAction action, Set<PlannedAction> seen) {
-if (!seen.add(action)) return Stream.empty();
-if (action.primitive().isPresent()) return action.primitive().stream();
-return Stream.concat(plan.culprit(action).stream().flatMap(it -> behind(it, seen)), action.resource().map(this::parts).orElseGet(() -> inputs(action).flatMap(it -> behind(it, seen))));
-}
+    private Stream<Primitive> impossible(
+            PlannedAction action, Primitive asking, Set<PlannedAction> seen) {
+        if (plan.isRunnable(action) || !seen.add(action)) return Stream.empty();
+        if (action.primitive().filter(it -> it != asking).isPresent())
+            return action.primitive().stream();
+        var whole = action.resource().filter(it -> !asking.lineage().contains(it)).stream();
+        return Stream.concat(
+                inputs(action).flatMap(it -> impossible(it, asking, seen)),
+                whole.flatMap(this::parts));
+    }
 
-private Stream<Primitive> impossible(PlannedAction action, Primitive asking, Set<PlannedAction> seen) {
-if (plan.isRunnable(action) || !seen.add(action)) return Stream.empty();
-if (action.primitive().filter(it -> it != asking).isPresent()) return action.primitive().stream();
-var whole = action.resource().filter(it -> !asking.lineage().contains(it)).stream();
-return Stream.concat(inputs(action).flatMap(it -> impossible(it, asking, seen)), whole.flatMap(this::parts));
-}
+    private Stream<PlannedAction> steps(Primitive resource) {
+        var tasks = List.of(Task.STOP, Task.START, Task.DEMOTE, Task.PROMOTE);
+        return plan.of(resource).stream().filter(it -> tasks.stream().anyMatch(it::is));
+    }
 
-private Stream<PlannedAction> steps(Primitive resource) {
-var tasks = List.of(Task.STOP, Task.START, Task.DEMOTE, Task.PROMOTE);
-return plan.of(resource).stream().filter(it -> tasks.stream().anyMatch(it::is));
-}
+    private Stream<Primitive> parts(Resource collective) {
+        return collective.primitives().stream()
+                .sorted(Comparator.comparing(it -> effects.interruption(it).isEmpty()));
+    }
 
-private Stream<Primitive> parts(Resource collective) { return collective.primitives().stream().sorted(Comparator.comparing(it -> effects.interruption(it).isEmpty())); }
-
-private Stream<PlannedAction> inputs(PlannedAction action) { return plan.inputs(action).stream().filter(it -> !it.isDisabled()).map(PlannedInput::action); }
+    private Stream<PlannedAction> inputs(PlannedAction action) {
+        return plan.inputs(action).stream()
+                .filter(it -> !it.isDisabled())
+                .map(PlannedInput::action);
+    }
 }

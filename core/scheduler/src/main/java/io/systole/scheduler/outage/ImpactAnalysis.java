@@ -26,7 +26,8 @@ public final class ImpactAnalysis {
     private final PlanEffects effects;
     private final List<Interruption> interruptions = new ArrayList<>();
     private final ConstraintIndex constraintIndex;
-    private final OwnTrouble own; private final Culprits culprits;
+    private final OwnTrouble own;
+    private final Culprits culprits;
     private final Set<Primitive> leaving;
     private final Assignment assignment;
     private final ActionPlan plan;
@@ -40,7 +41,8 @@ public final class ImpactAnalysis {
         this.situation = situation;
         this.effects = new PlanEffects(situation, assignment, plan);
         this.constraintIndex = new ConstraintIndex(situation.inventory(), constraints);
-        this.own = new OwnTrouble(effects, drift, constraintIndex); this.culprits = new Culprits(effects, constraintIndex, own);
+        this.own = new OwnTrouble(effects, drift, constraintIndex);
+        this.culprits = new Culprits(effects, constraintIndex, own);
         var consent = new Consent(constraintIndex, effects, situation);
         this.assignment = assignment;
         this.plan = plan;
@@ -145,7 +147,9 @@ public final class ImpactAnalysis {
     }
 
     /// See [Culprits#suspects].
-public Stream<Primitive> culprits(Primitive resource, boolean widely) { return culprits.suspects(resource, widely); }
+    public Stream<Primitive> culprits(Primitive resource, boolean widely) {
+        return culprits.suspects(resource, widely);
+    }
 
     /// The resources that are held where they are.
     public List<HeldResource> stays(Function<Hold, String> because) {

@@ -6,7 +6,6 @@ import io.systole.scheduler.constraint.ConstraintIndex;
 import io.systole.scheduler.constraint.TicketEffect;
 import io.systole.scheduler.drift.Difference;
 import io.systole.scheduler.drift.Drift;
-import io.systole.scheduler.inventory.Clone;
 import io.systole.scheduler.inventory.ClusterOptions.NoQuorum;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.OnDrain;
@@ -14,19 +13,14 @@ import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.inventory.Requires;
 import io.systole.scheduler.inventory.Resource;
 import io.systole.scheduler.migrationhistory.RequiredNode;
-import io.systole.scheduler.outage.Interruption.Cause;
 import io.systole.scheduler.placement.Assignment;
 import io.systole.scheduler.plan.ActionPlan;
 import io.systole.scheduler.plan.MoveKind;
 import io.systole.scheduler.situation.NodeCondition;
 import io.systole.scheduler.situation.Situation;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /// What interrupts a resource without the doing of another.
 final class OwnTrouble {
@@ -34,12 +28,16 @@ final class OwnTrouble {
     private final Assignment assignment;
     private final ActionPlan plan;
     private final PlanEffects effects;
-    
+
     private final Set<Resource> banned = new HashSet<>();
     private final Set<Resource> changed = new HashSet<>();
     private final Set<Resource> replaced = new HashSet<>();
 
-    OwnTrouble(PlanEffects effects, Drift drift, ConstraintIndex constraintIndex) { this.situation = effects.situation; this.assignment = effects.assignment; this.plan = effects.plan; this.effects = effects;
+    OwnTrouble(PlanEffects effects, Drift drift, ConstraintIndex constraintIndex) {
+        this.situation = effects.situation;
+        this.assignment = effects.assignment;
+        this.plan = effects.plan;
+        this.effects = effects;
         for (TicketEffect effect : constraintIndex.all().ticketEffects())
             if (effect instanceof TicketEffect.Ban(var resource, _)) banned.add(resource);
         for (Difference difference : drift.differences()) {
@@ -62,7 +60,7 @@ final class OwnTrouble {
     }
 
     /// What is left to say if neither it nor another has any trouble.
-InterruptionCause fallback(Primitive resource) {
+    InterruptionCause fallback(Primitive resource) {
         if (!situation.of(resource).isActive()) return InterruptionCause.DEPENDENCY_DOWN;
         if (assignment.node(resource).isEmpty()) return InterruptionCause.NO_PLACE;
         return plan.moves().get(resource.index()) instanceof MoveKind.None
@@ -149,5 +147,4 @@ InterruptionCause fallback(Primitive resource) {
             case FREEZE, IGNORE -> false;
         };
     }
-
 }

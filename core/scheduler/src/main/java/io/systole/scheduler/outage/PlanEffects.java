@@ -23,7 +23,9 @@ final class PlanEffects {
     /// @param to   the node on which it starts again, if any
     record Break(Node from, Optional<Node> to) {}
 
-    final Situation situation; final Assignment assignment; final ActionPlan plan;
+    final Situation situation;
+    final Assignment assignment;
+    final ActionPlan plan;
     private final Map<Primitive, List<PlannedAction>> chosen = new HashMap<>();
     private final Set<Node> fenced = new LinkedHashSet<>();
 

@@ -51,7 +51,7 @@ public final class FencingRequests {
     /// Adds an optional fencing. The first reason for a node counts.
     public void request(FencingWanted demand) {
         Action fence = fencing(demand.node());
-        fence.suggestReason(new ActionReason.Remark(demand.reason()));
+        fence.suggestReason(new ActionReason.Remark(demand.reason().words()));
         if (demand.considerPriorityDelay()) PriorityDelay.apply(fence, demand.node(), situation);
     }
 

@@ -13,6 +13,7 @@ import io.systole.scheduler.plan.OrderFlag;
 import io.systole.scheduler.plan.OrderFlags;
 import io.systole.scheduler.plan.PlanDraft;
 import io.systole.scheduler.planning.Planning;
+import io.systole.scheduler.situation.FencingReason;
 import io.systole.scheduler.situation.RecoveryNeed;
 import io.systole.scheduler.situation.Situation;
 import java.util.ArrayList;
@@ -46,7 +47,7 @@ public final class RemoteNodeOrders {
                     && RemoteState.of(node, situation, assignment) == RemoteState.FAILED) {
                 lost.add(
                         new RecoveryNeed.FencingWanted(
-                                node, "the connection is unrecoverable", false));
+                                node, FencingReason.OfNode.CONNECTION_HAS_NO_HOST, false));
             }
         }
         planning.markLost(lost);
@@ -61,7 +62,7 @@ public final class RemoteNodeOrders {
         planning.markLost(List.copyOf(remotes.demands.values()));
     }
 
-    private void demand(Node node, String reason) {
+    private void demand(Node node, FencingReason reason) {
         demands.putIfAbsent(node, new RecoveryNeed.FencingWanted(node, reason, false));
     }
 
@@ -135,7 +136,7 @@ public final class RemoteNodeOrders {
         else
             demand(
                     action.node().orElseThrow(),
-                    "resources are active there, and its connection will not be opened again");
+                    FencingReason.OfNode.ACTIVE_BEHIND_CLOSED_CONNECTION);
     }
 
     private void onRemote(Action action, Node node, Primitive connection) {
@@ -171,13 +172,13 @@ public final class RemoteNodeOrders {
                     afterConnection(action, connection);
                 }
             }
-            case FAILED -> demand(node, "resources are active but connection is unrecoverable");
+            case FAILED -> demand(node, FencingReason.OfNode.ACTIVE_BEHIND_FAILED_CONNECTION);
         }
     }
 
     private void other(Action action, Node node, Primitive connection, RemoteState state) {
         if (state == RemoteState.FAILED && action.is(Task.MONITOR)) {
-            demand(node, "resources are in unknown state and connection is unrecoverable");
+            demand(node, FencingReason.OfNode.UNKNOWN_BEHIND_FAILED_CONNECTION);
         }
         boolean ends = state == RemoteState.STOPPED && situation.of(connection).isActive();
         if (ends) beforeConnectionEnds(action, connection, OrderFlag.GATE);

@@ -60,8 +60,8 @@ public record NodeCondition(
     /// @param evacuateUntil         the node is alive, and until then healthy resources may migrate away before it is
     ///                              fenced
     public record FencingDemand(
-            String reason, boolean considerPriorityDelay, Optional<Instant> evacuateUntil) {
-        public FencingDemand(String reason, boolean considerPriorityDelay) {
+            FencingReason reason, boolean considerPriorityDelay, Optional<Instant> evacuateUntil) {
+        public FencingDemand(FencingReason reason, boolean considerPriorityDelay) {
             this(reason, considerPriorityDelay, Optional.empty());
         }
     }

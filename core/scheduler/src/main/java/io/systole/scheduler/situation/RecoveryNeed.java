@@ -13,7 +13,7 @@ public sealed interface RecoveryNeed {
     Node node();
 
     /// The node is to be fenced. The action stays optional until the fencing is planned.
-    record FencingWanted(Node node, String reason, boolean considerPriorityDelay)
+    record FencingWanted(Node node, FencingReason reason, boolean considerPriorityDelay)
             implements RecoveryNeed {}
 
     /// Recovery needs a stop there.

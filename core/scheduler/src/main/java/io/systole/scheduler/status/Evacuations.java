@@ -5,6 +5,7 @@ import io.systole.cib.status.NodeState;
 import io.systole.cib.status.ResourceHistory;
 import io.systole.model.Policy;
 import io.systole.scheduler.inventory.Node;
+import io.systole.scheduler.situation.FencingReason;
 import io.systole.scheduler.situation.NodeCondition.FencingDemand;
 import java.time.Duration;
 import java.time.Instant;
@@ -22,12 +23,13 @@ sealed interface Evacuations {
     }
 
     /// @param failedAt when the failure happened, in epoch seconds, or −1
-    FencingDemand demand(NodeConditionBuilder node, String reason, long failedAt);
+    FencingDemand demand(NodeConditionBuilder node, FencingReason reason, long failedAt);
 
     /// All other resources on the node go down with it.
     record FencedAtOnce() implements Evacuations {
         @Override
-        public FencingDemand demand(NodeConditionBuilder node, String reason, long failedAt) {
+        public FencingDemand demand(
+                NodeConditionBuilder node, FencingReason reason, long failedAt) {
             return new FencingDemand(reason, false);
         }
     }
@@ -39,7 +41,8 @@ sealed interface Evacuations {
     /// even if migrations are still in progress.
     record EmptiedFirst(SituationBuilder builder) implements Evacuations {
         @Override
-        public FencingDemand demand(NodeConditionBuilder node, String reason, long failedAt) {
+        public FencingDemand demand(
+                NodeConditionBuilder node, FencingReason reason, long failedAt) {
             var fencedAtOnce = new FencingDemand(reason, false);
             Duration limit = builder.inventoryBuilder.options().evacuateBeforeFencing();
             boolean alive =

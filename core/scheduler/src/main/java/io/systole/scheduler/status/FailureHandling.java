@@ -6,6 +6,7 @@ import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.OnFail;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.inventory.Resource;
+import io.systole.scheduler.situation.FencingReason;
 import io.systole.scheduler.situation.RecoveryNeed;
 import java.util.Deque;
 import java.util.Optional;
@@ -86,7 +87,7 @@ final class FailureHandling {
     private void fenceLost(
             Primitive resource, ActivityBuilder activity, NodeConditionBuilder node) {
         if (guests.isAlive(node.node)) return;
-        String reason = resource.id() + " is thought to be active there";
+        FencingReason reason = new FencingReason.Active(resource, false);
         if (node.node.isGuest()) {
             activity.failToStop();
             requests.fencing().request(node.node, reason);
@@ -99,10 +100,7 @@ final class FailureHandling {
                                     .isPresent();
             if (mayComeBack) {
                 node.seen = false;
-                reason =
-                        resource.id()
-                                + " is active there (fencing will be revoked if remote connection can be"
-                                + " re-established elsewhere)";
+                reason = new FencingReason.Active(resource, true);
             }
             requests.fencing().request(node.node, reason);
         }
@@ -126,7 +124,7 @@ final class FailureHandling {
                             .request(
                                     node.node,
                                     evacuations.demand(
-                                            node, resource.id() + " failed there", failedAt));
+                                            node, new FencingReason.Failed(resource), failedAt));
             case STANDBY -> node.standbyOnFail = true;
             case BLOCK -> activity.block();
             case BAN -> builder.ban(resource, node.node, "on-fail=migrate");
@@ -168,7 +166,7 @@ final class FailureHandling {
                     .remoteNode()
                     .filter(it -> it.isPacemakerRemote() && !it.isGuest() && !builder.of(it).fenced)
                     .ifPresent(it ->
-                            requests.fencing().request(it, "remote connection is unrecoverable"));
+                            requests.fencing().request(it, FencingReason.OfNode.CONNECTION_FAILED));
         }
         if (active) requests.stop(connection, node);
         if (connection.options().reconnectInterval().isPresent())

@@ -3,6 +3,7 @@ package io.systole.scheduler.status;
 import io.systole.scheduler.inventory.ClusterOptions.NoQuorum;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
+import io.systole.scheduler.situation.FencingReason;
 import io.systole.scheduler.situation.NodeCondition.FencingDemand;
 import io.systole.scheduler.situation.RecoveryNeed;
 import java.util.BitSet;
@@ -16,7 +17,7 @@ final class FencingDemands {
         this.builder = builder;
     }
 
-    void request(Node node, String reason) {
+    void request(Node node, FencingReason reason) {
         request(node, new FencingDemand(reason, false));
     }
 

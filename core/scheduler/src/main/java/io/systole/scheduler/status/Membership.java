@@ -3,6 +3,7 @@ package io.systole.scheduler.status;
 import io.systole.cib.status.NodeState;
 import io.systole.model.LenientParser;
 import io.systole.scheduler.inventory.ClusterOptions;
+import io.systole.scheduler.situation.FencingReason;
 import io.systole.scheduler.situation.NodeCondition;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -80,7 +81,10 @@ record Membership(
         if (online > 0) return clean(join.equalsIgnoreCase("member"));
         if (!isExpectedUp()) return clean(false);
         return new Assessment(
-                false, false, demand("peer is unexpectedly down", false), OptionalLong.empty());
+                false,
+                false,
+                demand(FencingReason.OfNode.UNEXPECTEDLY_DOWN, false),
+                OptionalLong.empty());
     }
 
     /// The first condition that holds decides.
@@ -90,27 +94,27 @@ record Membership(
             return new Assessment(
                     false,
                     false,
-                    demand("peer has not been seen by the cluster", false),
+                    demand(FencingReason.OfNode.NEVER_SEEN, false),
                     OptionalLong.empty());
         }
-        if (join.equals("banned")) return fence("peer failed Pacemaker membership criteria");
+        if (join.equals("banned")) return fence(FencingReason.OfNode.REJECTED);
         if (terminate) {
             boolean gone = member <= 0 && online <= 0 && join.equals("down");
-            return gone ? clean(false) : fence("fencing was requested");
+            return gone ? clean(false) : fence(FencingReason.OfNode.REQUESTED);
         }
         if (expected.isEmpty() || expected.equals("down")) return judgeUnexpected(options);
         if (member <= 0) {
             return new Assessment(
                     false,
                     false,
-                    demand("peer is no longer part of the cluster", true),
+                    demand(FencingReason.OfNode.LEFT_MEMBERSHIP, true),
                     OptionalLong.empty());
         }
-        if (online <= 0) return fence("peer process is no longer available");
+        if (online <= 0) return fence(FencingReason.OfNode.CONTROLLER_GONE);
         return switch (join) {
             case "member" -> clean(true);
             case "pending", "down" -> pending(OptionalLong.empty());
-            default -> fence("peer was in an unknown state");
+            default -> fence(FencingReason.OfNode.UNKNOWN_STATE);
         };
     }
 
@@ -119,8 +123,7 @@ record Membership(
         long timeout = options.nodePendingTimeout().roundedSeconds();
         var recheckAt = OptionalLong.empty();
         if (timeout > 0 && member > 0 && online <= 0) {
-            if (now >= member + timeout)
-                return fence("peer pending timed out on joining the process group");
+            if (now >= member + timeout) return fence(FencingReason.OfNode.JOIN_TIMED_OUT);
             recheckAt = OptionalLong.of(member + timeout);
         }
         return member > 0 || online > 0 ? pending(recheckAt) : clean(false);
@@ -134,12 +137,12 @@ record Membership(
         return new Assessment(member > 0, true, Optional.empty(), recheckAt);
     }
 
-    private Assessment fence(String reason) {
+    private Assessment fence(FencingReason reason) {
         return new Assessment(member > 0, false, demand(reason, false), OptionalLong.empty());
     }
 
     private static Optional<NodeCondition.FencingDemand> demand(
-            String reason, boolean considerPriorityDelay) {
+            FencingReason reason, boolean considerPriorityDelay) {
         return Optional.of(new NodeCondition.FencingDemand(reason, considerPriorityDelay));
     }
 }

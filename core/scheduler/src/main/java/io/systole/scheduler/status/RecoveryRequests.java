@@ -2,6 +2,7 @@ package io.systole.scheduler.status;
 
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
+import io.systole.scheduler.situation.FencingReason;
 import io.systole.scheduler.situation.RecoveryNeed;
 
 /// Requests the stops and demotions that recovery needs.
@@ -23,7 +24,7 @@ final class RecoveryRequests {
         builder.findings.add(new RecoveryNeed.StopWanted(resource, node.node));
         boolean unreachable = !node.online && (!node.node.isGuest() || node.needsReset);
         if (unreachable && builder.of(resource).managed && !node.unclean) {
-            fencing.request(node.node, "stop is unrunnable");
+            fencing.request(node.node, FencingReason.OfNode.STOP_IMPOSSIBLE);
         }
     }
 

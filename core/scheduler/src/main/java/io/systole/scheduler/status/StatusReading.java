@@ -10,6 +10,7 @@ import io.systole.scheduler.inventory.InventoryBuilder;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.migrationhistory.StatusIndex;
+import io.systole.scheduler.situation.FencingReason;
 import io.systole.scheduler.situation.OperationDigests;
 import java.time.Instant;
 import java.util.ArrayDeque;
@@ -104,7 +105,7 @@ final class StatusReading {
         if (!inventoryBuilder.cib().hasQuorum()
                 && node.online
                 && inventoryBuilder.options().noQuorum() == NoQuorum.FENCE) {
-            fencing.request(node.node, "cluster does not have quorum");
+            fencing.request(node.node, FencingReason.OfNode.NO_QUORUM);
         }
     }
 

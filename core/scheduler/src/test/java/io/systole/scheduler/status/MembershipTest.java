@@ -19,7 +19,7 @@ class MembershipTest {
 
     private record Seen(NodeCondition condition) {
         String reason() {
-            return condition.fencing().map(NodeCondition.FencingDemand::reason).orElse("");
+            return condition.fencing().map(it -> it.reason().words()).orElse("");
         }
     }
 
