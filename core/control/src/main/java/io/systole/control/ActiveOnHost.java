@@ -2,6 +2,7 @@ package io.systole.control;
 
 import io.systole.cib.document.Element;
 import io.systole.model.ExitCode;
+import io.systole.model.InstanceName;
 import io.systole.model.LenientParser;
 import io.systole.model.NodeName;
 import java.util.Comparator;
@@ -40,14 +41,8 @@ public final class ActiveOnHost {
         return CibDocument.hosts(document).keySet().stream()
                 .filter(host ->
                         on(document, host).stream()
-                                .anyMatch(id -> parts.contains(withoutNumber(id))))
+                                .anyMatch(id -> parts.contains(InstanceName.base(id))))
                 .toList();
-    }
-
-    /// `storage:1` as `storage`.
-    public static String withoutNumber(String id) {
-        int colon = id.lastIndexOf(':');
-        return colon < 0 ? id : id.substring(0, colon);
     }
 
     /// Whether an operation is pending on any online host.

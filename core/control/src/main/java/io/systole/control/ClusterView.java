@@ -3,6 +3,7 @@ package io.systole.control;
 import io.systole.cib.document.Element;
 import io.systole.cib.xml.CibReader;
 import io.systole.control.quorum.Shutdown;
+import io.systole.model.InstanceName;
 import io.systole.model.LenientParser;
 import io.systole.model.NodeName;
 import io.systole.model.Policy;
@@ -151,7 +152,7 @@ public record ClusterView(
 
     private HostState.Remaining remaining(
             String resource, NodeName host, List<PrimitiveState> there) {
-        String id = ActiveOnHost.withoutNumber(resource);
+        String id = InstanceName.base(resource);
         Optional<PrimitiveState> state =
                 there.stream().filter(it -> it.id().equals(id)).findFirst();
         var failures = state.map(PrimitiveState::failedMigrations).orElse(List.of());
@@ -161,8 +162,7 @@ public record ClusterView(
                         : "the scheduler leaves it there";
         return stays.stream()
                 .filter(stay ->
-                        stay.node().equals(host)
-                                && ActiveOnHost.withoutNumber(stay.resource()).equals(id))
+                        stay.node().equals(host) && InstanceName.base(stay.resource()).equals(id))
                 .map(stay ->
                         new HostState.Remaining(resource, stay.because(), stay.remedy(), failures))
                 .findFirst()

@@ -12,7 +12,6 @@ import io.systole.model.LenientParser;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 
@@ -29,9 +28,6 @@ public record ConfiguredResources(
         Set<String> cloned,
         Set<String> promotable,
         boolean hasFenceDevice) {
-
-    private static final Set<String> MACHINE_AGENTS =
-            Set.of("virtualdomain", "xen", "qemu", "lxc", "libvirt", "xendomain", "manage-vm");
 
     public static ConfiguredResources of(Element document) {
         var configuration = CibReader.understand(document).configuration();
@@ -105,9 +101,7 @@ public record ConfiguredResources(
                     value("allow-migrate", primitive.metaAttributes(), inherited, defaults)
                             .filter(LenientParser::isTrue)
                             .isPresent();
-            boolean machine =
-                    MACHINE_AGENTS.contains(primitive.agent().type().toLowerCase(Locale.ROOT));
-            if (migratable || machine) machines.add(primitive.id());
+            if (migratable || primitive.agent().isShownAsMachine()) machines.add(primitive.id());
         }
 
         @SafeVarargs

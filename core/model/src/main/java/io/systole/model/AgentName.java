@@ -1,5 +1,7 @@
 package io.systole.model;
 
+import java.util.Locale;
+
 /// The agent that operates a resource: `ocf:heartbeat:IPaddr2`, `stonith:fence_ipmilan`, `systemd:nginx`. The
 /// provider is empty if the standard has none.
 public record AgentName(String standard, String provider, String type) {
@@ -21,7 +23,11 @@ public record AgentName(String standard, String provider, String type) {
         return isOcf() && (type.equals("VirtualDomain") || type.equals("Xen"));
     }
 
-    /// Only OCF agents, and for compatibility fence agents, support clone instances that differ from each
+    /// Whether its resources are shown as virtual machines, whether or not they can migrate live.
+public boolean isShownAsMachine() { return switch (type.toLowerCase(Locale.ROOT)) {
+case "virtualdomain", "xen", "qemu", "lxc", "libvirt", "xendomain", "manage-vm" -> true; default -> false; }; }
+
+/// Only OCF agents, and for compatibility fence agents, support clone instances that differ from each
     /// other.
     public boolean supportsUniqueClones() {
         return isOcf() || isFenceDevice();

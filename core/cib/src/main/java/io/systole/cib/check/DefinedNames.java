@@ -1,6 +1,7 @@
 package io.systole.cib.check;
 
 import io.systole.cib.document.Element;
+import io.systole.model.InstanceName;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -66,7 +67,7 @@ final class DefinedNames {
     }
 
     boolean isResource(String id) {
-        return resources.contains(withoutInstance(id)) || belongsToBundle(id);
+        return resources.contains(InstanceName.base(id)) || belongsToBundle(id);
     }
 
     /// Whether this is a resource, or a template or tag that stands for resources.
@@ -111,13 +112,6 @@ final class DefinedNames {
 
     Collection<String> ids() {
         return byId.keySet();
-    }
-
-    private static String withoutInstance(String id) {
-        int colon = id.lastIndexOf(':');
-        boolean numbered =
-                colon > 0 && id.substring(colon + 1).chars().allMatch(Character::isDigit);
-        return numbered ? id.substring(0, colon) : id;
     }
 
     /// The containers, addresses, connections and nodes of a bundle have names that begin with the bundle's id.

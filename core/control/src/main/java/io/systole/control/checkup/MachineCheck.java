@@ -13,17 +13,13 @@ import io.systole.model.LenientParser;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /// Settings of VMs that hurt one day.
 final class MachineCheck {
-    /// Agents that can migrate live.
-    private static final Set<String> LIVE_AGENTS = Set.of("virtualdomain", "xen");
 
     /// The default of Pacemaker.
     private static final Duration USUAL_LIMIT = Duration.ofSeconds(20);
@@ -42,8 +38,7 @@ final class MachineCheck {
     private void collect(ResourceDefinition resource) {
         switch (resource) {
             case PrimitiveDefinition primitive -> {
-                String agent = primitive.agent().type().toLowerCase(Locale.ROOT);
-                if (LIVE_AGENTS.contains(agent)) machines.add(primitive);
+                if (primitive.agent().isMachine()) machines.add(primitive);
             }
             case GroupDefinition group -> group.members().forEach(this::collect);
             case ResourceDefinition.CloneDefinition _, ResourceDefinition.BundleDefinition _ -> {}

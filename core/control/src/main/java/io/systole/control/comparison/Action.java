@@ -1,5 +1,6 @@
 package io.systole.control.comparison;
 
+import io.systole.model.InstanceName;
 import io.systole.model.NodeName;
 import io.systole.model.Task;
 import io.systole.model.TaskName;
@@ -37,7 +38,7 @@ public record Action(String subject, Kind kind, NodeName host, Optional<NodeName
             Optional<String> resource,
             NodeName host,
             Function<String, Optional<String>> meta) {
-        String subject = resource.map(id -> id.replaceFirst(":\\d+$", "")).orElse(host.value());
+        String subject = resource.map(InstanceName::base).orElse(host.value());
         return kind(task, meta)
                 .map(kind ->
                         new Action(

@@ -1,12 +1,12 @@
 package io.systole.control.history;
 
 import io.systole.cib.document.Element;
-import io.systole.control.ActiveOnHost;
 import io.systole.control.CibDocument;
 import io.systole.control.ConfiguredResources;
 import io.systole.control.Drain;
 import io.systole.control.ResourceSettings;
 import io.systole.control.TargetRole;
+import io.systole.model.InstanceName;
 import io.systole.model.NodeName;
 import java.time.Instant;
 import java.util.List;
@@ -43,12 +43,11 @@ public record PastDecision(
                     .filter(host -> Drain.isOn(before, host))
                     .map(host -> host + " is drained");
         NodeName host = movement.to().orElseThrow();
-        if (!ResourceSettings.ids(previous)
-                .contains(ActiveOnHost.withoutNumber(movement.resource())))
+        if (!ResourceSettings.ids(previous).contains(InstanceName.base(movement.resource())))
             return Optional.of("it was added to the configuration");
         if (!ConfiguredResources.of(before)
                 .cloned()
-                .contains(ActiveOnHost.withoutNumber(movement.resource()))) return Optional.empty();
+                .contains(InstanceName.base(movement.resource()))) return Optional.empty();
         if (Drain.isOn(previous, host)) return Optional.of(host + " is back in service");
         if (!CibDocument.isOnline(previous, host))
             return Optional.of(host + " has joined the cluster");

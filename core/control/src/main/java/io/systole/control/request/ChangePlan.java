@@ -13,6 +13,7 @@ import io.systole.control.Wish;
 import io.systole.control.text.Answers;
 import io.systole.control.text.ImpactText;
 import io.systole.control.text.WhyText;
+import io.systole.model.InstanceName;
 import io.systole.model.NodeName;
 import io.systole.scheduler.Schedule;
 import io.systole.scheduler.explain.ResourceChange;
@@ -84,7 +85,7 @@ public record ChangePlan(Snapshot before, Element changed, Schedule schedule, Im
                         : List.of();
         return outages().stream()
                 .map(Outage::resource)
-                .filter(name -> !requested.contains(ActiveOnHost.withoutNumber(name)))
+                .filter(name -> !requested.contains(InstanceName.base(name)))
                 .toList();
     }
 
@@ -156,8 +157,7 @@ public record ChangePlan(Snapshot before, Element changed, Schedule schedule, Im
         List<String> parts = Names.parts(before.document(), resource);
         boolean isStopped =
                 impact.outages().stream()
-                        .anyMatch(outage ->
-                                parts.contains(ActiveOnHost.withoutNumber(outage.resource())));
+                        .anyMatch(outage -> parts.contains(InstanceName.base(outage.resource())));
         if (isStopped || ActiveOnHost.hosts(before.document(), resource).isEmpty())
             return Optional.empty();
         return Optional.of(

@@ -1,8 +1,8 @@
 package io.systole.control.request;
 
-import io.systole.control.ActiveOnHost;
 import io.systole.control.Restart;
 import io.systole.control.Snapshot;
+import io.systole.model.InstanceName;
 import io.systole.model.NodeName;
 import io.systole.scheduler.Schedule;
 import io.systole.scheduler.outage.ImpactReport;
@@ -55,7 +55,7 @@ final class RequestedStop {
     }
 
     private boolean isPart(String name) {
-        return parts.contains(ActiveOnHost.withoutNumber(name));
+        return parts.contains(InstanceName.base(name));
     }
 
     private Optional<NodeName> startsOn(String name) {

@@ -4,9 +4,9 @@ import io.systole.cib.Cib;
 import io.systole.cib.document.Edit;
 import io.systole.cib.document.Element;
 import io.systole.cib.xml.CibReader;
-import io.systole.control.ActiveOnHost;
 import io.systole.control.review.Alternative.Assumption;
 import io.systole.control.review.Alternative.Verdict;
+import io.systole.model.InstanceName;
 import io.systole.model.Policy;
 import io.systole.scheduler.Schedule;
 import io.systole.simulator.Simulation;
@@ -68,7 +68,7 @@ final class ContinuityTrial {
         for (int count = 1; ; count++) {
             plan.impact()
                     .outages()
-                    .forEach(it -> interrupted.add(ActiveOnHost.withoutNumber(it.resource())));
+                    .forEach(it -> interrupted.add(InstanceName.base(it.resource())));
             if (count == MOST_PLANS || !plan.graph().hasWork()) break;
             plan = input.with(Simulation.after(plan)).schedule();
         }

@@ -1,7 +1,7 @@
 package io.systole.control.review;
 
-import io.systole.control.ActiveOnHost;
 import io.systole.model.ExitCode;
+import io.systole.model.InstanceName;
 import io.systole.model.NodeName;
 import io.systole.model.Task;
 import io.systole.scheduler.explain.Cause;
@@ -42,7 +42,7 @@ record OriginSearch(
                         .flatMap(why -> why.outcome().before().stream())
                         .findFirst()
                         .orElse(outage.from());
-        String name = ActiveOnHost.withoutNumber(root);
+        String name = InstanceName.base(root);
         if (reasons.contains(new Reason.Disabled(name)))
             return new Origin(Trigger.STOP_REQUESTED, name, host, rules);
 

@@ -4,15 +4,13 @@ import io.systole.cib.config.NameValue;
 import io.systole.cib.config.NameValueBlock;
 import io.systole.cib.config.NodeDefinition;
 import io.systole.model.LenientParser;
+import io.systole.model.MemoryAttributes;
 import io.systole.model.NodeName;
 import java.util.List;
 import java.util.OptionalLong;
-import java.util.Set;
 
 /// The memory of hosts and resources in MB, as their utilization attributes tell it.
 final class Memory {
-    /// `hv_memory` is what the agent VirtualDomain sets by itself.
-    private static final Set<String> NAMES = Set.of("memory", "hv_memory", "ram");
 
     private Memory() {}
 
@@ -27,7 +25,8 @@ final class Memory {
     static OptionalLong in(List<NameValueBlock> utilization) {
         for (NameValueBlock block : utilization)
             for (NameValue pair : block.pairs())
-                if (NAMES.contains(pair.name())) return LenientParser.integer(pair.value());
+                if (MemoryAttributes.NAMES.contains(pair.name()))
+                    return LenientParser.integer(pair.value());
         return OptionalLong.empty();
     }
 }

@@ -1,6 +1,6 @@
 package io.systole.control.text;
 
-import io.systole.control.ActiveOnHost;
+import io.systole.model.InstanceName;
 import io.systole.model.NodeName;
 import io.systole.model.Policy;
 import io.systole.simulator.audit.Audit;
@@ -74,8 +74,7 @@ public final class AuditText {
     /// `When xen1 is emptied, web restarts.`
     public static String what(AuditFinding finding) {
         String hosts = names(finding.hosts().stream().map(NodeName::value).toList(), "or");
-        var plain =
-                finding.resources().stream().map(ActiveOnHost::withoutNumber).distinct().toList();
+        var plain = finding.resources().stream().map(InstanceName::base).distinct().toList();
         String resources = names(plain, "and");
         boolean many = plain.size() > 1;
         String event =

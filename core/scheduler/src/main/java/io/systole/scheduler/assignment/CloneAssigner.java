@@ -1,7 +1,8 @@
 package io.systole.scheduler.assignment;
 
 import io.systole.model.Role;
-import io.systole.scheduler.colocation.DependentPreferences;
+import io.systole.scheduler.colocation.PreferencePropagation.IfNoNodeLeft;
+import io.systole.scheduler.colocation.PreferencePropagation.Negative;
 import io.systole.scheduler.constraint.Colocation;
 import io.systole.scheduler.inventory.Clone;
 import io.systole.scheduler.inventory.Node;
@@ -53,8 +54,8 @@ final class CloneAssigner {
                         colocation,
                         clone,
                         builder.scores(clone),
-                        DependentPreferences.Negative.AVOID,
-                        DependentPreferences.IfNoNodeLeft.ROLL_BACK));
+                        Negative.AVOID,
+                        IfNoNodeLeft.ROLL_BACK));
     }
 
     private void chooseRoles(Clone clone) {

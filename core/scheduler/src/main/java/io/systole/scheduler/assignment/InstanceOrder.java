@@ -2,7 +2,8 @@ package io.systole.scheduler.assignment;
 
 import io.systole.model.LenientParser;
 import io.systole.model.Score;
-import io.systole.scheduler.colocation.DependentPreferences;
+import io.systole.scheduler.colocation.PreferencePropagation.IfNoNodeLeft;
+import io.systole.scheduler.colocation.PreferencePropagation.Negative;
 import io.systole.scheduler.constraint.Colocation;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Resource;
@@ -106,8 +107,8 @@ final class InstanceOrder implements Comparator<Resource> {
                             colocation,
                             active.instance(),
                             scores,
-                            DependentPreferences.Negative.AVOID,
-                            DependentPreferences.IfNoNodeLeft.KEEP);
+                            Negative.AVOID,
+                            IfNoNodeLeft.KEEP);
         }
         return scores.of(active.node());
     }

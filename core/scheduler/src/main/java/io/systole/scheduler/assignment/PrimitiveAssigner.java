@@ -6,7 +6,8 @@ import io.systole.model.Score;
 import io.systole.scheduler.capacity.CapacityCheck;
 import io.systole.scheduler.colocation.ColocatedSet;
 import io.systole.scheduler.colocation.ColocationScores;
-import io.systole.scheduler.colocation.DependentPreferences;
+import io.systole.scheduler.colocation.PreferencePropagation.IfNoNodeLeft;
+import io.systole.scheduler.colocation.PreferencePropagation.Negative;
 import io.systole.scheduler.constraint.Colocation;
 import io.systole.scheduler.inventory.Clone;
 import io.systole.scheduler.inventory.ClusterOptions.PlacementStrategy;
@@ -96,8 +97,8 @@ final class PrimitiveAssigner {
                         colocation,
                         primitive,
                         builder.scores(primitive),
-                        DependentPreferences.Negative.KEEP,
-                        DependentPreferences.IfNoNodeLeft.ROLL_BACK));
+                        Negative.KEEP,
+                        IfNoNodeLeft.ROLL_BACK));
     }
 
     private void limitRole(Primitive primitive) {

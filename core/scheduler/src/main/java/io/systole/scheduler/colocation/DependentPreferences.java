@@ -1,6 +1,8 @@
 package io.systole.scheduler.colocation;
 
 import io.systole.scheduler.colocation.PreferencePropagation.Direction;
+import io.systole.scheduler.colocation.PreferencePropagation.IfNoNodeLeft;
+import io.systole.scheduler.colocation.PreferencePropagation.Negative;
 import io.systole.scheduler.constraint.Colocation;
 import io.systole.scheduler.constraint.ColocationPartners;
 import io.systole.scheduler.constraint.Constraints;
@@ -14,20 +16,6 @@ import io.systole.scheduler.placement.Placements;
 ///
 /// A node that can't be used counts as banned by the dependent.
 public final class DependentPreferences {
-    /// What to do with scores that the dependents' preferences turn negative.
-    public enum Negative {
-        KEEP,
-        /// A positive score that turns negative becomes 1, and a score of 0 stays, so that the node remains possible.
-        AVOID
-    }
-
-    /// What to do if the dependent's preferences leave no usable node.
-    public enum IfNoNodeLeft {
-        KEEP,
-        /// Ignore the dependent's preferences.
-        ROLL_BACK
-    }
-
     private final PreferencePropagation.Context context;
 
     public DependentPreferences(

@@ -1,8 +1,6 @@
 package io.systole.scheduler.colocation;
 
 import io.systole.model.Score;
-import io.systole.scheduler.colocation.DependentPreferences.IfNoNodeLeft;
-import io.systole.scheduler.colocation.DependentPreferences.Negative;
 import io.systole.scheduler.constraint.Colocation;
 import io.systole.scheduler.constraint.ColocationPartners;
 import io.systole.scheduler.inventory.Group;
@@ -17,13 +15,27 @@ import java.util.List;
 
 /// Adds the preferences of all directly and indirectly colocated resources to one resource's scores, by a depth-first
 /// walk along the colocations. No path visits a resource twice, which breaks loops.
-final class PreferencePropagation {
+public final class PreferencePropagation {
     private static final float INFINITY = Score.INFINITY.points();
 
     /// Which colocations are followed from a resource.
     enum Direction {
         TO_DEPENDENTS,
         TO_PRIMARIES
+    }
+
+    /// What to do with scores that the dependents' preferences turn negative.
+    public enum Negative {
+        KEEP,
+        /// A positive score that turns negative becomes 1, and a score of 0 stays, so that the node remains possible.
+        AVOID
+    }
+
+    /// What to do if the dependent's preferences leave no usable node.
+    public enum IfNoNodeLeft {
+        KEEP,
+        /// Ignore the dependent's preferences.
+        ROLL_BACK
     }
 
     /// Shared by all walks.

@@ -5,6 +5,7 @@ import io.systole.cib.config.ResourceDefinition.PrimitiveDefinition;
 import io.systole.model.AgentName;
 import io.systole.model.Interval;
 import io.systole.model.LenientParser;
+import io.systole.model.MemoryAttributes;
 import io.systole.model.Task;
 import io.systole.model.TaskName;
 import java.util.ArrayList;
@@ -78,9 +79,10 @@ public final class Primitive extends Resource {
 
     /// Required memory in MiB according to its utilization; 0 if unknown.
     public int memory() {
-        String needed =
-                utilization.getOrDefault("memory", utilization.getOrDefault("hv_memory", ""));
-        return LenientParser.atLeast(needed, 0);
+        for (String name : MemoryAttributes.NAMES)
+            if (utilization.containsKey(name))
+                return LenientParser.atLeast(utilization.get(name), 0);
+        return 0;
     }
 
     public List<OperationDefinition> operations() {

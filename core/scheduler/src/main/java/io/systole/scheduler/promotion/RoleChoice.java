@@ -5,6 +5,8 @@ import io.systole.model.Score;
 import io.systole.scheduler.colocation.ColocationScores;
 import io.systole.scheduler.colocation.DependentPreferences;
 import io.systole.scheduler.colocation.Influence;
+import io.systole.scheduler.colocation.PreferencePropagation.IfNoNodeLeft;
+import io.systole.scheduler.colocation.PreferencePropagation.Negative;
 import io.systole.scheduler.constraint.Colocation;
 import io.systole.scheduler.constraint.ColocationPartners;
 import io.systole.scheduler.constraint.Constraints;
@@ -183,8 +185,8 @@ public final class RoleChoice {
                                     clone,
                                     colocation,
                                     builder.scores(clone),
-                                    DependentPreferences.Negative.AVOID,
-                                    DependentPreferences.IfNoNodeLeft.ROLL_BACK));
+                                    Negative.AVOID,
+                                    IfNoNodeLeft.ROLL_BACK));
         }
         if (constraints.missingPromotionTicket(clone).isPresent())
             clone.forEachDownwards(this::forbid);

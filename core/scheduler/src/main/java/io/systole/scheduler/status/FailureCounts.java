@@ -2,6 +2,7 @@ package io.systole.scheduler.status;
 
 import io.systole.cib.config.OperationDefinition;
 import io.systole.cib.status.HistoryEntry;
+import io.systole.model.InstanceName;
 import io.systole.model.Interval;
 import io.systole.model.LenientParser;
 import io.systole.model.Score;

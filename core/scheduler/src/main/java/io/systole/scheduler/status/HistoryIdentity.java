@@ -2,6 +2,7 @@ package io.systole.scheduler.status;
 
 import io.systole.cib.status.NodeState;
 import io.systole.cib.status.ResourceHistory;
+import io.systole.model.InstanceName;
 import io.systole.scheduler.inventory.Bundle;
 import io.systole.scheduler.inventory.Clone;
 import io.systole.scheduler.inventory.Group;

@@ -5,6 +5,7 @@ import io.systole.cib.config.ConstraintDefinition;
 import io.systole.cib.config.RequestedLocation;
 import io.systole.cib.document.Element;
 import io.systole.model.AgentName;
+import io.systole.model.InstanceName;
 import io.systole.model.LenientParser;
 import io.systole.model.NodeName;
 import java.util.ArrayList;
@@ -41,7 +42,7 @@ final class Configured {
     }
 
     Optional<Element> resource(String name) {
-        return Optional.ofNullable(resources.get(name.split(":", 2)[0]));
+        return Optional.ofNullable(resources.get(InstanceName.base(name)));
     }
 
     /// The outermost group, clone or bundle that contains it, else itself.

@@ -1,11 +1,11 @@
-package io.systole.scheduler.status;
+package io.systole.model;
 
 /// The names of clone instances: `web:0`.
-final class InstanceName {
+public final class InstanceName {
     private InstanceName() {}
 
     /// The name without the number of the instance.
-    static String base(String name) {
+    public static String base(String name) {
         int colon = name.lastIndexOf(':');
         if (colon < 0 || colon == name.length() - 1) return name;
         for (int i = colon + 1; i < name.length(); i++)

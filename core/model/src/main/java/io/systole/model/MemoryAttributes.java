@@ -1,0 +1,11 @@
+package io.systole.model;
+
+import java.util.List;
+
+/// The utilization attributes that tell memory, in MiB.
+public final class MemoryAttributes {
+    /// The agent VirtualDomain sets `hv_memory` by itself.
+    public static final List<String> NAMES = List.of("memory", "hv_memory", "ram");
+
+    private MemoryAttributes() {}
+}
