@@ -24,15 +24,7 @@ public final class Restart {
         Element rule =
                 Element.of("rule", "id", id + "-rule", "score", "INFINITY", "boolean-op", "and")
                         .adding(LocationRule.until(id + "-end", now.plus(LIFETIME)));
-        Element role =
-                Element.of(
-                        "nvpair",
-                        "id",
-                        id + "-role",
-                        "name",
-                        "target-role",
-                        "value",
-                        TargetRole.STOPPED);
+        Element role = Element.pair(id + "-role", "target-role", TargetRole.STOPPED);
         // The highest score counts if several blocks have the setting.
         Element block =
                 Element.of("meta_attributes", "id", id, "score", "INFINITY")

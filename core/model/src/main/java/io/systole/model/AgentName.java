@@ -24,10 +24,14 @@ public record AgentName(String standard, String provider, String type) {
     }
 
     /// Whether its resources are shown as virtual machines, whether or not they can migrate live.
-public boolean isShownAsMachine() { return switch (type.toLowerCase(Locale.ROOT)) {
-case "virtualdomain", "xen", "qemu", "lxc", "libvirt", "xendomain", "manage-vm" -> true; default -> false; }; }
+    public boolean isShownAsMachine() {
+        return switch (type.toLowerCase(Locale.ROOT)) {
+            case "virtualdomain", "xen", "qemu", "lxc", "libvirt", "xendomain", "manage-vm" -> true;
+            default -> false;
+        };
+    }
 
-/// Only OCF agents, and for compatibility fence agents, support clone instances that differ from each
+    /// Only OCF agents, and for compatibility fence agents, support clone instances that differ from each
     /// other.
     public boolean supportsUniqueClones() {
         return isOcf() || isFenceDevice();

@@ -8,10 +8,6 @@ public record OperationKey(String resource, TaskName task, long intervalMillis) 
         "confirmed-post_notify", "confirmed-pre_notify", "post_notify", "pre_notify"
     };
 
-    public static OperationKey once(String resource, TaskName task) {
-        return new OperationKey(resource, task, 0);
-    }
-
     /// Reads the interval, the task and the resource from the right, because resource names may contain
     /// underscores. So do the tasks `migrate_to` and `migrate_from` and notifications. Empty if the text is not
     /// such a key.

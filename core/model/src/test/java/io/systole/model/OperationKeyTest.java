@@ -48,6 +48,6 @@ class OperationKeyTest {
 
     @Test
     void aKeyIsWrittenAsItIsRead() {
-        assertEquals("vm_migrate_to_0", OperationKey.once("vm", Task.MIGRATE_TO).toString());
+        assertEquals("vm_migrate_to_0", new OperationKey("vm", Task.MIGRATE_TO, 0).toString());
     }
 }

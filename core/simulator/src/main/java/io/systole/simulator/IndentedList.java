@@ -51,10 +51,6 @@ final class IndentedList {
         out.append('\n');
     }
 
-    boolean isEmpty() {
-        return out.isEmpty();
-    }
-
     @Override
     public String toString() {
         return out.toString();

@@ -91,10 +91,6 @@ final class DefinedNames {
         return Optional.ofNullable(byId.get(id));
     }
 
-    Collection<String> resources() {
-        return resources;
-    }
-
     Collection<String> constrainable() {
         var all = new LinkedHashSet<>(resources);
         all.addAll(templates);

@@ -6,8 +6,6 @@ import io.systole.cib.document.Element;
 import io.systole.cib.xml.CibReader;
 import io.systole.cib.xml.XmlTreeReader;
 import io.systole.model.PacemakerVersion;
-import java.io.InputStream;
-import java.io.Reader;
 import java.io.StringReader;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,16 +17,11 @@ public final class DocumentChecks {
     private DocumentChecks() {}
 
     /// Checks a text, including whether it is well-formed XML.
-    public static List<Problem> check(InputStream in, String fileName) {
-        return check(XmlTreeReader.parse(in, fileName), fileName);
-    }
-
-    public static List<Problem> check(Reader in, String fileName) {
-        return check(XmlTreeReader.parse(in, fileName), fileName);
-    }
-
     public static List<Problem> check(CharSequence text, String fileName) {
-        return check(new StringReader(text.toString()), fileName);
+        return switch (XmlTreeReader.parse(new StringReader(text.toString()), fileName)) {
+            case XmlTreeReader.Parsed.Broken(var problem) -> List.of(problem);
+            case XmlTreeReader.Parsed.Tree(var root) -> check(root, fileName);
+        };
     }
 
     public static List<Problem> check(Cib cib, String fileName) {
@@ -57,12 +50,5 @@ public final class DocumentChecks {
         problems.addAll(collector.all());
         problems.sort(Problem.BY_LINE);
         return List.copyOf(problems);
-    }
-
-    private static List<Problem> check(XmlTreeReader.Parsed parsed, String fileName) {
-        return switch (parsed) {
-            case XmlTreeReader.Parsed.Broken(var problem) -> List.of(problem);
-            case XmlTreeReader.Parsed.Tree(var root) -> check(root, fileName);
-        };
     }
 }

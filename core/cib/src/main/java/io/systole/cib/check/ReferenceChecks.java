@@ -1,20 +1,10 @@
 package io.systole.cib.check;
 
 import io.systole.cib.document.Element;
-import java.util.Set;
+import io.systole.cib.xml.ReferenceResolver;
 
 /// Checks elements that refer to others by id: those with an `id-ref`, and the entries of tags.
 final class ReferenceChecks {
-    private static final Set<String> REFERABLE =
-            Set.of(
-                    "nvpair",
-                    "cluster_property_set",
-                    "instance_attributes",
-                    "meta_attributes",
-                    "utilization",
-                    "rule",
-                    "operations",
-                    "resource_set");
 
     private ReferenceChecks() {}
 
@@ -24,7 +14,7 @@ final class ReferenceChecks {
                 .ifPresent(configuration ->
                         configuration.visit(element -> {
                             if (element.is("tag")) tag(element, names, spelling, problems);
-                            if (!REFERABLE.contains(element.name())) return;
+                            if (!ReferenceResolver.REFERABLE.contains(element.name())) return;
                             element.attribute("id-ref")
                                     .ifPresent(id ->
                                             reference(element, id, names, spelling, problems));

@@ -59,9 +59,7 @@ public final class Edit {
 
     /// Sets a pair in a block of name/value pairs.
     public static Element pair(Element block, String name, String value) {
-        Element pair =
-                Element.of(
-                        "nvpair", "id", id(block.id() + "-" + name), "name", name, "value", value);
+        Element pair = Element.pair(id(block.id() + "-" + name), name, value);
         return child(block, child -> child.attribute("name", "").equals(name), pair, _ -> pair);
     }
 

@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
 /// several have, the reference can't be resolved.
 ///
 /// The index of ids is created on first use, because most documents have no references.
-final class ReferenceResolver {
-    private static final Set<String> REFERABLE =
+public final class ReferenceResolver {
+    public static final Set<String> REFERABLE =
             Set.of(
                     "nvpair",
                     "cluster_property_set",

@@ -50,6 +50,6 @@ final class TreeRewriter {
     }
 
     static Element pair(String block, String name, String value) {
-        return Element.of("nvpair", "id", block + "-" + name, "name", name, "value", value);
+        return Element.pair(block + "-" + name, name, value);
     }
 }

@@ -13,10 +13,6 @@ public record Summary(List<NodeChange> nodes, List<ResourceChange> changes) {
         changes = List.copyOf(changes);
     }
 
-    public boolean isEmpty() {
-        return nodes.isEmpty() && changes.isEmpty();
-    }
-
     /// A line each, in columns.
     public List<String> tell() {
         var lines = new ArrayList<String>(nodes.size() + changes.size());

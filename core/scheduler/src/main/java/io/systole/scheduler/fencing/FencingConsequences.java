@@ -1,6 +1,6 @@
 package io.systole.scheduler.fencing;
 
-import static io.systole.scheduler.plan.ActionOrder.of;
+import static io.systole.scheduler.plan.ActionOrder.side;
 
 import io.systole.model.Task;
 import io.systole.scheduler.inventory.Node;
@@ -46,11 +46,11 @@ final class FencingConsequences {
         for (Action action : List.copyOf(draft.actionsOf(resource))) {
             if (isMigration(action) && assignment.of(node).isBeingEvacuated()) continue;
             if (action.prerequisite() == Prerequisite.FENCING) {
-                draft.order(of(fence), of(action), OrderFlag.PLAIN);
+                draft.order(side(fence), side(action), OrderFlag.PLAIN);
             } else if (action.prerequisite() == Prerequisite.QUORUM && action.is(Task.START)) {
                 boolean mayRunThere = assignment.isAllowed(resource, node);
                 if (mayRunThere && !isKnown(resource, node))
-                    draft.order(of(fence), of(action), OrderFlag.PLAIN, OrderFlag.GATE);
+                    draft.order(side(fence), side(action), OrderFlag.PLAIN, OrderFlag.GATE);
             }
         }
     }
@@ -84,9 +84,9 @@ final class FencingConsequences {
     }
 
     private void delayStop(Action stop, Primitive resource, Action fence) {
-        if (!resource.isBundled()) draft.order(of(fence), of(stop), OrderFlag.CLUSTER_MADE);
+        if (!resource.isBundled()) draft.order(side(fence), side(stop), OrderFlag.CLUSTER_MADE);
         draft.newest(resource.top(), Task.STOP)
-                .ifPresent(whole -> draft.order(of(fence), of(whole), OrderFlag.CLUSTER_MADE));
+                .ifPresent(whole -> draft.order(side(fence), side(whole), OrderFlag.CLUSTER_MADE));
     }
 
     private void implyDemotes(Primitive resource, Node node, Action fence) {
@@ -98,7 +98,7 @@ final class FencingConsequences {
             demote.setPseudo(true);
             demote.setRunnable(true);
             if (isOrdered(resource, node) && !resource.isBundled()) {
-                draft.order(of(fence), of(demote), OrderFlag.CLUSTER_MADE, OrderFlag.PLAIN);
+                draft.order(side(fence), side(demote), OrderFlag.CLUSTER_MADE, OrderFlag.PLAIN);
             }
         }
     }

@@ -1,6 +1,6 @@
 package io.systole.scheduler.fencing;
 
-import static io.systole.scheduler.plan.ActionOrder.of;
+import static io.systole.scheduler.plan.ActionOrder.side;
 
 import io.systole.model.Task;
 import io.systole.scheduler.inventory.ClusterOptions;
@@ -62,7 +62,7 @@ public final class FencingPlanner {
                 if (isCoordinator) coordinatorDown = Optional.of(fence);
                 else {
                     if (!options.concurrentFencing() && !fencings.isEmpty()) {
-                        draft.order(of(fencings.getLast()), of(fence), OrderFlag.PLAIN);
+                        draft.order(side(fencings.getLast()), side(fence), OrderFlag.PLAIN);
                     }
                     fencings.add(fence);
                 }
@@ -93,11 +93,12 @@ public final class FencingPlanner {
     /// The coordinator goes last, because it carries out the transition.
     private void coordinatorLast(Action down, List<Action> fencings, List<Action> shutdowns) {
         if (down.is(Task.SHUTDOWN))
-            for (Action shutdown : shutdowns) draft.order(of(shutdown), of(down), OrderFlag.PLAIN);
+            for (Action shutdown : shutdowns)
+                draft.order(side(shutdown), side(down), OrderFlag.PLAIN);
         if (fencings.isEmpty()) return;
         if (options.concurrentFencing())
-            for (Action fence : fencings) draft.order(of(fence), of(down), OrderFlag.PLAIN);
-        else draft.order(of(fencings.getLast()), of(down), OrderFlag.PLAIN);
+            for (Action fence : fencings) draft.order(side(fence), side(down), OrderFlag.PLAIN);
+        else draft.order(side(fencings.getLast()), side(down), OrderFlag.PLAIN);
     }
 
     private Action fenceNode(Node node) {
@@ -116,7 +117,7 @@ public final class FencingPlanner {
                             && draft.moveOf(action.primitive().get())
                                     instanceof MoveKind.Live(var from, var _, var _)
                             && from == node;
-            if (leaves) draft.order(of(action), of(fence), OrderFlag.PLAIN);
+            if (leaves) draft.order(side(action), side(fence), OrderFlag.PLAIN);
         }
     }
 
@@ -134,12 +135,12 @@ public final class FencingPlanner {
         for (Action stop : stops) {
             boolean isImplied = stop.isPseudo() && stop.node().isPresent();
             Action first = isImplied ? fencingRequests.fencing(stop.node().get()) : stop;
-            draft.order(of(first), of(reset), OrderFlag.GATE, OrderFlag.PULLS_THEN);
+            draft.order(side(first), side(reset), OrderFlag.GATE, OrderFlag.PULLS_THEN);
         }
         if (stops.isEmpty())
             node.connection()
                     .flatMap(connection -> draft.newest(connection, Task.STOP))
-                    .ifPresent(leave -> draft.order(of(leave), of(reset), OrderFlag.PLAIN));
+                    .ifPresent(leave -> draft.order(side(leave), side(reset), OrderFlag.PLAIN));
         consequences.plan(node, reset);
     }
 
@@ -164,7 +165,7 @@ public final class FencingPlanner {
             if (situation.of(resource).maintenance() || assignment.of(node).maintenance()) continue;
             if (!assignment.isManaged(resource) && !assignment.isBlocked(resource)) continue;
             stop.require();
-            draft.order(of(stop), of(shutdown), OrderFlag.PLAIN, OrderFlag.GATE);
+            draft.order(side(stop), side(shutdown), OrderFlag.PLAIN, OrderFlag.GATE);
         }
         return shutdown;
     }

@@ -15,6 +15,7 @@ import io.systole.transition.GraphPicture.Look;
 import io.systole.transition.TransitionGraph;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.List;
 
 /// Draws the transition as a diagram, with the actions that were left out.
 public final class GraphPictureWriter {
@@ -56,7 +57,7 @@ public final class GraphPictureWriter {
         return action.isOptional() ? Look.OPTIONAL : Look.BLOCKED;
     }
 
-    private void arrow(PlannedInput input, PlannedAction then, ArrayList<Arrow> arrows) {
+    private void arrow(PlannedInput input, PlannedAction then, List<Arrow> arrows) {
         PlannedAction first = input.action();
         boolean taken = input.isTaken();
         if (input.isDisabled() && !taken) return;

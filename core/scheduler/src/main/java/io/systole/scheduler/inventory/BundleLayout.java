@@ -104,7 +104,7 @@ record BundleLayout(
         for (int i = 0; i < 4; i++) {
             var number = LenientParser.integer(parts[i]);
             if (number.isEmpty()) return Optional.empty();
-            octets[i] = (int) Math.clamp(number.getAsLong(), -1, 1000);
+            octets[i] = Math.clamp(number.getAsLong(), -1, 1000);
         }
         if (octets[3] > 253) {
             if (octets[2] > 253) return Optional.empty();

@@ -1,6 +1,5 @@
 package io.systole.scheduler.inventory;
 
-import io.systole.cib.config.OperationDefinition;
 import io.systole.model.Interval;
 import io.systole.model.Role;
 import io.systole.model.Task;
@@ -16,7 +15,6 @@ public final class OperationOptions {
     private final Resource resource;
     private final TaskName task;
     private final Interval interval;
-    private final Optional<OperationDefinition> definition;
     private final Map<String, String> meta;
     private final Map<String, String> parameters;
     private final boolean fencingEnabled;
@@ -25,14 +23,12 @@ public final class OperationOptions {
             Resource resource,
             TaskName task,
             Interval interval,
-            Optional<OperationDefinition> definition,
             Map<String, String> meta,
             Map<String, String> parameters,
             boolean fencingEnabled) {
         this.resource = resource;
         this.task = task;
         this.interval = interval;
-        this.definition = definition;
         this.meta = meta;
         this.parameters = parameters;
         this.fencingEnabled = fencingEnabled;
@@ -64,11 +60,6 @@ public final class OperationOptions {
             Interval interval,
             Optional<Node> node) {
         return inventoryBuilder.operations().ownParameters(resource, task, interval, node);
-    }
-
-    /// The configured `op`, even if disabled.
-    public Optional<OperationDefinition> definition() {
-        return definition;
     }
 
     /// All meta-attributes of the operation. `timeout` (always set), `interval` (if it recurs) and `start-delay` are in

@@ -30,8 +30,8 @@ final class OperationTable {
     private final Parameters parameters;
     private final RuleContext context;
     private final List<NameValueBlock> defaults;
-    private final Map<ResourceDefinition, Map<TaskAndInterval, Map<String, String>>> tables =
-            new IdentityHashMap<>();
+    private final IdentityHashMap<ResourceDefinition, Map<TaskAndInterval, Map<String, String>>>
+            tables = new IdentityHashMap<>();
 
     OperationTable(Cib cib, ClusterOptions cluster, Parameters parameters, RuleContext context) {
         this.cluster = cluster;
@@ -54,7 +54,6 @@ final class OperationTable {
                 resource,
                 task,
                 interval,
-                definition,
                 forNode(meta, resource, task, interval, node),
                 ownParameters(definition, node),
                 cluster.fencingEnabled());

@@ -1,6 +1,6 @@
 package io.systole.scheduler.migration;
 
-import static io.systole.scheduler.plan.ActionOrder.of;
+import static io.systole.scheduler.plan.ActionOrder.side;
 
 import io.systole.model.Policy;
 import io.systole.model.Task;
@@ -54,7 +54,8 @@ public final class ArrivalChecks {
                     missedCheck(activity)
                             .ifPresent(node -> {
                                 Action monitor = monitor(draft, resource, node, check);
-                                draft.order(of(monitor), of(resource, Task.STOP), OrderFlag.PLAIN);
+                                draft.order(
+                                        side(monitor), side(resource, Task.STOP), OrderFlag.PLAIN);
                             });
             case MoveKind.Cold _ -> {}
         }

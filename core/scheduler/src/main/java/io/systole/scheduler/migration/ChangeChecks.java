@@ -28,7 +28,7 @@ public final class ChangeChecks {
         if (activity.active().size() > 1 || activity.isLocationUncertain() || isMigrating) return;
         Action check = check(draft, situation, resource, node, question);
         for (Task then : List.of(Task.MIGRATE_TO, Task.PROMOTE, Task.DEMOTE, Task.STOP))
-            draft.order(ActionOrder.of(check), ActionOrder.of(resource, then), OrderFlag.PLAIN);
+            draft.order(ActionOrder.side(check), ActionOrder.side(resource, then), OrderFlag.PLAIN);
     }
 
     static Action check(

@@ -1,6 +1,6 @@
 package io.systole.scheduler.migration;
 
-import static io.systole.scheduler.plan.ActionOrder.of;
+import static io.systole.scheduler.plan.ActionOrder.side;
 
 import io.systole.model.Policy;
 import io.systole.model.Task;
@@ -49,27 +49,30 @@ public final class LiveMigrationActions {
             Action migrateFrom = migrationAction(Task.MIGRATE_FROM);
             migrateFrom.setPrerequisite(start.prerequisite());
             draft.order(
-                    of(resource, Task.MONITOR), of(resource, Task.MIGRATE_FROM), OrderFlag.PLAIN);
+                    side(resource, Task.MONITOR),
+                    side(resource, Task.MIGRATE_FROM),
+                    OrderFlag.PLAIN);
         } else {
             Action migrateTo = migrationAction(Task.MIGRATE_TO);
             migrationAction(Task.MIGRATE_FROM);
             migrateTo.setPrerequisite(start.prerequisite());
             if (!resource.isConnection()) migrateTo.setMeta("record-pending", "true");
-            draft.order(of(resource, Task.MONITOR), of(resource, Task.MIGRATE_TO), OrderFlag.PLAIN);
             draft.order(
-                    of(resource, Task.MIGRATE_TO),
-                    of(resource, Task.MIGRATE_FROM),
+                    side(resource, Task.MONITOR), side(resource, Task.MIGRATE_TO), OrderFlag.PLAIN);
+            draft.order(
+                    side(resource, Task.MIGRATE_TO),
+                    side(resource, Task.MIGRATE_FROM),
                     OrderFlag.PLAIN,
                     OrderFlag.MIGRATION_CHAIN);
         }
         draft.order(
-                of(resource, Task.MIGRATE_FROM),
-                of(resource, Task.STOP),
+                side(resource, Task.MIGRATE_FROM),
+                side(resource, Task.STOP),
                 OrderFlag.PLAIN,
                 OrderFlag.MIGRATION_CHAIN);
         draft.order(
-                of(resource, Task.MIGRATE_FROM),
-                of(resource, Task.START),
+                side(resource, Task.MIGRATE_FROM),
+                side(resource, Task.START),
                 OrderFlag.PLAIN,
                 OrderFlag.MIGRATION_CHAIN,
                 OrderFlag.FALLBACK_REAL);

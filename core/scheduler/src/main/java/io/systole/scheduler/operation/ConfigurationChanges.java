@@ -87,12 +87,12 @@ public final class ConfigurationChanges {
         if (situation.of(resource).failed() || !condition.online() || condition.unclean()) return;
         draft.obtain(resource, Task.DELETE, node, Necessity.REQUIRED);
         draft.order(
-                ActionOrder.of(resource, Task.STOP),
-                ActionOrder.of(resource, Task.DELETE),
+                ActionOrder.side(resource, Task.STOP),
+                ActionOrder.side(resource, Task.DELETE),
                 OrderFlag.PLAIN);
         draft.order(
-                ActionOrder.of(resource, Task.DELETE),
-                ActionOrder.of(resource, Task.START),
+                ActionOrder.side(resource, Task.DELETE),
+                ActionOrder.side(resource, Task.START),
                 OrderFlag.PLAIN);
     }
 
@@ -103,13 +103,13 @@ public final class ConfigurationChanges {
         draft.obtain(resource, Task.RELOAD, node, Necessity.REQUIRED)
                 .suggestReason(ActionReason.Own.DEFINITION_CHANGED);
         draft.order(
-                ActionOrder.of(resource, Task.RELOAD),
-                ActionOrder.of(resource, Task.STOP),
+                ActionOrder.side(resource, Task.RELOAD),
+                ActionOrder.side(resource, Task.STOP),
                 OrderFlag.PLAIN,
                 OrderFlag.CANCELS_FIRST);
         draft.order(
-                ActionOrder.of(resource, Task.RELOAD),
-                ActionOrder.of(resource, Task.DEMOTE),
+                ActionOrder.side(resource, Task.RELOAD),
+                ActionOrder.side(resource, Task.DEMOTE),
                 OrderFlag.PLAIN,
                 OrderFlag.CANCELS_FIRST);
     }
@@ -121,6 +121,7 @@ public final class ConfigurationChanges {
         // If the operation has several results, the call id comes from the first one.
         if (!cancel.meta().containsKey("call-id")) cancel.setMeta("call-id", difference.callId());
         cancel.suggestReason(new ActionReason.Remark(difference.reason()));
-        draft.order(ActionOrder.of(resource, Task.STOP), ActionOrder.of(cancel), OrderFlag.PLAIN);
+        draft.order(
+                ActionOrder.side(resource, Task.STOP), ActionOrder.side(cancel), OrderFlag.PLAIN);
     }
 }

@@ -103,7 +103,7 @@ public final class LifecycleOrders {
     }
 
     private static ActionOrder.End end(Resource resource, TaskName task) {
-        return ActionOrder.of(resource, task);
+        return ActionOrder.side(resource, task);
     }
 
     private void ofPrimitive(Primitive resource) {
@@ -140,12 +140,12 @@ public final class LifecycleOrders {
     /// Resources that leave a node free its capacity before others start there.
     private void capacityOrders(Primitive resource) {
         for (Node node : situation.of(resource).active()) {
-            draft.order(end(resource, STOP), ActionOrder.of(freed(node)), CAPACITY);
+            draft.order(end(resource, STOP), ActionOrder.side(freed(node)), CAPACITY);
         }
         var start = end(resource, START);
         var migration = end(resource, MIGRATE_TO);
         for (Node node : assignment.initialNodes(resource)) {
-            var freed = ActionOrder.of(freed(node));
+            var freed = ActionOrder.side(freed(node));
             draft.order(freed, start, CAPACITY);
             draft.order(freed, migration, CAPACITY);
         }

@@ -1,6 +1,6 @@
 package io.systole.scheduler.operation;
 
-import static io.systole.scheduler.plan.ActionOrder.of;
+import static io.systole.scheduler.plan.ActionOrder.side;
 
 import io.systole.model.Task;
 import io.systole.scheduler.inventory.Node;
@@ -49,8 +49,8 @@ public final class RecoveryActions {
         clear.setMeta("op_no_wait", "true");
         afterFencingOf.ifPresent(remote ->
                 draft.order(
-                        of(planning.fencingRequests().fencing(remote)),
-                        of(clear),
+                        side(planning.fencingRequests().fencing(remote)),
+                        side(clear),
                         OrderFlag.PULLS_THEN));
         return clear;
     }

@@ -1,6 +1,6 @@
 package io.systole.scheduler.operation;
 
-import static io.systole.scheduler.plan.ActionOrder.of;
+import static io.systole.scheduler.plan.ActionOrder.side;
 
 import io.systole.model.Task;
 import io.systole.scheduler.inventory.Node;
@@ -26,7 +26,7 @@ public final class RemovedFailCounts {
                     continue;
                 Action clear =
                         RecoveryActions.clearFailures(planning, primitive, node, Optional.empty());
-                planning.draft().order(of(clear), of(primitive, Task.STOP), OrderFlag.PLAIN);
+                planning.draft().order(side(clear), side(primitive, Task.STOP), OrderFlag.PLAIN);
             }
         }
     }

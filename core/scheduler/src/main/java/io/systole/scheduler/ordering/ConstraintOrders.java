@@ -52,7 +52,7 @@ public final class ConstraintOrders {
         Action gate = draft.clusterAction(ordering.gate(), Optional.empty());
         gate.setPseudo(true);
         gate.needsAtLeast(ordering.minimum());
-        var passage = ActionOrder.of(gate);
+        var passage = ActionOrder.side(gate);
         for (Event first : ordering.firsts())
             draft.order(end(first), passage, OrderFlag.GATE_COUNT, OrderFlag.SHOWS_THEN);
         TaskName task =
@@ -62,7 +62,7 @@ public final class ConstraintOrders {
     }
 
     private static ActionOrder.End end(Event event) {
-        return ActionOrder.of(event.resource(), event.task());
+        return ActionOrder.side(event.resource(), event.task());
     }
 
     static OrderFlags flags(Force force, TaskName firstTask) {

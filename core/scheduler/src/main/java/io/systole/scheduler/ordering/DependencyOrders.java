@@ -109,10 +109,7 @@ final class DependencyOrders {
     private void awaitEnd(Event first, Event then) {
         if (first.resource() instanceof Primitive || !comesUp(first) || !comesUp(then)) return;
         var end = first.task().equals(Task.START) ? Task.RUNNING : Task.PROMOTED;
-        order(
-                new Event(first.resource(), end),
-                then,
-                OrderFlags.of(OrderFlag.PLAIN, OrderFlag.YIELDS));
+        order(new Event(first.resource(), end), then, OrderFlag.PLAIN, OrderFlag.YIELDS);
     }
 
     private void addForBundle(Ordering.Pair pair) {
@@ -139,7 +136,8 @@ final class DependencyOrders {
                     order(
                             dependant,
                             new Event(part, Task.STOP),
-                            OrderFlags.of(OrderFlag.PLAIN, OrderFlag.LEAVES_FIRST));
+                            OrderFlag.PLAIN,
+                            OrderFlag.LEAVES_FIRST);
             }
         } else {
             order(first, then, flags);
@@ -176,15 +174,12 @@ final class DependencyOrders {
                             && flags.has(OrderFlag.GATE)
                             && !(supplier.resource() instanceof Clone)
                             && situation.of(runs).active().equals(List.of(to)))
-                        order(
-                                new Event(server, supplier.task()),
-                                dependant,
-                                OrderFlags.of(OrderFlag.ONE_WAY));
+                        order(new Event(server, supplier.task()), dependant, OrderFlag.ONE_WAY);
                     if (arrivesFromElsewhere(supplier, server, runs))
                         order(
                                 new Event(server, Task.MIGRATE_FROM),
                                 new Event(runs, Task.MIGRATE_TO),
-                                OrderFlags.of(OrderFlag.PLAIN));
+                                OrderFlag.PLAIN);
                 }
             }
         }
@@ -199,7 +194,8 @@ final class DependencyOrders {
                 order(
                         new Event(server, supplier.task().inverse().orElseThrow()),
                         new Event(runs, arrival),
-                        OrderFlags.of(OrderFlag.PLAIN, OrderFlag.YIELDS));
+                        OrderFlag.PLAIN,
+                        OrderFlag.YIELDS);
     }
 
     /// A VM that runs without the first resource keeps running if that stays down, and is not restarted when it comes
@@ -283,7 +279,8 @@ final class DependencyOrders {
                 order(
                         new Event(server, supplier.task()),
                         new Event(runs, dependant.task().inverse().orElseThrow()),
-                        OrderFlags.of(OrderFlag.PLAIN, OrderFlag.PULLS_THEN));
+                        OrderFlag.PLAIN,
+                        OrderFlag.PULLS_THEN);
             boolean servesOnTarget =
                     startsAfterOthers
                             || (arriving.contains(server) && !handover.startsBeforeStop(server));
@@ -292,7 +289,7 @@ final class DependencyOrders {
                 order(
                         new Event(runs, Task.MIGRATE_FROM),
                         new Event(server, Task.MIGRATE_TO),
-                        OrderFlags.of(OrderFlag.PLAIN));
+                        OrderFlag.PLAIN);
             order(
                     dependant,
                     new Event(server, supplier.task()),
@@ -359,8 +356,7 @@ final class DependencyOrders {
         for (Event dependant : waiting)
             for (Event first : ordering.firsts()) awaitEnd(first, dependant);
         for (Event dependant : kept)
-            for (Event first : ordering.firsts())
-                order(first, dependant, OrderFlags.of(OrderFlag.PLAIN));
+            for (Event first : ordering.firsts()) order(first, dependant, OrderFlag.PLAIN);
     }
 
     private void awaitInstanceOnTarget(Ordering.AtLeast ordering, Event dependant) {
@@ -375,10 +371,7 @@ final class DependencyOrders {
                                 assignment.node(server).equals(to)
                                         && !serving.isUp(server, first.task());
                         if (comes)
-                            order(
-                                    new Event(server, first.task()),
-                                    dependant,
-                                    OrderFlags.of(OrderFlag.PLAIN));
+                            order(new Event(server, first.task()), dependant, OrderFlag.PLAIN);
                     });
         }
     }
@@ -425,10 +418,14 @@ final class DependencyOrders {
         return situation.of(primitive).isActive();
     }
 
+    private void order(Event first, Event then, OrderFlag flag, OrderFlag... more) {
+        order(first, then, OrderFlags.of(flag, more));
+    }
+
     private void order(Event first, Event then, OrderFlags flags) {
         draft.order(
-                ActionOrder.of(first.resource(), first.task()),
-                ActionOrder.of(then.resource(), then.task()),
+                ActionOrder.side(first.resource(), first.task()),
+                ActionOrder.side(then.resource(), then.task()),
                 flags);
     }
 

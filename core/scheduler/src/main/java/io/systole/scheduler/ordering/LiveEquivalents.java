@@ -67,19 +67,21 @@ final class LiveEquivalents {
                 expanded.add(plain(first, MIGRATE_FROM, then, MIGRATE_TO));
             expanded.add(
                     new ActionOrder(
-                            ActionOrder.of(first, START),
-                            ActionOrder.of(then, MIGRATE_TO),
+                            ActionOrder.side(first, START),
+                            ActionOrder.side(then, MIGRATE_TO),
                             unlessMigrating));
         } else if (firstTask.equals(STOP) && thenTask.equals(STOP)) {
             var flags = unlessMigrating.with(nodeLimit());
             expanded.add(
                     new ActionOrder(
-                            ActionOrder.of(first, STOP), ActionOrder.of(then, MIGRATE_TO), flags));
+                            ActionOrder.side(first, STOP),
+                            ActionOrder.side(then, MIGRATE_TO),
+                            flags));
             if (isHalfDone(then)) {
                 expanded.add(
                         new ActionOrder(
-                                ActionOrder.of(first, STOP),
-                                ActionOrder.of(then, MIGRATE_FROM),
+                                ActionOrder.side(first, STOP),
+                                ActionOrder.side(then, MIGRATE_FROM),
                                 flags));
             }
         } else if (firstTask.equals(PROMOTE) && thenTask.equals(START)) {
@@ -121,8 +123,8 @@ final class LiveEquivalents {
     private static ActionOrder plain(
             Resource first, TaskName firstTask, Resource then, TaskName thenTask) {
         return new ActionOrder(
-                ActionOrder.of(first, firstTask),
-                ActionOrder.of(then, thenTask),
+                ActionOrder.side(first, firstTask),
+                ActionOrder.side(then, thenTask),
                 OrderFlags.of(OrderFlag.PLAIN));
     }
 

@@ -48,8 +48,8 @@ final class RollingRestart {
         if (spare <= 0) return;
         for (int i = 0; i + spare < movers.size(); i++)
             draft.order(
-                    ActionOrder.of(movers.get(i), Task.START),
-                    ActionOrder.of(movers.get(i + spare), Task.STOP),
+                    ActionOrder.side(movers.get(i), Task.START),
+                    ActionOrder.side(movers.get(i + spare), Task.STOP),
                     OrderFlag.PLAIN);
     }
 

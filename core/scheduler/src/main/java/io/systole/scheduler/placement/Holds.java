@@ -47,10 +47,6 @@ public final class Holds {
         return new Holds(left, bans);
     }
 
-    public boolean isEmpty() {
-        return holds.isEmpty() && bans.isEmpty();
-    }
-
     /// In the order in which they were added.
     public Collection<Hold> all() {
         return holds.values();

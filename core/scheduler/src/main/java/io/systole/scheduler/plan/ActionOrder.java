@@ -43,11 +43,11 @@ public record ActionOrder(End first, End then, OrderFlags flags) {
         }
     }
 
-    public static End of(Resource resource, TaskName task) {
+    public static End side(Resource resource, TaskName task) {
         return new End.Of(resource, task);
     }
 
-    public static End of(Action action) {
+    public static End side(Action action) {
         return new End.This(action);
     }
 }

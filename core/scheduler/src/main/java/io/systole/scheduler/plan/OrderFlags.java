@@ -13,6 +13,7 @@ public record OrderFlags(int bits) {
         return new OrderFlags(bits);
     }
 
+    @SuppressWarnings("EnumOrdinal") // The bits are never stored.
     private static int bit(OrderFlag flag) {
         return 1 << flag.ordinal();
     }

@@ -1,6 +1,6 @@
 package io.systole.scheduler.planning;
 
-import static io.systole.scheduler.plan.ActionOrder.of;
+import static io.systole.scheduler.plan.ActionOrder.side;
 
 import io.systole.model.Task;
 import io.systole.scheduler.drift.UnfencingDigests;
@@ -146,11 +146,11 @@ public final class FencingRequests {
                         && resource.options().requires().needsUnfencing();
         if (!concerned) return;
         for (Node node : assignment.initialNodes(resource)) {
-            var unfence = of(fencing(node, ON));
-            draft.order(of(resource, Task.STOP), unfence, OrderFlag.PLAIN, OrderFlag.SAME_NODE);
+            var unfence = side(fencing(node, ON));
+            draft.order(side(resource, Task.STOP), unfence, OrderFlag.PLAIN, OrderFlag.SAME_NODE);
             draft.order(
                     unfence,
-                    of(resource, Task.START),
+                    side(resource, Task.START),
                     OrderFlag.PULLS_THEN_ON_NODE,
                     OrderFlag.SAME_NODE);
         }

@@ -1,6 +1,6 @@
 package io.systole.scheduler.probe;
 
-import static io.systole.scheduler.plan.ActionOrder.of;
+import static io.systole.scheduler.plan.ActionOrder.side;
 
 import io.systole.model.Policy;
 import io.systole.model.Role;
@@ -87,7 +87,7 @@ public final class Probes {
         Action probe = probe(resource, node);
         for (Node host : hostsWithoutHistory)
             for (Action first : draft.exactly(resource, Task.MONITOR, host))
-                draft.order(of(first), of(probe), OrderFlag.PLAIN);
+                draft.order(side(first), side(probe), OrderFlag.PLAIN);
     }
 
     /// @return whether anything is probed there
@@ -141,8 +141,8 @@ public final class Probes {
         if (vm.role() == Role.STOPPED) {
             if (host.isPresent() && !vm.knownOn().contains(host.get())) {
                 draft.order(
-                        of(launcher, Task.MONITOR),
-                        of(resource.top(), Task.START),
+                        side(launcher, Task.MONITOR),
+                        side(resource.top(), Task.START),
                         OrderFlag.PLAIN);
             }
             return true;
@@ -157,7 +157,8 @@ public final class Probes {
                                 && host.filter(vm.active()::contains).isEmpty()
                                 && !isProbedWhileMoving());
         if (leaves)
-            draft.order(of(launcher, Task.STOP), of(resource.top(), Task.START), OrderFlag.PLAIN);
+            draft.order(
+                    side(launcher, Task.STOP), side(resource.top(), Task.START), OrderFlag.PLAIN);
         return leaves;
     }
 
@@ -179,11 +180,11 @@ public final class Probes {
         if (failures > 0) probe.setMeta(MigrationMeta.FAILURES, Integer.toString(failures));
         Resource waiting = resource.top() instanceof Clone clone ? clone : resource;
         if (!probe.isRunnable() && !situation.of(waiting).isActive()) {
-            draft.order(of(probe), of(waiting, Task.START), OrderFlag.PLAIN, OrderFlag.GATE);
+            draft.order(side(probe), side(waiting, Task.START), OrderFlag.PLAIN, OrderFlag.GATE);
         } else {
-            draft.order(of(probe), of(waiting, Task.START), OrderFlag.PLAIN);
+            draft.order(side(probe), side(waiting, Task.START), OrderFlag.PLAIN);
         }
-        draft.order(of(probe), of(waiting, Task.RELOAD), OrderFlag.PLAIN);
+        draft.order(side(probe), side(waiting, Task.RELOAD), OrderFlag.PLAIN);
         return probe;
     }
 
@@ -235,8 +236,8 @@ public final class Probes {
                 any = true;
                 Action probe = probeOf(replica.connection().get(), node);
                 draft.order(
-                        of(replica.container(), Task.START),
-                        of(probe),
+                        side(replica.container(), Task.START),
+                        side(probe),
                         OrderFlag.REMOTE_PROBE_GATE);
             }
         }
@@ -248,10 +249,10 @@ public final class Probes {
         if (bundle.perHost() > 1) return;
         Action probe = probeOf(probed.container(), node);
         for (Bundle.Replica other : bundle.replicas()) {
-            if (other == probed) continue;
+            if (other.container().equals(probed.container())) continue;
             draft.order(
-                    of(probe),
-                    of(other.container(), Task.START),
+                    side(probe),
+                    side(other.container(), Task.START),
                     OrderFlag.PLAIN,
                     OrderFlag.SAME_NODE);
         }

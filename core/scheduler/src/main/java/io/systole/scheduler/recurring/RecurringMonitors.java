@@ -1,6 +1,6 @@
 package io.systole.scheduler.recurring;
 
-import static io.systole.scheduler.plan.ActionOrder.of;
+import static io.systole.scheduler.plan.ActionOrder.side;
 
 import io.systole.cib.config.OperationDefinition;
 import io.systole.model.ExitCode;
@@ -118,25 +118,22 @@ public final class RecurringMonitors {
             if (exists) cancelForRole(resource, operation, node, nextRole);
             return;
         }
-        Action monitor =
-                draft.obtain(
-                        resource,
-                        operation.task(),
-                        operation.interval(),
-                        Optional.of(node),
-                        exists ? Necessity.OPTIONAL : Necessity.REQUIRED);
+        Action monitor = obtain(resource, operation, node, exists);
         var condition = assignment.of(node);
-        if (!start.isRunnable() || !condition.online() || condition.unclean())
-            monitor.setRunnable(false);
+        if (!start.isRunnable() || !condition.isClean()) monitor.setRunnable(false);
         if (nextRole == Role.PROMOTED)
             monitor.setMeta("op_target_rc", Integer.toString(ExitCode.PROMOTED));
         if (!assignment.isManaged(resource)) return;
-        draft.order(of(resource, Task.START), of(monitor), OrderFlag.PULLS_THEN, OrderFlag.GATE);
-        draft.order(of(resource, Task.RELOAD), of(monitor), OrderFlag.PULLS_THEN, OrderFlag.GATE);
+        draft.order(
+                side(resource, Task.START), side(monitor), OrderFlag.PULLS_THEN, OrderFlag.GATE);
+        draft.order(
+                side(resource, Task.RELOAD), side(monitor), OrderFlag.PULLS_THEN, OrderFlag.GATE);
         if (nextRole == Role.PROMOTED)
-            draft.order(of(resource, Task.PROMOTE), of(monitor), OrderFlag.PLAIN, OrderFlag.GATE);
+            draft.order(
+                    side(resource, Task.PROMOTE), side(monitor), OrderFlag.PLAIN, OrderFlag.GATE);
         else if (assignment.currentRole(resource) == Role.PROMOTED)
-            draft.order(of(resource, Task.DEMOTE), of(monitor), OrderFlag.PLAIN, OrderFlag.GATE);
+            draft.order(
+                    side(resource, Task.DEMOTE), side(monitor), OrderFlag.PLAIN, OrderFlag.GATE);
     }
 
     private Optional<Action> known(Primitive resource, OperationDefinition operation, Node node) {
@@ -150,11 +147,11 @@ public final class RecurringMonitors {
         Role role = assignment.currentRole(resource);
         boolean unpromoted = role == Role.STARTED || role == Role.UNPROMOTED;
         if (unpromoted && nextRole == Role.PROMOTED)
-            draft.order(of(cancel), of(resource, Task.PROMOTE), OrderFlag.GATE);
+            draft.order(side(cancel), side(resource, Task.PROMOTE), OrderFlag.GATE);
         if (unpromoted && nextRole == Role.STOPPED)
-            draft.order(of(cancel), of(resource, Task.STOP), OrderFlag.GATE);
+            draft.order(side(cancel), side(resource, Task.STOP), OrderFlag.GATE);
         if (role == Role.PROMOTED)
-            draft.order(of(cancel), of(resource, Task.DEMOTE), OrderFlag.GATE);
+            draft.order(side(cancel), side(resource, Task.DEMOTE), OrderFlag.GATE);
     }
 
     /// Monitors that the resource stays stopped on nodes where it should not run.
@@ -169,7 +166,7 @@ public final class RecurringMonitors {
                 if (existing.isEmpty()) continue;
                 Action cancel = draft.cancel(resource, operation.task(), interval, node);
                 if (nextRole == Role.STARTED || nextRole == Role.UNPROMOTED) {
-                    draft.order(of(cancel), of(resource, Task.START), OrderFlag.GATE);
+                    draft.order(side(cancel), side(resource, Task.START), OrderFlag.GATE);
                 }
                 continue;
             }
@@ -177,28 +174,30 @@ public final class RecurringMonitors {
         }
     }
 
+    private Action obtain(
+            Primitive resource, OperationDefinition operation, Node node, boolean exists) {
+        var need = exists ? Necessity.OPTIONAL : Necessity.REQUIRED;
+        return draft.obtain(
+                resource, operation.task(), operation.interval(), Optional.of(node), need);
+    }
+
     private void monitorAbsence(
             Primitive resource, OperationDefinition operation, Node node, boolean exists) {
-        Action monitor =
-                draft.obtain(
-                        resource,
-                        operation.task(),
-                        operation.interval(),
-                        Optional.of(node),
-                        exists ? Necessity.OPTIONAL : Necessity.REQUIRED);
+        Action monitor = obtain(resource, operation, node, exists);
         monitor.setMeta("op_target_rc", Integer.toString(ExitCode.NOT_RUNNING));
         boolean managed = assignment.isManaged(resource);
         if (managed) {
             for (Action probe : draft.exactly(resource, Task.MONITOR, node)) {
-                draft.order(of(probe), of(monitor), OrderFlag.GATE);
+                draft.order(side(probe), side(monitor), OrderFlag.GATE);
             }
         }
         for (Action stop : draft.exactly(resource, Task.STOP, node)) {
             if (stop.isRequired() && monitor.isRequired() && !managed) monitor.makeOptional();
             if (!stop.isRunnable()) monitor.setRunnable(false);
-            if (managed) draft.order(of(stop), of(monitor), OrderFlag.PULLS_THEN, OrderFlag.GATE);
+            if (managed)
+                draft.order(side(stop), side(monitor), OrderFlag.PULLS_THEN, OrderFlag.GATE);
         }
         var condition = assignment.of(node);
-        if (!condition.online() || condition.unclean()) monitor.setRunnable(false);
+        if (!condition.isClean()) monitor.setRunnable(false);
     }
 }

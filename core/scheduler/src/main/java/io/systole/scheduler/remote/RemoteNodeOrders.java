@@ -1,6 +1,6 @@
 package io.systole.scheduler.remote;
 
-import static io.systole.scheduler.plan.ActionOrder.of;
+import static io.systole.scheduler.plan.ActionOrder.side;
 
 import io.systole.model.Policy;
 import io.systole.model.Role;
@@ -70,7 +70,7 @@ public final class RemoteNodeOrders {
         if (action.primitive().isEmpty() || action.isPseudo()) return;
         Primitive resource = action.primitive().get();
         if (action.is(Task.CLEAR_FAILCOUNT) && resource.isConnection()) {
-            draft.order(of(action), of(resource, Task.START), OrderFlag.PLAIN);
+            draft.order(side(action), side(resource, Task.START), OrderFlag.PLAIN);
             return;
         }
         if (action.node().isEmpty() || !action.node().get().isPacemakerRemote()) return;
@@ -80,7 +80,7 @@ public final class RemoteNodeOrders {
         if (action.is(Task.START)) {
             for (Action stop : draft.all(resource, Task.STOP)) {
                 if (!stop.isOn(node))
-                    draft.order(of(connection, Task.START), of(stop), OrderFlag.PLAIN);
+                    draft.order(side(connection, Task.START), side(stop), OrderFlag.PLAIN);
             }
         }
         if (connection.launcher().isPresent())
@@ -93,8 +93,8 @@ public final class RemoteNodeOrders {
         switch (action.task()) {
             case Task.START, Task.PROMOTE -> {
                 draft.order(
-                        of(launcher, Task.START),
-                        of(action),
+                        side(launcher, Task.START),
+                        side(action),
                         OrderFlag.PULLS_THEN,
                         OrderFlag.GATE,
                         OrderFlag.CLUSTER_MADE);
@@ -103,7 +103,7 @@ public final class RemoteNodeOrders {
             case Task.STOP, Task.DEMOTE, Task.MIGRATE_TO, Task.MIGRATE_FROM -> {
                 if (launcherFailed) return;
                 if (isClosed(connection)) onDisconnectedGuest(action, connection);
-                else draft.order(of(action), of(connection, Task.STOP), OrderFlag.CLUSTER_MADE);
+                else draft.order(side(action), side(connection, Task.STOP), OrderFlag.CLUSTER_MADE);
             }
             case Task.CANCEL -> {} // to cancel a monitor on a guest node takes no new connection
             default -> {
@@ -187,7 +187,7 @@ public final class RemoteNodeOrders {
 
     private void afterConnection(Action action, Primitive connection, OrderFlag... more) {
         var flags = OrderFlags.of(OrderFlag.GATE, more).with(OrderFlag.CLUSTER_MADE);
-        draft.order(of(connection, Task.START), of(action), flags);
+        draft.order(side(connection, Task.START), side(action), flags);
     }
 
     /// Resources leave a remote node before its connection ends.
@@ -204,6 +204,6 @@ public final class RemoteNodeOrders {
     }
 
     private void beforeConnectionEnds(Action action, Primitive connection, OrderFlag flag) {
-        draft.order(of(action), of(connection, Task.STOP), flag, OrderFlag.CLUSTER_MADE);
+        draft.order(side(action), side(connection, Task.STOP), flag, OrderFlag.CLUSTER_MADE);
     }
 }

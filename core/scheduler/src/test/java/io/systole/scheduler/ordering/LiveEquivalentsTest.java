@@ -21,8 +21,8 @@ class LiveEquivalentsTest {
         var placed = cluster.place();
         var order =
                 new ActionOrder(
-                        ActionOrder.of(placed.resource(first), firstTask),
-                        ActionOrder.of(placed.resource(then), thenTask),
+                        ActionOrder.side(placed.resource(first), firstTask),
+                        ActionOrder.side(placed.resource(then), thenTask),
                         OrderFlags.of(OrderFlag.PLAIN, OrderFlag.PULLS_THEN, OrderFlag.GATE));
         var expanded = new LiveEquivalents(placed.situation()).expand(List.of(order));
         return expanded.stream().skip(1).map(LiveEquivalentsTest::describe).toList();
