@@ -127,8 +127,9 @@ final class LossTrials {
         if (!among(doubtful).isEmpty() && isSettled && running.size() * online.size() <= MOST_TRIED)
             for (PrimitiveState state :
                     snapshot.withLost(List.of(host)).atRest().observe().primitives())
-                if (state.nodes().isEmpty() || state.nodes().contains(host))
-                    doubtful.add(state.id());
+                if (state.nodes().isEmpty()
+                        || (!state.managed() && on(host).contains(state.id()))
+                        || state.nodes().contains(host)) doubtful.add(state.id());
                 else doubtful.remove(state.id());
         List<String> down = among(doubtful);
         // After a migration that is cut short the hosts are asked first, and no plan tells what

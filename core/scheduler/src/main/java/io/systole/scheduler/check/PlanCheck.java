@@ -117,7 +117,9 @@ public final class PlanCheck {
             case TO_RUN ->
                     isBeneath
                             ? !areReady(beside(user, used), need, down)
-                            : isNeedless && !areReady(used, need, down);
+                            : isNeedless
+                                    && !usesOnlyLocalCopy(user, need, used)
+                                    && !areReady(used, need, down);
             case ENOUGH -> isNeedless && !areReady(used, need, down);
             case BESIDE ->
                     isBeneath
@@ -125,6 +127,11 @@ public final class PlanCheck {
                             && copy.up(need.promoted()).isEmpty()
                             && !areReady(beside(user, used), need, down);
         };
+    }
+
+    private static boolean usesOnlyLocalCopy(Copy user, Requirement need, List<Copy> used) {
+        return user.departure().isEmpty()
+                && beside(user, used).stream().anyMatch(it -> it.isUp(need.promoted()));
     }
 
     private void startsWhenReady(Copy user, Requirement need, List<Copy> used) {

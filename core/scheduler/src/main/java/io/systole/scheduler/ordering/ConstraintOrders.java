@@ -42,18 +42,20 @@ public final class ConstraintOrders {
             switch (ordering) {
                 case Ordering.Pair(var _, var first, var then, var force) ->
                         draft.order(end(first), end(then), flags(force, first.task()));
-                case Ordering.AtLeast atLeast -> addGate(draft, atLeast, atLeast.thens());
+                case Ordering.AtLeast atLeast ->
+                        addGate(draft, atLeast, atLeast.firsts(), atLeast.thens());
             }
         }
     }
 
     /// @param thens events that wait for the gate
-    static void addGate(PlanDraft draft, Ordering.AtLeast ordering, List<Event> thens) {
+    static void addGate(
+            PlanDraft draft, Ordering.AtLeast ordering, List<Event> firsts, List<Event> thens) {
         Action gate = draft.clusterAction(ordering.gate(), Optional.empty());
         gate.setPseudo(true);
         gate.needsAtLeast(ordering.minimum());
         var passage = ActionOrder.side(gate);
-        for (Event first : ordering.firsts())
+        for (Event first : firsts)
             draft.order(end(first), passage, OrderFlag.GATE_COUNT, OrderFlag.SHOWS_THEN);
         TaskName task =
                 ordering.firsts().isEmpty() ? Task.START : ordering.firsts().getFirst().task();

@@ -352,11 +352,25 @@ final class DependencyOrders {
             }
         }
         if (needsRollingRestart) rollingRestart.add(ordering);
-        if (!waiting.isEmpty()) ConstraintOrders.addGate(draft, ordering, waiting);
+        if (!waiting.isEmpty())
+            ConstraintOrders.addGate(
+                    draft,
+                    ordering,
+                    ordering.firsts().stream().map(this::weakestPart).toList(),
+                    waiting);
         for (Event dependant : waiting)
             for (Event first : ordering.firsts()) awaitEnd(first, dependant);
         for (Event dependant : kept)
             for (Event first : ordering.firsts()) order(first, dependant, OrderFlag.PLAIN);
+    }
+
+    /// A group can count as started although a member has no node.
+    private Event weakestPart(Event first) {
+        if (!(first.resource() instanceof Group) || !comesUp(first)) return first;
+        return parts(first).stream()
+                .filter(it -> assignment.location(it.resource()).isEmpty())
+                .findFirst()
+                .orElse(first);
     }
 
     private void awaitInstanceOnTarget(Ordering.AtLeast ordering, Event dependant) {

@@ -185,6 +185,12 @@ public final class Probes {
             draft.order(side(probe), side(waiting, Task.START), OrderFlag.PLAIN);
         }
         draft.order(side(probe), side(waiting, Task.RELOAD), OrderFlag.PLAIN);
+        // The instance may turn out to be promoted, for example after its controller has died.
+        if (waiting instanceof Clone clone
+                && clone.isPromotable()
+                && node.isClusterNode()
+                && situation.inventory().policy() == Policy.CONTINUITY)
+            draft.order(side(probe), side(clone, Task.PROMOTE), OrderFlag.PLAIN, OrderFlag.YIELDS);
         return probe;
     }
 

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 
 /// Runs many small clusters through random events, each from its own seed, always the same ones.
 ///
-/// `systole.walk.transitions` is the total number of transitions (`-Pwalk`: a million, which takes hours of processor time and
+/// `systole.walk.transitions` is the total number of transitions (`-Pwalk`: a million, which takes most of an hour and
 /// reports its progress), `systole.walk.seed` the first seed, `systole.walk.threads` the number of parallel walks. A walk ends at
 /// its first broken promise and reports its seed; the document of the faulty plan is saved in `target/findings`.
 class WalkTest {
@@ -34,7 +34,9 @@ class WalkTest {
                     seed < first + Math.ceilDiv(most, TRANSITIONS_PER_WALK);
                     seed++) {
                 long own = seed;
-                executor.execute(() -> progress.add(own, run(own, broken)));
+                executor.execute(() -> {
+                    if (progress.done() < most) progress.add(own, run(own, broken));
+                });
             }
         }
         int done = progress.done();
