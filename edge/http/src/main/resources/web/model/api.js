@@ -2,7 +2,7 @@
  * What the server says, as in /v1/openapi.json. Times are ISO 8601, durations seconds, memory MB.
  */
 
-/** @typedef {{resource: string, reason: string, remedies: !Array<string>}} */
+/** @typedef {{resource: string, reason: string, remedies: !Array<string>, kind: string}} */
 export let Remaining;
 
 /**
@@ -121,7 +121,7 @@ export let Step;
  */
 export let Outage;
 
-/** @typedef {{vm: string, host: string, reason: string, remedies: !Array<string>}} */
+/** @typedef {{vm: string, host: string, reason: string, remedies: !Array<string>, kind: string}} */
 export let Blocker;
 
 /**

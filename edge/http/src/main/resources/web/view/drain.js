@@ -47,11 +47,11 @@ export function drainPanel(kind, host, cluster) {
     const moves = run.since ? ask(`moves?from=${new Date(run.since).toISOString()}&until={now}`).value?.moves : [];
     const blockers = phase === 'planned'
         ? plan?.blockers ?? []
-        : (host.drain?.blockers ?? []).map(({resource, reason, remedies}) => ({vm: resource, host: name, reason, remedies}));
+        : (host.drain?.blockers ?? []).map(({resource, reason, remedies, kind}) => ({vm: resource, host: name, reason, remedies, kind}));
     const concerned = (moves ?? []).filter((/** !api.Move */ it) => (kind === 'drain' ? it.from : it.to) === name);
     const table = timetable(run, cluster, concerned, phase === 'running' ? [] : blockers, now());
     return html`${panelHeader(title)}<p class="lead">${lead(kind, phase, host, table, plan)}</p>${refusal()}
-        ${repeat(blockers.length && isLastInService(name, cluster) ? [blockers] : alike(blockers), (some) => some[0].reason, (some) => blockerPart(some, cluster))}
+        ${repeat(blockers.length && isLastInService(name, cluster) ? [blockers] : alike(blockers), (some) => some[0].kind, (some) => blockerPart(some, cluster))}
         ${table.rows.length ? timetablePart(table, phase, kind === 'undrain') : nothing}
         ${verdict(kind, phase, host, table, plan?.takes ?? 0)}
         ${(phase === 'done' ? [host.quorumNote] : plan?.notes ?? []).filter(Boolean).map((note) => html`<p class="lead">${note}</p>`)}
@@ -155,7 +155,7 @@ function isLastInService(host, cluster) {
 /**
  * What keeps VMs on the host, and the ways out. The one without an outage comes first.
  *
- * @param {!Array<!api.Blocker>} blockers with the same reason
+ * @param {!Array<!api.Blocker>} blockers with the same kind of reason
  * @param {!Cluster} cluster
  * @return {!Object}
  */
@@ -168,6 +168,8 @@ function blockerPart(blockers, cluster) {
     const pinned = vms.filter((vm) => cluster.resources.get(vm)?.wishes.length);
     return html`<section class="blocker"><p><b>${list(vms)} can’t leave yet:</b> ${isAlone ? 'No other host is in service.' : sentence(reason)}</p>
         ${isAlone ? nothing : remedies.map((remedy) => html`<p>${sentence(remedy)}</p>`)}
+        ${isAlone || vms.length === 1 ? nothing : html`<details><summary>Likewise ${list(vms.slice(1))}</summary>
+            ${blockers.slice(1).map((it) => html`<p><b>${it.vm}:</b> ${[it.reason, ...it.remedies].map((text) => sentence(text)).join(' ')}</p>`)}</details>`}
         ${pinned.map((vm) => html`<div class="actions"><button class="button main" type="button" @click=${() => forgetWish(vm)}
             >Unpin ${vm}</button>${command(commandLine('unpin', vm))}</div>`)}
         ${isAlone ? drained.map((name) => html`<div class="actions"><a class="button main" href=${address('overview', 'undrain', name)}
@@ -178,13 +180,13 @@ function blockerPart(blockers, cluster) {
 
 /**
  * @param {!Array<!api.Blocker>} blockers
- * @return {!Array<!Array<!api.Blocker>>} those with the same reason together
+ * @return {!Array<!Array<!api.Blocker>>} those with the same kind of reason together
  */
 function alike(blockers) {
     const groups = new Map();
     for (const blocker of blockers) {
-        if (!groups.has(blocker.reason)) groups.set(blocker.reason, []);
-        groups.get(blocker.reason).push(blocker);
+        if (!groups.has(blocker.kind)) groups.set(blocker.kind, []);
+        groups.get(blocker.kind).push(blocker);
     }
     return [...groups.values()];
 }

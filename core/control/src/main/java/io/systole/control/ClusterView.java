@@ -164,13 +164,15 @@ public record ClusterView(
                 .filter(stay ->
                         stay.node().equals(host) && InstanceName.base(stay.resource()).equals(id))
                 .map(stay ->
-                        new HostState.Remaining(resource, stay.because(), stay.remedy(), failures))
+                        new HostState.Remaining(
+                                resource, stay.because(), stay.remedy(), failures, stay.kind()))
                 .findFirst()
                 .orElseGet(() ->
                         new HostState.Remaining(
                                 resource,
                                 because,
                                 "`systole why %s` tells more".formatted(id),
-                                failures));
+                                failures,
+                                because));
     }
 }

@@ -37,7 +37,8 @@ public sealed interface HostState {
             String resource,
             String because,
             String remedy,
-            List<PrimitiveState.FailedMigration> failures) {}
+            List<PrimitiveState.FailedMigration> failures,
+            String kind) {}
 
     /// Nothing runs there. Pacemaker must be stopped before the host is powered off, or the other hosts fence
     /// it.

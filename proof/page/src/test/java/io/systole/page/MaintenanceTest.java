@@ -67,6 +67,40 @@ class MaintenanceTest extends PageTest {
     }
 
     @Test
+    void whatBlocksADrainIsGroupedByItsKindOfReason() {
+        String vm =
+                "<primitive id='%s' class='ocf' provider='heartbeat' type='Xen'><meta_attributes id='%<s-m'><nvpair id='%<s-live' name='allow-migrate' value='true'/></meta_attributes></primitive>";
+        String ban = "<rsc_location id='%s-ban' rsc='%<s' node='xen2' score='-INFINITY'/>";
+        String stays =
+                "<primitive id='db' class='ocf' provider='heartbeat' type='Xen'><meta_attributes id='m'><nvpair id='n' name='on-drain' value='stay'/></meta_attributes></primitive>";
+        String home = "<rsc_location id='db-home' rsc='db' node='xen1' score='100'/>";
+        String cib =
+                Rehearsal.document("founding")
+                        .replace("</resources>", stays + "</resources>")
+                        .replace(
+                                "</constraints>",
+                                home
+                                        + ban.formatted("mail")
+                                        + ban.formatted("web")
+                                        + "</constraints>")
+                        .replace(
+                                "</resources>",
+                                vm.formatted("mail") + vm.formatted("web") + "</resources>");
+        try (var cluster = Rehearsal.ofDocument(cib, SPEED)) {
+            var page = open(cluster);
+            assertThat(page.locator("[data-host=xen1] .vm")).hasCount(4);
+            click(page.locator("body"), LINK, "Drain xen1");
+            text(page, "mail and web can’t leave yet").waitFor();
+            text(page, "db can’t leave yet").waitFor();
+            text(page, "Likewise web").click();
+            assertThat(page.locator(".blocker details")).containsText("web-ban");
+            page.screenshot(
+                    new com.microsoft.playwright.Page.ScreenshotOptions()
+                            .setPath(java.nio.file.Path.of("/tmp/edge/s.png")));
+        }
+    }
+
+    @Test
     void aDrainThatIsBlockedSaysWhyAndGoesOnWhenThereIsAWayOut() {
         try (var cluster = Rehearsal.of("founding", SPEED)) {
             var page = open(cluster);

@@ -70,7 +70,8 @@ final class PlanMaker {
                                                 move.resource(),
                                                 host,
                                                 reason.replaceAll("\\s*\n\\s*", " "),
-                                                List.of())));
+                                                List.of(),
+                                                reason)));
     }
 
     PlanReport make() {
@@ -190,7 +191,8 @@ final class PlanMaker {
     }
 
     private static Blocker blocker(HeldResource stay) {
-        return new Blocker(stay.resource(), stay.node(), stay.because(), stay.remedies());
+        return new Blocker(
+                stay.resource(), stay.node(), stay.because(), stay.remedies(), stay.kind());
     }
 
     /// What has not left yet when a drain ends.

@@ -59,7 +59,10 @@ public record PlanReport(
             List<String> remedies) {}
 
     /// A resource that stays where it is although it should leave.
-    public record Blocker(String vm, NodeName host, String reason, List<String> remedies) {}
+    ///
+    /// @param kind equal for reasons of the same kind; only to be compared
+    public record Blocker(
+            String vm, NodeName host, String reason, List<String> remedies, String kind) {}
 
     public static PlanReport of(Snapshot cluster, Supposition what) {
         return new PlanMaker(cluster, what).make();

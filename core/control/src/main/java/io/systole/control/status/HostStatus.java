@@ -54,7 +54,8 @@ public record HostStatus(
 
     /// @param reason   without a subject
     /// @param remedies what would allow it to leave, as sentences
-    public record Blocker(String resource, String reason, List<String> remedies) {}
+    /// @param kind equal for reasons of the same kind; only to be compared
+    public record Blocker(String resource, String reason, List<String> remedies, String kind) {}
 
     static HostStatus of(ClusterView view, NodeName host, OptionalLong memory) {
         Element document = view.document();
@@ -112,6 +113,7 @@ public record HostStatus(
         return new Blocker(
                 remaining.resource(),
                 HostStateText.because(remaining),
-                remaining.remedy().isEmpty() ? List.of() : List.of(remaining.remedy()));
+                remaining.remedy().isEmpty() ? List.of() : List.of(remaining.remedy()),
+                remaining.kind());
     }
 }

@@ -7,7 +7,14 @@ import java.util.List;
 ///
 /// @param because why it should leave and why it doesn't, without a subject
 /// @param remedies  what would let it go; empty unless that has been tried
-public record HeldResource(String resource, NodeName node, String because, List<String> remedies) {
+/// @param kind equal for resources whose causes are of the same kinds; not for people
+public record HeldResource(
+        String resource, NodeName node, String because, List<String> remedies, String kind) {
+    /// Where the causes are not known, only equal sentences are of one kind.
+    public HeldResource(String resource, NodeName node, String because, List<String> remedies) {
+        this(resource, node, because, remedies, because);
+    }
+
     /// All remedies in one line; may be empty.
     public String remedy() {
         return String.join("; or ", remedies);

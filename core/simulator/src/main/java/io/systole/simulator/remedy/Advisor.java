@@ -125,8 +125,21 @@ public final class Advisor {
         return stays.stream()
                 .map(it ->
                         new HeldResource(
-                                it.resource(), it.node(), it.because(), sentences(it.resource())))
+                                it.resource(),
+                                it.node(),
+                                it.because(),
+                                sentences(it.resource()),
+                                kind(it)))
                 .toList();
+    }
+
+    private String kind(HeldResource held) {
+        var reasons =
+                plan.why(held.resource()).stream()
+                        .flatMap(it -> Cause.reasons(it.causes()).stream());
+        var kinds = reasons.map(it -> it.getClass().getSimpleName()).distinct().sorted().toList();
+        // The first reason says only that it is held.
+        return kinds.size() > 1 ? String.join(" ", kinds) : held.kind();
     }
 
     private List<String> sentences(String resource) {
