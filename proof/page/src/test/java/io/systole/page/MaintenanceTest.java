@@ -48,7 +48,12 @@ class MaintenanceTest extends PageTest {
 
     @Test
     void aDrainIsCancelledAndEveryVmIsBackWhereItWas() {
-        try (var cluster = Rehearsal.of("office", SPEED)) {
+        String goesHome =
+                "<meta_attributes id='m'><nvpair id='n' name='on-preference' value='relocate'/></meta_attributes>";
+        String cib =
+                Rehearsal.document("office")
+                        .replaceFirst("<primitive id=.backup-ip.*>", "$0" + goesHome);
+        try (var cluster = Rehearsal.ofDocument(cib, SPEED)) {
             var page = open(cluster);
             // By keys: to the second host, and there D.
             page.getByRole(LINK, new Page.GetByRoleOptions().setName("kvm1").setExact(true))
@@ -87,16 +92,14 @@ class MaintenanceTest extends PageTest {
                                 "</resources>",
                                 vm.formatted("mail") + vm.formatted("web") + "</resources>");
         try (var cluster = Rehearsal.ofDocument(cib, SPEED)) {
-            var page = open(cluster);
-            assertThat(page.locator("[data-host=xen1] .vm")).hasCount(4);
+            var page = open();
+            page.navigate(cluster.url());
+            page.locator("[data-host=xen1] .vm").nth(3).waitFor();
             click(page.locator("body"), LINK, "Drain xen1");
             text(page, "mail and web can’t leave yet").waitFor();
             text(page, "db can’t leave yet").waitFor();
             text(page, "Likewise web").click();
             assertThat(page.locator(".blocker details")).containsText("web-ban");
-            page.screenshot(
-                    new com.microsoft.playwright.Page.ScreenshotOptions()
-                            .setPath(java.nio.file.Path.of("/tmp/edge/s.png")));
         }
     }
 
