@@ -12,6 +12,7 @@ import io.systole.rehearsal.RehearsedCluster;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /// The faults that can be typed at the simulated cluster.
 final class FaultCommands {
@@ -27,6 +28,9 @@ final class FaultCommands {
                     "slow VM [SECONDS]    its next migration takes so much longer (600)",
                     "half-migrate VM      its next migration fails and leaves a copy behind",
                     "lie VM               its next monitor reports a failure, though it runs",
+                    "false-alarm VM       its next monitor says \"not running\", though it runs",
+                    "stall-monitor VM [TIMES]  its next monitors time out, though it runs",
+                    "sicken VM            it runs, but each monitor fails until it is restarted",
                     "lie-migration VM     its next migration reports a failure, though the VM has arrived");
 
     private final RehearsedCluster cluster;
@@ -65,6 +69,11 @@ final class FaultCommands {
                                     "arrive, and report a failure");
                     case "slow" ->
                             slow(words.size() > 2 ? LenientParser.atLeast(words.get(2), 1) : 600);
+                    case "false-alarm" ->
+                            monitor(cluster::falseAlarm, "say once that it does not run");
+                    case "stall-monitor" ->
+                            monitor(it -> cluster.hangMonitor(it, times(2)), "time out");
+                    case "sicken" -> monitor(cluster::sicken, "fail until it is restarted");
                     default -> null;
                 });
     }
@@ -127,6 +136,13 @@ final class FaultCommands {
         faults.add(resource(), task, Optional.empty(), fault);
         return "The next %s of %s will %s."
                 .formatted(task == Task.STOP ? "stop" : "migration", resource(), what);
+    }
+
+    private String monitor(Consumer<String> fault, String what) {
+        if (cluster.running().host(resource()).isEmpty())
+            return resource() + " does not run anywhere.";
+        fault.accept(resource());
+        return "The monitor of %s will %s.".formatted(resource(), what);
     }
 
     private String slow(int seconds) {

@@ -10,6 +10,8 @@ import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class InteractiveSessionTest {
     private final StringBuilder text = new StringBuilder();
@@ -88,6 +90,22 @@ class InteractiveSessionTest {
                 "maintenance status");
         assertSaid("--plan\nxen1: paused");
         assertSaid("xen1: done");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "false-alarm domU2, false",
+        "stall-monitor domU2, false",
+        "stall-monitor domU2 20, true",
+        "sicken domU2, true"
+    })
+    void onlyAMonitorThatGoesOnFailingCostsARestart(String fault, boolean isRestarted)
+            throws InterruptedException {
+        type(fault, "wait 300");
+        assertTrue(
+                text.toString().matches("(?s).*The monitor of domU2 will.*\\n08:[^\\n]*domU2.*"),
+                text::toString);
+        assertEquals(isRestarted, text.toString().contains("domU2 is stopped"), text::toString);
     }
 
     @Test
