@@ -39,12 +39,12 @@ enum ColocationEffect {
 
     private static boolean fitsRoles(
             Colocation colocation, Resource dependent, Resource primary, Placements placements) {
-        return fits(colocation.dependentRole(), placements.nextRole(dependent))
-                && fits(colocation.primaryRole(), placements.nextRole(primary));
+        return fits(colocation.dependentRole(), dependent, placements)
+                && fits(colocation.primaryRole(), primary, placements);
     }
 
-    private static boolean fits(Role wanted, Role next) {
-        return wanted == Role.UNKNOWN || wanted == next;
+    private static boolean fits(Role wanted, Resource resource, Placements placements) {
+        return wanted == Role.UNKNOWN || wanted == placements.nextRole(resource);
     }
 
     private static boolean isPromotable(Resource instance) {

@@ -88,7 +88,9 @@ final class NodePreferences {
     private boolean mayDisplacePrimary(Colocation via) {
         if (!influence.moves(via)) return false;
         NodeScores scores = placements.scores(via.dependent());
-        return scores.nodes().stream().filter(node -> !scores.of(node).isNegative()).count() == 1;
+        int possible = 0;
+        for (Node node : scores.nodes()) if (!scores.of(node).isNegative() && ++possible > 1) break;
+        return possible == 1;
     }
 
     /// Of a group's members, only the first got the scores of the group's locations. They are added for another member

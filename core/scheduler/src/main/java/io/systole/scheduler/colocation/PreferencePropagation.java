@@ -74,7 +74,8 @@ public final class PreferencePropagation {
     NodeScores addFrom(Resource resource, NodeScores scores, float factor) {
         NodeScores sum = scores;
         for (Colocation next : colocationsOf(resource))
-            sum = add(partnerIn(next), next, sum, factor, IfNoNodeLeft.ROLL_BACK);
+            if (direction == Direction.TO_PRIMARIES || context.influence().moves(next))
+                sum = add(partnerIn(next), next, sum, factor, IfNoNodeLeft.ROLL_BACK);
         return sum;
     }
 
@@ -89,8 +90,8 @@ public final class PreferencePropagation {
         // Pacemaker's results need single precision.
         float weaker = factor * colocation.score().points() / INFINITY;
         List<Resource> visited = withFirstMembers(source);
-        if (visited.isEmpty() || visited.stream().anyMatch(it -> path.get(it.index())))
-            return scores;
+        if (visited.isEmpty()) return scores;
+        for (Resource resource : visited) if (path.get(resource.index())) return scores;
         if (weaker == 0 && negative == Negative.KEEP) return scores;
         if (!context.budget().takeStep()) return scores;
 
@@ -136,10 +137,7 @@ public final class PreferencePropagation {
     private List<Colocation> colocationsOf(Resource resource) {
         return switch (direction) {
             case TO_PRIMARIES -> context.partners().thisWith(resource);
-            case TO_DEPENDENTS ->
-                    context.partners().withThis(resource).stream()
-                            .filter(context.influence()::moves)
-                            .toList();
+            case TO_DEPENDENTS -> context.partners().withThis(resource);
         };
     }
 

@@ -247,8 +247,8 @@ final class OrderFlagRules {
             var fromBefore = RequirementPropagation.Stored.of(from);
             var toBefore = RequirementPropagation.Stored.of(to);
             change.run();
-            boolean toChanged = !toBefore.equals(RequirementPropagation.Stored.of(to));
-            boolean fromChanged = !fromBefore.equals(RequirementPropagation.Stored.of(from));
+            boolean toChanged = toBefore.differsFrom(to);
+            boolean fromChanged = fromBefore.differsFrom(from);
             if (toChanged && to.resource().flatMap(Resource::parent).isPresent()) update.accept(to);
             return new Change(fromChanged, toChanged);
         }

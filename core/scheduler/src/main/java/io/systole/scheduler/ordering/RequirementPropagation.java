@@ -126,7 +126,7 @@ final class RequirementPropagation {
                 update(first);
             }
         }
-        if (then.minimumRunnable() > 0) thenChanged = !remembered.equals(Stored.of(then));
+        if (then.minimumRunnable() > 0) thenChanged = remembered.differsFrom(then);
         if (!thenChanged) return;
         // Colocation partners of a primitive are updated before its dependants, those of a
         // collective after them.
@@ -168,14 +168,14 @@ final class RequirementPropagation {
         if (of == null || other == null) return first;
         if (of == other || of.isAncestorOf(other)) return first;
         if (!(of instanceof Collective) || first.isRecurring()) return first;
-        if (first.key().contains("_notify_")) return first;
+
         TaskName task = first.task().completion();
         boolean complete =
                 switch (task) {
                     case Task.RUNNING, Task.STOPPED, Task.PROMOTED, Task.DEMOTED -> true;
                     default -> false;
                 };
-        if (!complete) return first;
+        if (!complete || first.key().contains("_notify_")) return first;
         boolean notifies =
                 of.options().notifies()
                         && (of instanceof Clone || of instanceof Bundle || of.isBundled());
@@ -194,6 +194,13 @@ final class RequirementPropagation {
                     action.isRunnable(),
                     action.isMigratable(),
                     action.isPseudo());
+        }
+
+        boolean differsFrom(Action action) {
+            return required != action.isRequired()
+                    || runnable != action.isRunnable()
+                    || migratable != action.isMigratable()
+                    || pseudo != action.isPseudo();
         }
     }
 }

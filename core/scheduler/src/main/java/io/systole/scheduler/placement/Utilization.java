@@ -100,8 +100,9 @@ public final class Utilization {
     }
 
     public boolean suffices(Utilization need) {
+        boolean same = Arrays.equals(names, need.names);
         for (int i = 0; i < need.names.length; i++)
-            if (of(need.names[i]) < need.values[i]) return false;
+            if ((same ? values[i] : of(need.names[i])) < need.values[i]) return false;
         return true;
     }
 
@@ -109,6 +110,11 @@ public final class Utilization {
     /// less.
     public int compareRoominess(Utilization other) {
         int balance = 0;
+        if (Arrays.equals(names, other.names)) {
+            for (int i = 0; i < names.length; i++)
+                balance += Integer.compare(other.values[i], values[i]);
+            return balance;
+        }
         for (int i = 0; i < names.length; i++)
             balance += Integer.compare(other.of(names[i]), values[i]);
         for (int i = 0; i < other.names.length; i++)
