@@ -12,9 +12,7 @@ import io.systole.cli.render.AuditJson;
 import io.systole.control.text.AuditText;
 import io.systole.simulator.audit.Audit;
 import java.time.Instant;
-import java.util.List;
 import java.util.concurrent.Callable;
-import java.util.function.Supplier;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.UsageMessageSpec;
@@ -79,17 +77,9 @@ public final class AuditCommand implements Callable<Integer> {
                     Failure.CONFIGURATION,
                     "%s has no status, so it does not tell what runs where.%nTake the document of a running cluster: cibadmin -Q"
                             .formatted(document.title()));
-        var audit = Audit.of(document.cib(), Instant.now(), new Processors());
+        var audit = Audit.of(document.cib(), Instant.now(), AuditWorkers.showingProgress());
         line.getOut().print(layout.tell(() -> AuditJson.data(audit), () -> AuditText.tell(audit)));
         line.getOut().flush();
         return audit.findings().isEmpty() ? CommandLine.ExitCode.OK : OUTAGE;
-    }
-
-    /// As many pieces of work at a time as there are processors.
-    public static final class Processors implements Audit.Workers {
-        @Override
-        public <T> List<T> all(List<Supplier<T>> work) {
-            return work.parallelStream().map(Supplier::get).toList();
-        }
     }
 }

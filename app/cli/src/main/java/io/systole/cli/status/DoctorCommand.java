@@ -7,7 +7,7 @@ import io.systole.cli.command.ExitCodes;
 import io.systole.cli.command.Layout;
 import io.systole.cli.command.Options;
 import io.systole.cli.render.CheckupText;
-import io.systole.cli.simulate.AuditCommand;
+import io.systole.cli.simulate.AuditWorkers;
 import io.systole.control.Snapshot;
 import io.systole.control.checkup.Checkup;
 import io.systole.control.checkup.Examined;
@@ -59,7 +59,7 @@ public final class DoctorCommand extends ClusterCommand {
                                         CibReader.understand(snapshot.document()),
                                         snapshot.policy(),
                                         snapshot.now(),
-                                        new AuditCommand.Processors()))
+                                        AuditWorkers.showingProgress()))
                         : Optional.empty();
         List<Finding> findings =
                 Checkup.of(

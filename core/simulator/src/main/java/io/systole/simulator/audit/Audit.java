@@ -2,6 +2,7 @@ package io.systole.simulator.audit;
 
 import io.systole.cib.Cib;
 import io.systole.cib.document.Element;
+import io.systole.model.InstanceName;
 import io.systole.model.NodeName;
 import io.systole.model.Policy;
 import io.systole.scheduler.Schedule;
@@ -42,7 +43,13 @@ public record Audit(Policy policy, List<Trial> trials, List<AuditFinding> findin
     /// Runs independent tasks, one after the other or in parallel, and returns the results in the order of the
     /// tasks.
     public interface Workers {
-        <T> List<T> all(List<Supplier<T>> work);
+        <T> List<T> all(Stage stage, List<Supplier<T>> work);
+    }
+
+    /// First a task for each host, then one for each finding whose remedies are tried.
+    public enum Stage {
+        HOSTS,
+        REMEDIES
     }
 
     /// Under the policy that the document names, else under Pacemaker's.
@@ -54,25 +61,30 @@ public record Audit(Policy policy, List<Trial> trials, List<AuditFinding> findin
 
     public static Audit of(Cib cib, Policy policy, Instant present, Workers workers) {
         var events = new EventTrials(cib, present);
-        var hosts = events.hosts(policy);
-        var work = new ArrayList<Supplier<Trial>>();
-        for (HostEvent event : HostEvent.values())
-            for (NodeName host : hosts) work.add(() -> events.play(host, event, Policy.PACEMAKER));
-        List<Trial> byPacemaker = workers.all(work);
-        List<Trial> byContinuity =
-                workers.all(
-                        byPacemaker.stream()
-                                .<Supplier<Trial>>map(
-                                        trial -> () -> continuityTrial(trial, events, policy))
-                                .toList());
-        var cases = cases(cib, policy == Policy.PACEMAKER ? byPacemaker : byContinuity);
-        var findings = new ArrayList<Supplier<AuditFinding>>();
-        for (Case it : cases)
-            findings.add(findings.size() < MOST_TRIED ? () -> it.advised(events) : it::finding);
-        return new Audit(
-                policy,
-                Stream.concat(byPacemaker.stream(), byContinuity.stream()).toList(),
-                workers.all(findings));
+        var ofHosts = new ArrayList<Supplier<List<Trial>>>();
+        for (NodeName host : events.hosts(policy))
+            ofHosts.add(() -> trialsOf(host, events, policy));
+        List<Trial> trials =
+                workers.all(Stage.HOSTS, ofHosts).stream()
+                        .flatMap(List::stream)
+                        .sorted(Comparator.comparing(Trial::policy).thenComparing(Trial::event))
+                        .toList();
+
+        var cases = cases(cib, trials.stream().filter(it -> it.policy() == policy).toList());
+        var searches =
+                cases.stream()
+                        .limit(MOST_TRIED)
+                        .<Supplier<AuditFinding>>map(it -> () -> it.advised(events))
+                        .toList();
+        var findings = new ArrayList<>(workers.all(Stage.REMEDIES, searches));
+        cases.stream().skip(MOST_TRIED).forEach(it -> findings.add(it.finding()));
+        return new Audit(policy, trials, findings);
+    }
+
+    private static List<Trial> trialsOf(NodeName host, EventTrials events, Policy inForce) {
+        return events.playAll(host, Policy.PACEMAKER).stream()
+                .flatMap(trial -> Stream.of(trial, continuityTrial(trial, events, inForce)))
+                .toList();
     }
 
     /// Where it is only for comparison, skips hosts for which nothing can improve: a large cluster has many hosts.
@@ -122,9 +134,9 @@ public record Audit(Policy policy, List<Trial> trials, List<AuditFinding> findin
         var harms = new LinkedHashMap<Origin, List<Harm>>();
         for (Trial trial : trials) {
             for (Outage it : trial.surprises()) {
-                String name = withoutNumber(it.resource());
+                String name = InstanceName.base(it.resource());
                 boolean isDown = it.to().isEmpty();
-                String root = withoutNumber(it.root().resource());
+                String root = InstanceName.base(it.root().resource());
                 var origin =
                         new Origin(
                                 trial.event(),
@@ -141,7 +153,7 @@ public record Audit(Policy policy, List<Trial> trials, List<AuditFinding> findin
                 var origin =
                         new Origin(
                                 trial.event(),
-                                withoutNumber(trial.stays().getFirst().resource()),
+                                InstanceName.base(trial.stays().getFirst().resource()),
                                 Effect.STAY);
                 harms.computeIfAbsent(origin, _ -> new ArrayList<>())
                         .add(
@@ -151,18 +163,14 @@ public record Audit(Policy policy, List<Trial> trials, List<AuditFinding> findin
                                         origin.root(),
                                         it.because(),
                                         List.of(),
-                                        new Goal.Leaves(withoutNumber(it.resource()), it.node())));
+                                        new Goal.Leaves(
+                                                InstanceName.base(it.resource()), it.node())));
             }
         }
         return harms.entrySet().stream()
                 .map(it -> Case.of(it.getKey(), it.getValue()))
                 .sorted(Comparator.comparing(Case::finding, AuditFinding.WORST_FIRST))
                 .toList();
-    }
-
-    /// Makes `storage` of the instance `storage:1`.
-    static String withoutNumber(String resource) {
-        return resource.split(":", 2)[0];
     }
 
     /// A finding, and what the trial with the most of its resources does to them.

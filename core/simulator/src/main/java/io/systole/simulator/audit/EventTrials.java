@@ -63,15 +63,35 @@ final class EventTrials {
     }
 
     Schedule schedule(NodeName host, HostEvent event, Policy policy) {
-        Cib before =
-                event == HostEvent.RETURNED
-                        ? Simulation.after(schedule(host, HostEvent.DRAINED, policy))
-                        : cib;
-        return Simulation.schedule(before, List.of(event.to(host)), policy, present);
+        return event == HostEvent.RETURNED
+                ? returnAfter(schedule(host, HostEvent.DRAINED, policy), host)
+                : Simulation.schedule(cib, List.of(event.to(host)), policy, present);
+    }
+
+    private Schedule returnAfter(Schedule drain, NodeName host) {
+        return Simulation.schedule(
+                Simulation.after(drain),
+                List.of(HostEvent.RETURNED.to(host)),
+                drain.input().policy(),
+                present);
+    }
+
+    /// Each event. The drain is planned only once.
+    List<Trial> playAll(NodeName host, Policy policy) {
+        Trial loss = play(host, HostEvent.LOST, policy);
+        Schedule drain = schedule(host, HostEvent.DRAINED, policy);
+        return List.of(
+                trial(host, HostEvent.DRAINED, drain),
+                loss,
+                trial(host, HostEvent.RETURNED, returnAfter(drain, host)));
     }
 
     Trial play(NodeName host, HostEvent event, Policy policy) {
-        Schedule schedule = schedule(host, event, policy);
+        return trial(host, event, schedule(host, event, policy));
+    }
+
+    private Trial trial(NodeName host, HostEvent event, Schedule schedule) {
+        Policy policy = schedule.input().policy();
         ImpactReport impact = schedule.impact();
         List<Outcome> before =
                 event == HostEvent.RETURNED ? List.of() : anyway.getOrDefault(policy, List.of());

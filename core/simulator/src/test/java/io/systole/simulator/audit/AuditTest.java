@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.systole.cib.Cib;
 import io.systole.cib.xml.CibReader;
 import io.systole.cib.xml.ReadResult;
+import io.systole.model.InstanceName;
 import io.systole.model.NodeName;
 import io.systole.model.Policy;
 import io.systole.scheduler.Schedule;
@@ -33,7 +34,7 @@ class AuditTest {
     private static final Audit.Workers ONE_BY_ONE =
             new Audit.Workers() {
                 @Override
-                public <T> List<T> all(List<Supplier<T>> work) {
+                public <T> List<T> all(Audit.Stage stage, List<Supplier<T>> work) {
                     return work.stream().map(Supplier::get).toList();
                 }
             };
@@ -92,7 +93,7 @@ class AuditTest {
         var names = new TreeSet<String>();
         for (Outage outage : outages)
             if (trial.event() == HostEvent.DRAINED || !outage.from().equals(trial.host()))
-                names.add(Audit.withoutNumber(outage.resource()));
+                names.add(InstanceName.base(outage.resource()));
         return names;
     }
 
@@ -113,7 +114,7 @@ class AuditTest {
             if (!(line instanceof RunOutcome.Line.Done(var text))) continue;
             String[] words = text.split(" +");
             if (words.length < 5 || !words[0].equals("Resource")) continue;
-            String resource = Audit.withoutNumber(words[2]);
+            String resource = InstanceName.base(words[2]);
             if (words[3].equals("migrate_to")) migrated.add(resource);
             boolean counts = !resource.startsWith("fence") && !migrated.contains(resource);
             if (words[3].equals("stop") && counts) stopped.add(resource);
