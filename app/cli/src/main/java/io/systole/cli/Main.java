@@ -41,8 +41,6 @@ public final class Main implements Runnable {
     /// For scripts of our own, and former names. No help tells them.
     private static final Map<String, Supplier<CommandSpec>> INTERNAL =
             Map.of(
-                    "__names",
-                    ClusterCommands::names,
                     "__man",
                     () -> new ManPages().command(),
                     "generate-completion",
@@ -83,6 +81,8 @@ public final class Main implements Runnable {
         var line = new CommandLine(new Main().described());
         var named = arguments.length == 0 ? null : COMMANDS.get(arguments[0]);
         if (named != null) return CommandLines.configure(line.addSubcommand(named.get()));
+        if (arguments.length > 0 && arguments[0].equals("__names"))
+            return CommandLines.configure(line.addSubcommand(ClusterCommands.names()));
         var internal = arguments.length == 0 ? null : INTERNAL.get(arguments[0]);
         if (internal != null) line.addSubcommand(internal.get());
         COMMANDS.values().forEach(command -> line.addSubcommand(command.get()));

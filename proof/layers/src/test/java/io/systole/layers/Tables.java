@@ -129,7 +129,7 @@ final class Tables {
                             watch    | libqb wire
                             progress | tools
                             xen      | tools
-                            live     | tools watch progress xen
+                            live     | libqb wire tools watch progress xen
                             journal  | watch
                             """),
                     Table.of(
