@@ -52,7 +52,7 @@ final class WarmUp {
         String policy =
                 "<nvpair id=\"policy\" name=\"scheduling-policy\" value=\"%s\"/>"
                         .formatted(number % 2 == 0 ? "continuity" : "pacemaker");
-        String calm = example().replace(option, policy + option);
+        String calm = withPastMigration(example()).replace(option, policy + option);
         return "<request crm_task=\"pe_calc\" reference=\"1\" version=\"3.20.5\"><crm_xml>%s</crm_xml></request>"
                 .formatted(
                         switch (number % 3) {
@@ -60,6 +60,20 @@ final class WarmUp {
                             case 1 -> withDrainedHost(calm);
                             default -> calm;
                         });
+    }
+
+    /// Nearly every real cluster has one in its history: `dhcp` has come from kvm1.
+    private static String withPastMigration(String document) {
+        String start = "operation_key=\"dhcp_start_0\" operation=\"start\"";
+        String route = " migrate_source=\"kvm1\" migrate_target=\"kvm2\"";
+        String departure =
+                "<lrm_rsc_op id=\"dhcp_%1$s_0\" operation=\"%1$s\" call-id=\"%2$d\" rc-code=\"0\" op-status=\"0\" interval=\"0\""
+                        + " transition-key=\"1:1:0:5e57015e-0000-4000-8000-000000000001\" last-rc-change=\"1767600016\"%3$s/>";
+        return document.replace(start, start.replace("start", "migrate_from") + route)
+                .replaceFirst(
+                        "<lrm_rsc_op id=\"dhcp_last_0\"[^>]*>",
+                        departure.formatted("migrate_to", 90, route)
+                                + departure.formatted("stop", 91, ""));
     }
 
     private static String withLostHost(String document) {

@@ -3,19 +3,47 @@ package io.systole.schedulerd;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.systole.cib.xml.CibReader;
+import io.systole.scheduler.LiveScheduler;
+import io.systole.scheduler.Scheduler;
+import io.systole.transition.xml.GraphXml;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Optional;
-import java.util.stream.IntStream;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class WarmUpTest {
     @Test
-    void eachEventAndPolicyChangesTheExample() {
-        var questions = IntStream.range(0, WarmUp.DIFFERENT_QUESTIONS).mapToObj(WarmUp::question);
-        assertEquals(WarmUp.DIFFERENT_QUESTIONS, questions.distinct().count());
+    void itPractisesALossADrainAndACalmClusterUnderBothPolicies() {
+        var plans = new ArrayList<String>();
+        var warmUp =
+                new WarmUp(
+                        WarmUp.DIFFERENT_QUESTIONS,
+                        question -> {
+                            var cib = CibReader.understand(question.document());
+                            var policy = Scheduler.policyOf(cib, Instant.now()).orElseThrow();
+                            String graph =
+                                    GraphXml.write(
+                                            LiveScheduler.decide(
+                                                            cib, Instant.now(), policy, 1, "3.20.5")
+                                                    .graph());
+                            plans.add(
+                                    policy.name()
+                                            + (graph.contains("<downed")
+                                                    ? " loss"
+                                                    : graph.contains("migrate_to")
+                                                            ? " drain"
+                                                            : " calm"));
+                            return graph;
+                        },
+                        new PacemakerLog(Optional.empty(), "xen1"));
+        while (!warmUp.isOver()) warmUp.round();
+        assertEquals(6, Set.copyOf(plans).size(), plans.toString());
     }
 
     @Test
