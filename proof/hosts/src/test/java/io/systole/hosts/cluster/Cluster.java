@@ -128,7 +128,12 @@ public final class Cluster implements AutoCloseable {
                                 .formatted(resource));
     }
 
-    public void enable(String resource) {
+    /// Sets a parameter of a resource's agent.
+public void setParameter(String resource, String name, String value) {
+anyHost().run("crm_resource --resource %s --set-parameter %s --parameter-value %s".formatted(resource, name, value));
+}
+
+public void enable(String resource) {
         anyHost()
                 .run(
                         "crm_resource --meta --resource %s --delete-parameter target-role"
