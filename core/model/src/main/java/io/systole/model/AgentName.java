@@ -1,6 +1,9 @@
 package io.systole.model;
 
 import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /// The agent that operates a resource: `ocf:heartbeat:IPaddr2`, `stonith:fence_ipmilan`, `systemd:nginx`. The
 /// provider is empty if the standard has none.
@@ -29,6 +32,15 @@ public record AgentName(String standard, String provider, String type) {
             case "virtualdomain", "xen", "qemu", "lxc", "libvirt", "xendomain", "manage-vm" -> true;
             default -> false;
         };
+    }
+
+    /// The value of the parameter by which the agent of a virtual machine knows its guest.
+    public Optional<String> guest(Map<String, String> parameters) {
+        if (!isMachine()) return Optional.empty();
+        return Stream.of("name", "config", "xmfile")
+                .filter(parameters::containsKey)
+                .findFirst()
+                .map(parameters::get);
     }
 
     /// Only OCF agents, and for compatibility fence agents, support clone instances that differ from each

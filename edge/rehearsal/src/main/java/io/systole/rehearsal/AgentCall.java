@@ -1,5 +1,6 @@
 package io.systole.rehearsal;
 
+import io.systole.model.AgentName;
 import io.systole.model.LenientParser;
 import io.systole.model.NodeName;
 import io.systole.model.Task;
@@ -11,10 +12,11 @@ import java.util.Optional;
 /// One call of a resource agent.
 ///
 /// @param resource the id in the histories: instances of an anonymous clone share one
+/// @param guest    what the parameters of a VM name; empty for other resources
 /// @param level    the check level of a monitor
 /// @param partner  the target of `migrate_to`, the source of `migrate_from`
 public record AgentCall(
-        String resource,
+        String resource, String guest,
         TaskName action,
         boolean recurs,
         int level,
@@ -25,8 +27,7 @@ public record AgentCall(
     static AgentCall of(Step step) {
         String partner =
                 step.operation().equals(Task.MIGRATE_FROM) ? "migrate_source" : "migrate_target";
-        return new AgentCall(
-                step.resource().orElseThrow().id(),
+        var resource = step.resource().orElseThrow(); var agent = new AgentName(resource.standard(), resource.provider(), resource.type()); return new AgentCall(resource.id(), agent.guest(step.attributes()).orElse(""),
                 step.operation(),
                 step.intervalMillis() > 0,
                 LenientParser.atLeast(step.attributes().getOrDefault("OCF_CHECK_LEVEL", "0"), 0),

@@ -78,10 +78,11 @@ final class Agents {
     /// Does the work and returns the exit code.
     int perform(AgentCall call, NodeName host, Instant now) {
         String resource = call.resource();
-        return switch (call.action()) {
+if (!call.is(Task.START) && running.runsOtherThan(call.guest(), resource, host)) return missGuest(call);
+return switch (call.action()) {
             case Task.START -> {
                 sick.remove(resource);
-                running.start(resource, host, now);
+                running.start(resource, call.guest(), host, now);
                 yield ExitCode.OK;
             }
             case Task.STOP -> {
@@ -97,7 +98,12 @@ final class Agents {
         };
     }
 
-    /// Applies what the agent really did before it reported a failure.
+    private int missGuest(AgentCall call) {
+undo(call);
+return switch (call.action()) { case Task.STOP -> ExitCode.OK; case Task.MONITOR -> ExitCode.NOT_RUNNING; default -> ExitCode.ERROR; };
+}
+
+/// Applies what the agent really did before it reported a failure.
     void fail(AgentCall call, Fault.Done done, NodeName host, Instant now) {
         switch (done) {
             case NOTHING -> undo(call);

@@ -53,7 +53,8 @@ public final class Host {
     private final List<Call> calls = new ArrayList<>();
     private final List<Runnable> queue = new ArrayList<>();
     private final Map<String, Monitor> monitors = new LinkedHashMap<>();
-    private boolean on;
+    private final StopParameters stopParameters = new StopParameters();
+private boolean on;
     private boolean broken;
     private int boots;
     private int callers;
@@ -92,7 +93,7 @@ public final class Host {
     }
 
     void powerOff() {
-        on = false;
+        on = false; stopParameters.forgetAll();
         calls.forEach(call -> agents.undo(call.call()));
         calls.clear();
         queue.clear();
@@ -101,12 +102,20 @@ public final class Host {
 
     /// The controller that made the calls is gone: the agents finish, and their results are dropped.
     void forgetCallers() {
-        callers++;
+        callers++; stopParameters.forgetAll();
         queue.clear();
         monitors.clear();
     }
 
-    // ---- Agents.
+    /// With the history of a resource its monitors and parameters go.
+void forget(String resource) {
+stopParameters.forget(resource);
+monitors.values().removeIf(monitor -> monitor.call().resource().equals(resource));
+}
+
+StopParameters stopParameters() { return stopParameters; }
+
+// ---- Agents.
 
     void call(AgentCall call, Duration delay, Consumer<AgentResult> whenEnded) {
         int boot = boots;

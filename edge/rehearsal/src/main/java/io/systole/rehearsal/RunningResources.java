@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 /// A copy that waits for a live migration to complete is paused, and does not count as running.
 public final class RunningResources {
     private sealed interface Copy {
-        record Running(Role role) implements Copy {}
+        record Running(Role role, String guest) implements Copy {}
 
         record Paused() implements Copy {}
     }
@@ -50,7 +50,7 @@ public final class RunningResources {
     }
 
     public Role role(String resource, NodeName host) {
-        return copies(resource).get(host) instanceof Copy.Running(var role) ? role : Role.STOPPED;
+        return copies(resource).get(host) instanceof Copy.Running(var role, _) ? role : Role.STOPPED;
     }
 
     /// Whether an agent finds the resource there: agents report a paused copy as running.
@@ -58,7 +58,12 @@ public final class RunningResources {
         return copies(resource).containsKey(host);
     }
 
-    public List<NodeName> hosts(String resource) {
+    /// Whether what runs there was started with parameters that name another guest.
+boolean runsOtherThan(String guest, String resource, NodeName host) {
+return copies(resource).get(host) instanceof Copy.Running running && !running.guest().equals(guest);
+}
+
+public List<NodeName> hosts(String resource) {
         return copies(resource).keySet().stream().filter(host -> runs(resource, host)).toList();
     }
 
@@ -87,9 +92,9 @@ public final class RunningResources {
 
     // ---- Changes.
 
-    void start(String resource, NodeName host, Instant at) {
-        if (runs(resource, host)) return;
-        copies(resource).put(host, new Copy.Running(Role.STARTED));
+    /// A former guest that was never stopped counts as running twice.
+void start(String resource, String guest, NodeName host, Instant at) { if (runsOtherThan(guest, resource, host)) measure(resource).twice++; else if (runs(resource, host)) return;
+        copies(resource).put(host, new Copy.Running(Role.STARTED, guest));
         Measure measure = measure(resource);
         measure.starts++;
         measure.up(at);
@@ -97,7 +102,7 @@ public final class RunningResources {
     }
 
     void setRole(String resource, NodeName host, Role role) {
-        copies(resource).computeIfPresent(host, (_, _) -> new Copy.Running(role));
+        if (copies(resource).get(host) instanceof Copy.Running running) copies(resource).put(host, new Copy.Running(role, running.guest()));
     }
 
     void stop(String resource, NodeName host, Instant at) {

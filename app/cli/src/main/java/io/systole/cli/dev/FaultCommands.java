@@ -1,5 +1,6 @@
 package io.systole.cli.dev;
 
+import io.systole.control.ResourceSettings;
 import io.systole.cli.access.ClusterCommand;
 import io.systole.cli.command.Failure;
 import io.systole.control.request.Names;
@@ -24,7 +25,9 @@ final class FaultCommands {
                     "fail RESOURCE        a resource dies where it runs",
                     "fail-stop RESOURCE   its next stop fails, after which its host has to be fenced",
                     "fail-migration VM HOST [TIMES]  its next migrations there fail",
-                    "stall VM             its next migration hangs until its time limit",
+                    "set RESOURCE NAME=VALUE   a parameter changes; another config, xmfile or name is another guest",
+"meta RESOURCE NAME=VALUE  a meta-attribute changes, such as on-change=keep",
+"stall VM             its next migration hangs until its time limit",
                     "slow VM [SECONDS]    its next migration takes so much longer (600)",
                     "half-migrate VM      its next migration fails and leaves a copy behind",
                     "lie VM               its next monitor reports a failure, though it runs",
@@ -56,7 +59,8 @@ final class FaultCommands {
                     case "lie" -> lie(resource());
                     case "fail-stop" -> next(Task.STOP, new Fault.Fails(Done.NOTHING), "fail");
                     case "fail-migration" -> failMigration(resource(), host(2), times(3));
-                    case "stall" -> next(Task.MIGRATE_TO, new Fault.Hangs(), "hang");
+                    case "set", "meta" -> set(resource());
+case "stall" -> next(Task.MIGRATE_TO, new Fault.Hangs(), "hang");
                     case "half-migrate" ->
                             next(
                                     Task.MIGRATE_TO,
@@ -127,7 +131,15 @@ final class FaultCommands {
                         : "nothing will notice, for it has no monitor.");
     }
 
-    private String lie(String resource) {
+    private String set(String resource) {
+String[] pair = words.getLast().split("=", 2);
+if (words.size() != 3 || pair.length < 2 || !pair[0].matches("[A-Za-z_][\\w.-]*")) throw new Failure(Failure.USAGE, "What shall change? Write it as NAME=VALUE.");
+var before = cluster.document();
+var changed = words.getFirst().equals("meta") ? ResourceSettings.with(before, resource, pair[0], pair[1]) : ResourceSettings.withParameter(before, resource, pair[0], pair[1]);
+return cluster.change(before, changed).orElse("%s has %s now.".formatted(resource, words.getLast()));
+}
+
+private String lie(String resource) {
         cluster.misreport(resource);
         return "The next monitor of " + resource + " will report a failure.";
     }

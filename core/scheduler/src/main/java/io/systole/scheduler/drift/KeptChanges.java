@@ -15,9 +15,6 @@ import java.util.function.Function;
 
 /// Puts a [ChangeCheck] in the place of the restart after a change of parameters, and reads its answer.
 public final class KeptChanges {
-    /// The parameters by which the agents of virtual machines know their guest. The first that is set counts.
-    private static final List<String> GUEST_NAMES = List.of("name", "config", "xmfile");
-
     private static final int MOST_QUESTIONS = 3;
 
     private final Situation situation;
@@ -106,19 +103,12 @@ public final class KeptChanges {
 
     /// The host would find that guest running, and nobody would look after the former one.
     private boolean namesGuestOfAnother(Primitive resource, Node node) {
-        if (!resource.agent().isMachine()) return false;
         var own = guest(resource, node);
         return own.isPresent()
                 && situation.runningOn(node).stream()
-                        .filter(other -> other != resource && other.agent().isMachine())
+                        .filter(other -> other != resource )
                         .anyMatch(other -> guest(other, node).equals(own));
     }
 
     private Optional<String> guest(Primitive machine, Node node) {
-        var parameters = situation.parameters(machine, Optional.of(node));
-        return GUEST_NAMES.stream()
-                .filter(parameters::containsKey)
-                .findFirst()
-                .map(parameters::get);
-    }
-}
+return machine.agent().guest(situation.parameters(machine, Optional.of(node))); }}

@@ -22,6 +22,7 @@ import java.util.Optional;
 /// @param migratable  its configuration allows live migration
 /// @param uncertain   after a failed migration the hosts are still being asked where it runs
 /// @param probed      each host that is online has told whether it runs there
+/// @param keptAfterChange it went on when its parameters changed, and has not been started since
 public record PrimitiveState(
         String id,
         List<NodeName> nodes,
@@ -31,7 +32,7 @@ public record PrimitiveState(
         boolean managed,
         boolean migratable,
         boolean uncertain,
-        boolean probed,
+        boolean probed, boolean keptAfterChange,
         List<Failure> failures,
         List<FailedMigration> failedMigrations) {
 
@@ -65,7 +66,7 @@ public record PrimitiveState(
                 activity.managed() && !activity.blocked(),
                 activity.migratable() || primitive.metaIsTrue("allow-migrate"),
                 activity.isLocationUncertain(),
-                activity.knownOn().containsAll(online),
+                activity.knownOn().containsAll(online), activity.keptAfterChange(),
                 List.copyOf(failures),
                 activity.failedTargets().stream()
                         .map(it ->
