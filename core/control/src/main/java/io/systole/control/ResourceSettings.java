@@ -61,11 +61,25 @@ public final class ResourceSettings {
     }
 
     /// Sets a parameter of a resource's agent.
-public static Element withParameter(Element document, String resource, String name, String value) {
-return changing(document, resource, element -> Edit.child(element, block -> block.is("instance_attributes") && block.attribute("id-ref").isEmpty(), Element.of("instance_attributes", "id", element.id() + "-instance_attributes"), block -> Edit.pair(block, name, value)));
-}
+    public static Element withParameter(
+            Element document, String resource, String name, String value) {
+        return changing(
+                document,
+                resource,
+                element ->
+                        Edit.child(
+                                element,
+                                block ->
+                                        block.is("instance_attributes")
+                                                && block.attribute("id-ref").isEmpty(),
+                                Element.of(
+                                        "instance_attributes",
+                                        "id",
+                                        element.id() + "-instance_attributes"),
+                                block -> Edit.pair(block, name, value)));
+    }
 
-public static Element with(Element document, String resource, String name, String value) {
+    public static Element with(Element document, String resource, String name, String value) {
         return changing(
                 without(document, resource, name),
                 resource,

@@ -162,7 +162,11 @@ public final class Scheduler {
     /// Leaves out the actions that could never begin, or must not yet: even with holds, some may remain.
     private CandidatePlan withoutStuckActions(CandidatePlan candidate) {
         var left = new LinkedHashSet<>(candidate.analysis().stuckActions());
-        left.addAll(PostponedRecoveries.of(candidate.plan(), new Needs(constraints)));
+        left.addAll(
+                PostponedRecoveries.of(
+                        candidate.plan(),
+                        new Needs(constraints),
+                        candidate.analysis()::isRedefined));
         if (left.isEmpty()) return candidate;
         return analyse(candidate.assignment(), candidate.plan().without(left));
     }

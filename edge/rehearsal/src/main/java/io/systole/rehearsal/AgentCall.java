@@ -16,7 +16,8 @@ import java.util.Optional;
 /// @param level    the check level of a monitor
 /// @param partner  the target of `migrate_to`, the source of `migrate_from`
 public record AgentCall(
-        String resource, String guest,
+        String resource,
+        String guest,
         TaskName action,
         boolean recurs,
         int level,
@@ -27,7 +28,11 @@ public record AgentCall(
     static AgentCall of(Step step) {
         String partner =
                 step.operation().equals(Task.MIGRATE_FROM) ? "migrate_source" : "migrate_target";
-        var resource = step.resource().orElseThrow(); var agent = new AgentName(resource.standard(), resource.provider(), resource.type()); return new AgentCall(resource.id(), agent.guest(step.attributes()).orElse(""),
+        var resource = step.resource().orElseThrow();
+        var agent = new AgentName(resource.standard(), resource.provider(), resource.type());
+        return new AgentCall(
+                resource.id(),
+                agent.guest(step.attributes()).orElse(""),
                 step.operation(),
                 step.intervalMillis() > 0,
                 LenientParser.atLeast(step.attributes().getOrDefault("OCF_CHECK_LEVEL", "0"), 0),

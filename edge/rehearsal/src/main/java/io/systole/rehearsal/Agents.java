@@ -78,8 +78,9 @@ final class Agents {
     /// Does the work and returns the exit code.
     int perform(AgentCall call, NodeName host, Instant now) {
         String resource = call.resource();
-if (!call.is(Task.START) && running.runsOtherThan(call.guest(), resource, host)) return missGuest(call);
-return switch (call.action()) {
+        if (!call.is(Task.START) && running.runsOtherThan(call.guest(), resource, host))
+            return missGuest(call);
+        return switch (call.action()) {
             case Task.START -> {
                 sick.remove(resource);
                 running.start(resource, call.guest(), host, now);
@@ -99,11 +100,15 @@ return switch (call.action()) {
     }
 
     private int missGuest(AgentCall call) {
-undo(call);
-return switch (call.action()) { case Task.STOP -> ExitCode.OK; case Task.MONITOR -> ExitCode.NOT_RUNNING; default -> ExitCode.ERROR; };
-}
+        undo(call);
+        return switch (call.action()) {
+            case Task.STOP -> ExitCode.OK;
+            case Task.MONITOR -> ExitCode.NOT_RUNNING;
+            default -> ExitCode.ERROR;
+        };
+    }
 
-/// Applies what the agent really did before it reported a failure.
+    /// Applies what the agent really did before it reported a failure.
     void fail(AgentCall call, Fault.Done done, NodeName host, Instant now) {
         switch (done) {
             case NOTHING -> undo(call);

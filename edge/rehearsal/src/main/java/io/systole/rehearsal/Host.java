@@ -54,7 +54,7 @@ public final class Host {
     private final List<Runnable> queue = new ArrayList<>();
     private final Map<String, Monitor> monitors = new LinkedHashMap<>();
     private final StopParameters stopParameters = new StopParameters();
-private boolean on;
+    private boolean on;
     private boolean broken;
     private int boots;
     private int callers;
@@ -93,7 +93,8 @@ private boolean on;
     }
 
     void powerOff() {
-        on = false; stopParameters.forgetAll();
+        on = false;
+        stopParameters.forgetAll();
         calls.forEach(call -> agents.undo(call.call()));
         calls.clear();
         queue.clear();
@@ -102,20 +103,23 @@ private boolean on;
 
     /// The controller that made the calls is gone: the agents finish, and their results are dropped.
     void forgetCallers() {
-        callers++; stopParameters.forgetAll();
+        callers++;
+        stopParameters.forgetAll();
         queue.clear();
         monitors.clear();
     }
 
     /// With the history of a resource its monitors and parameters go.
-void forget(String resource) {
-stopParameters.forget(resource);
-monitors.values().removeIf(monitor -> monitor.call().resource().equals(resource));
-}
+    void forget(String resource) {
+        stopParameters.forget(resource);
+        monitors.values().removeIf(monitor -> monitor.call.resource().equals(resource));
+    }
 
-StopParameters stopParameters() { return stopParameters; }
+    StopParameters stopParameters() {
+        return stopParameters;
+    }
 
-// ---- Agents.
+    // ---- Agents.
 
     void call(AgentCall call, Duration delay, Consumer<AgentResult> whenEnded) {
         int boot = boots;

@@ -31,7 +31,9 @@ final class HostOperations {
     }
 
     /// @param controller is notified when the step ends, and when a recurring monitor started by it fails later
-    void perform(NodeName performer, TransitionKey key, Step planned, Controller controller) { Host host = hosts.apply(performer); Step step = host.stopParameters().appliedTo(name(planned), planned);
+    void perform(NodeName performer, TransitionKey key, Step planned, Controller controller) {
+        Host host = hosts.apply(performer);
+        Step step = host.stopParameters().appliedTo(name(planned), planned);
         NodeRef node =
                 step.router().isEmpty()
                         ? document.node(performer)
@@ -41,7 +43,9 @@ final class HostOperations {
         if (!host.isUp()) return; // The controller will notice its loss.
         boolean isAgentCall =
                 !step.operation().equals(Task.CANCEL) && !step.operation().equals(Task.DELETE);
-        if (!isAgentCall) { if (step.operation().equals(Task.DELETE) && step.router().isEmpty()) host.forget(name(step));
+        if (!isAgentCall) {
+            if (step.operation().equals(Task.DELETE) && step.router().isEmpty())
+                host.forget(name(step));
             if (step.operation().equals(Task.CANCEL))
                 host.cancelMonitor(name(step), Duration.ofMillis(step.intervalMillis()));
             time.after(
@@ -65,7 +69,8 @@ final class HostOperations {
                 call,
                 delay,
                 result -> {
-if (result.isAsExpected(key.expectedExitCode())) host.stopParameters().remember(name(step), step);
+                    if (result.isAsExpected(key.expectedExitCode()))
+                        host.stopParameters().remember(name(step), step);
                     long number = NodeStates.nextCall(document.now(), node);
                     if (step.intervalMillis() > 0)
                         host.monitor(

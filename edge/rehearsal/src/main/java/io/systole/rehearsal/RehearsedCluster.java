@@ -198,7 +198,8 @@ public final class RehearsedCluster implements Cluster {
         return Optional.empty();
     }
 
-    private void forget(String resource, NodeName host) { host(host).forget(resource);
+    private void forget(String resource, NodeName host) {
+        host(host).forget(resource);
         document.write(NodeStates.withoutFailures(document.now(), document.node(host), resource));
         if (isMember(host))
             document.write(

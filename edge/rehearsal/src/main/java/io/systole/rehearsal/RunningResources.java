@@ -50,7 +50,9 @@ public final class RunningResources {
     }
 
     public Role role(String resource, NodeName host) {
-        return copies(resource).get(host) instanceof Copy.Running(var role, _) ? role : Role.STOPPED;
+        return copies(resource).get(host) instanceof Copy.Running(var role, _)
+                ? role
+                : Role.STOPPED;
     }
 
     /// Whether an agent finds the resource there: agents report a paused copy as running.
@@ -59,11 +61,12 @@ public final class RunningResources {
     }
 
     /// Whether what runs there was started with parameters that name another guest.
-boolean runsOtherThan(String guest, String resource, NodeName host) {
-return copies(resource).get(host) instanceof Copy.Running running && !running.guest().equals(guest);
-}
+    boolean runsOtherThan(String guest, String resource, NodeName host) {
+        return copies(resource).get(host) instanceof Copy.Running running
+                && !running.guest().equals(guest);
+    }
 
-public List<NodeName> hosts(String resource) {
+    public List<NodeName> hosts(String resource) {
         return copies(resource).keySet().stream().filter(host -> runs(resource, host)).toList();
     }
 
@@ -93,7 +96,9 @@ public List<NodeName> hosts(String resource) {
     // ---- Changes.
 
     /// A former guest that was never stopped counts as running twice.
-void start(String resource, String guest, NodeName host, Instant at) { if (runsOtherThan(guest, resource, host)) measure(resource).twice++; else if (runs(resource, host)) return;
+    void start(String resource, String guest, NodeName host, Instant at) {
+        if (runsOtherThan(guest, resource, host)) measure(resource).twice++;
+        else if (runs(resource, host)) return;
         copies(resource).put(host, new Copy.Running(Role.STARTED, guest));
         Measure measure = measure(resource);
         measure.starts++;
@@ -102,7 +107,8 @@ void start(String resource, String guest, NodeName host, Instant at) { if (runsO
     }
 
     void setRole(String resource, NodeName host, Role role) {
-        if (copies(resource).get(host) instanceof Copy.Running running) copies(resource).put(host, new Copy.Running(role, running.guest()));
+        if (copies(resource).get(host) instanceof Copy.Running running)
+            copies(resource).put(host, new Copy.Running(role, running.guest()));
     }
 
     void stop(String resource, NodeName host, Instant at) {

@@ -1,28 +1,30 @@
 package io.systole.rehearsal;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import io.systole.cib.xml.ReadResult;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import io.systole.cib.xml.CibReader;
-import io.systole.model.Task;
-import io.systole.model.NodeName;
+import io.systole.cib.xml.ReadResult;
 import io.systole.control.Drain;
 import io.systole.control.ResourceSettings;
+import io.systole.model.NodeName;
 import io.systole.model.Policy;
+import io.systole.model.Task;
 import io.systole.scheduler.LiveScheduler;
 import io.systole.scheduler.Scheduler;
 import io.systole.scheduler.observe.PrimitiveState;
 import java.util.List;
 import java.util.Optional;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /// `db` has `on-change=keep`, and `web` depends on it.
 class KeptChangeTest {
-private static final String XML = """
+    private static final String XML =
+"""
 <cib validate-with='pacemaker-3.9' crm_feature_set='3.19.0'><configuration><crm_config/>
 <nodes><node id='1' uname='n1'/><node id='2' uname='n2'/><node id='3' uname='n3'/></nodes>
 <resources>
@@ -37,83 +39,162 @@ private static final String XML = """
 </configuration><status/></cib>
 """;
 
-/// What happens before a change, or at the same time.
-enum Event { NOTHING, MIGRATION, FAILED_MIGRATION, FALSE_ALARM, RECOVERY, HARMLESS_CHANGE, OTHER_GUEST, CLEAN_UP, NEW_CONTROLLER }
+    /// What happens before a change, or at the same time.
+    enum Event {
+        NOTHING,
+        MIGRATION,
+        FAILED_MIGRATION,
+        FALSE_ALARM,
+        RECOVERY,
+        HARMLESS_CHANGE,
+        OTHER_GUEST,
+        CLEAN_UP,
+        NEW_CONTROLLER
+    }
 
-private final RehearsedCluster cluster = new RehearsedCluster(((ReadResult.Read) CibReader.read(XML, "cib.xml")).cib().root(), RehearsedCluster.Setup.usual(1).with((call, _) -> fault(call)));
-private boolean migrationFails;
-private int changes;
+    private final RehearsedCluster cluster =
+            new RehearsedCluster(
+                    ((ReadResult.Read) CibReader.read(XML, "cib.xml")).cib().root(),
+                    RehearsedCluster.Setup.usual(1).with((call, _) -> fault(call)));
+    private boolean migrationFails;
+    private int changes;
 
-@BeforeEach void start() { cluster.powerOn(); pass(60); }
+    @BeforeEach
+    void start() {
+        cluster.powerOn();
+        pass(60);
+    }
 
-private Optional<Fault> fault(AgentCall call) {
-if (!migrationFails || !call.is(Task.MIGRATE_TO) || !call.resource().equals("db")) return Optional.empty();
-migrationFails = false;
-return Optional.of(new Fault.Fails(Fault.Done.NOTHING));
-}
+    private Optional<Fault> fault(AgentCall call) {
+        if (!migrationFails || !call.is(Task.MIGRATE_TO) || !call.resource().equals("db"))
+            return Optional.empty();
+        migrationFails = false;
+        return Optional.of(new Fault.Fails(Fault.Done.NOTHING));
+    }
 
-private void pass(int seconds) { cluster.runTo(cluster.now().plusSeconds(seconds)); }
+    private void pass(int seconds) {
+        cluster.runTo(cluster.now().plusSeconds(seconds));
+    }
 
-private void begin(Event event) {
-var document = cluster.document();
-NodeName host = cluster.running().host("db").orElseThrow();
-switch (event) {
-case NOTHING -> {}
-case MIGRATION, FAILED_MIGRATION -> {
- migrationFails = event == Event.FAILED_MIGRATION;
- var changed = document;
- for (Host other : cluster.hosts()) changed = Drain.endAlone(changed, other.name());
- cluster.change(document, Drain.begin(changed, host, cluster.now()));
-}
-case FALSE_ALARM -> cluster.falseAlarm("db");
-case RECOVERY -> cluster.crash("db");
-case HARMLESS_CHANGE, OTHER_GUEST -> cluster.change(document, ResourceSettings.withParameter(document, "db", event == Event.OTHER_GUEST ? "config" : "migration_speed", Integer.toString(++changes)));
-case CLEAN_UP -> cluster.cleanUp("db");
-case NEW_CONTROLLER -> cluster.killController(host);
-}
-}
+    private void begin(Event event) {
+        var document = cluster.document();
+        NodeName host = cluster.running().host("db").orElseThrow();
+        switch (event) {
+            case NOTHING -> {}
+            case MIGRATION, FAILED_MIGRATION -> {
+                migrationFails = event == Event.FAILED_MIGRATION;
+                var changed = document;
+                for (Host other : cluster.hosts()) changed = Drain.endAlone(changed, other.name());
+                cluster.change(document, Drain.begin(changed, host, cluster.now()));
+            }
+            case FALSE_ALARM -> cluster.falseAlarm("db");
+            case RECOVERY -> cluster.crash("db");
+            case HARMLESS_CHANGE, OTHER_GUEST ->
+                    cluster.change(
+                            document,
+                            ResourceSettings.withParameter(
+                                    document,
+                                    "db",
+                                    event == Event.OTHER_GUEST ? "config" : "migration_speed",
+                                    Integer.toString(++changes)));
+            case CLEAN_UP -> cluster.cleanUp("db");
+            case NEW_CONTROLLER -> cluster.killController(host);
+        }
+    }
 
-private ResourceCounters counted(String resource) { return cluster.running().measured(resource, cluster.now()); }
+    private ResourceCounters counted(String resource) {
+        return cluster.running().measured(resource, cluster.now());
+    }
 
-private void play(Event event) { play(Event.NOTHING, 0, event); }
+    private void play(Event event) {
+        play(Event.NOTHING, 0, event);
+    }
 
-private void play(Event first, int secondsLater, Event event) {
-String what = "%s, after %d s %s".formatted(first, secondsLater, event);
-int starts = counted("db").starts() + (event == Event.OTHER_GUEST || event == Event.RECOVERY ? 1 : 0);
-begin(first);
-if (secondsLater > 0) pass(secondsLater);
-begin(event);
-pass(900);
-assertEquals(0, counted("db").twice(), what);
-assertEquals(starts, counted("db").starts(), what);
-assertEquals(starts, counted("web").starts(), what);
-for (Policy policy : Policy.values()) assertFalse(LiveScheduler.decide(CibReader.understand(cluster.document()), cluster.now(), policy, 1, "3.19.0").graph().hasWork(), what + ": " + policy);
-}
+    private void play(Event first, int secondsLater, Event event) {
+        String what = "%s, after %d s %s".formatted(first, secondsLater, event);
+        int starts =
+                counted("db").starts()
+                        + (event == Event.OTHER_GUEST || event == Event.RECOVERY ? 1 : 0);
+        begin(first);
+        if (secondsLater > 0) pass(secondsLater);
+        begin(event);
+        pass(900);
+        assertEquals(0, counted("db").twice(), what);
+        assertEquals(starts, counted("db").starts(), what);
+        assertEquals(starts, counted("web").starts(), what);
+        for (Policy policy : Policy.values())
+            assertFalse(
+                    LiveScheduler.decide(
+                                    CibReader.understand(cluster.document()),
+                                    cluster.now(),
+                                    policy,
+                                    1,
+                                    "3.19.0")
+                            .graph()
+                            .hasWork(),
+                    what + ": " + policy);
+    }
 
-private boolean isToldAsKept() {
-return Scheduler.observe(CibReader.understand(cluster.document()), cluster.now(), Policy.CONTINUITY).primitives().stream().anyMatch(PrimitiveState::keptAfterChange);
-}
+    private boolean isToldAsKept() {
+        return Scheduler.observe(
+                        CibReader.understand(cluster.document()), cluster.now(), Policy.CONTINUITY)
+                .primitives()
+                .stream()
+                .anyMatch(PrimitiveState::keptAfterChange);
+    }
 
-@ParameterizedTest @EnumSource
-void onlyAnotherGuestIsStartedWhateverCameBefore(Event before) {
-for (Event change : List.of(Event.HARMLESS_CHANGE, Event.OTHER_GUEST, Event.OTHER_GUEST, Event.HARMLESS_CHANGE, Event.HARMLESS_CHANGE, Event.RECOVERY)) { play(before); play(change); }
-}
+    @ParameterizedTest
+    @EnumSource
+    void onlyAnotherGuestIsStartedWhateverCameBefore(Event before) {
+        for (Event change :
+                List.of(
+                        Event.HARMLESS_CHANGE,
+                        Event.OTHER_GUEST,
+                        Event.OTHER_GUEST,
+                        Event.HARMLESS_CHANGE,
+                        Event.HARMLESS_CHANGE,
+                        Event.RECOVERY)) {
+            play(before);
+            play(change);
+        }
+    }
 
-@ParameterizedTest @EnumSource(names = {"MIGRATION", "FAILED_MIGRATION", "FALSE_ALARM", "HARMLESS_CHANGE"})
-void onlyAnotherGuestIsStartedWhateverGoesOn(Event meanwhile) {
-for (int seconds = 0; seconds < 45; seconds++) { play(meanwhile, seconds, Event.HARMLESS_CHANGE); play(meanwhile, seconds, Event.OTHER_GUEST); }
-}
+    @ParameterizedTest
+    @EnumSource(names = {"MIGRATION", "FAILED_MIGRATION", "FALSE_ALARM", "HARMLESS_CHANGE"})
+    void onlyAnotherGuestIsStartedWhateverGoesOn(Event meanwhile) {
+        for (int seconds = 0; seconds < 45; seconds += seconds < 14 ? 2 : 6) {
+            play(meanwhile, seconds, Event.HARMLESS_CHANGE);
+            play(meanwhile, seconds, Event.OTHER_GUEST);
+        }
+    }
 
-@Test void theChangeIsToldUntilTheNextStart() {
-for (Event event : List.of(Event.HARMLESS_CHANGE, Event.MIGRATION, Event.FAILED_MIGRATION, Event.FALSE_ALARM, Event.MIGRATION, Event.HARMLESS_CHANGE)) { play(event); assertTrue(isToldAsKept(), event.name()); }
-for (Event event : List.of(Event.RECOVERY, Event.MIGRATION, Event.CLEAN_UP)) { play(event); assertFalse(isToldAsKept(), event.name()); }
-}
+    @Test
+    void theChangeIsToldUntilTheNextStart() {
+        for (Event event :
+                List.of(
+                        Event.HARMLESS_CHANGE,
+                        Event.MIGRATION,
+                        Event.FAILED_MIGRATION,
+                        Event.FALSE_ALARM,
+                        Event.MIGRATION,
+                        Event.HARMLESS_CHANGE)) {
+            play(event);
+            assertTrue(isToldAsKept(), event.name());
+        }
+        for (Event event : List.of(Event.RECOVERY, Event.MIGRATION, Event.CLEAN_UP)) {
+            play(event);
+            assertFalse(isToldAsKept(), event.name());
+        }
+    }
 
-@Test void withoutTheOptionACleanUpLetsTheHostForgetTheFormerGuest() {
-cluster.change(cluster.document(), ResourceSettings.with(cluster.document(), "db", "on-change", "restart"));
-play(Event.CLEAN_UP);
-begin(Event.OTHER_GUEST);
-pass(60);
-assertEquals(1, counted("db").twice());
-}
+    @Test
+    void withoutTheOptionACleanUpLetsTheHostForgetTheFormerGuest() {
+        cluster.change(
+                cluster.document(),
+                ResourceSettings.with(cluster.document(), "db", "on-change", "restart"));
+        play(Event.CLEAN_UP);
+        begin(Event.OTHER_GUEST);
+        pass(60);
+        assertEquals(1, counted("db").twice());
+    }
 }

@@ -1,72 +1,92 @@
 package io.systole.hosts;
 
-import static io.systole.hosts.cluster.Await.until;
-import static io.systole.hosts.cluster.Await.pause;
-import io.systole.hosts.cluster.Cluster;
-import io.systole.hosts.machine.Host;
-import java.time.Duration;
-import java.time.Instant;
-import java.util.List;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assertions.assertNotEquals;
+
 import io.systole.hosts.cluster.RealHosts;
+import io.systole.hosts.cluster.Scheduler;
 import io.systole.hosts.comparison.Fault;
 import io.systole.hosts.comparison.FaultCluster;
 import io.systole.hosts.comparison.RecoveryDelay;
-import io.systole.hosts.cluster.Scheduler;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Map;
+import java.time.Duration;
 import java.util.EnumMap;
 import java.util.Locale;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /// Writes the README's table of faults: `mvn -Dquick -pl proof/hosts test -Dtest=FaultTableTest -Drewrite`.
 @RealHosts
 @EnabledIfSystemProperty(named = "systole.rewrite", matches = "true")
 class FaultTableTest {
-private static final String BEGIN = "<!-- FaultTableTest writes from here -->\n";
-private static final String END = "<!-- to here -->";
+    private static final String BEGIN = "<!-- FaultTableTest writes from here -->\n";
+    private static final String END = "<!-- to here -->";
 
-private record Column(Map<Fault, Integer> reboots, RecoveryDelay delay) {}
+    private record Column(Map<Fault, Integer> reboots, RecoveryDelay delay) {}
 
-@Test void guestsRebootOnlyWhereTheyMustAndHardlyLater() throws IOException {
-Column stock = play(Scheduler.STOCK);
-Column systole = play(Scheduler.SYSTOLE);
-Path readme = Path.of(System.getProperty("systole.home"), "README.md");
-String text = Files.readString(readme);
-Files.writeString(readme, text.substring(0, text.indexOf(BEGIN)) + BEGIN + table(stock, systole) + text.substring(text.indexOf(END)));
+    @Test
+    void guestsRebootOnlyWhereTheyMustAndHardlyLater() throws IOException {
+        Column stock = play(Scheduler.STOCK);
+        Column systole = play(Scheduler.SYSTOLE);
+        Path readme = Path.of(System.getProperty("systole.home"), "README.md");
+        String text = Files.readString(readme);
+        Files.writeString(
+                readme,
+                text.substring(0, text.indexOf(BEGIN))
+                        + BEGIN
+                        + table(stock, systole)
+                        + text.substring(text.indexOf(END)));
 
-systole.reboots().forEach((fault, reboots) -> assertEquals(fault.necessaryReboots(), reboots, fault.toString()));
-Duration later = systole.delay().untilStop().minus(stock.delay().untilStop());
-assertTrue(later.compareTo(systole.delay().monitor().plusSeconds(5)) <= 0, "later by " + later);
-}
+        systole.reboots()
+                .forEach((fault, reboots) ->
+                        assertEquals(fault.necessaryReboots(), reboots, fault.toString()));
+        Duration later = systole.delay().untilStop().minus(stock.delay().untilStop());
+        assertTrue(
+                later.compareTo(systole.delay().monitor().plusSeconds(5)) <= 0,
+                "later by " + later);
+    }
 
-private static Column play(Scheduler scheduler) throws IOException {
-try (var cluster = new FaultCluster(scheduler, "xen1", "xen2", "xen3")) {
-var reboots = new EnumMap<Fault, Integer>(Fault.class);
-for (Fault fault : Fault.values()) {
- cluster.reset();
- reboots.put(fault, cluster.rebootsBy(fault::play));
- System.out.printf("%s, %s: %d%n", scheduler, fault, reboots.get(fault));
-}
-return new Column(reboots, RecoveryDelay.measure(cluster));
-}
-}
+    private static Column play(Scheduler scheduler) throws IOException {
+        try (var cluster = new FaultCluster(scheduler, "xen1", "xen2", "xen3")) {
+            var reboots = new EnumMap<Fault, Integer>(Fault.class);
+            for (Fault fault : Fault.values()) {
+                cluster.reset();
+                reboots.put(fault, cluster.rebootsBy(fault::play));
+                System.out.printf("%s, %s: %d%n", scheduler, fault, reboots.get(fault));
+            }
+            return new Column(reboots, RecoveryDelay.measure(cluster));
+        }
+    }
 
-private static String table(Column stock, Column systole) {
-var table = new StringBuilder("\n| what happens to `vm1` | guests rebooted: Pacemaker's scheduler | Systole |\n|---|--:|--:|\n");
-for (Fault fault : Fault.values()) table.append("| %s | %d | %d |\n".formatted(fault, stock.reboots().get(fault), systole.reboots().get(fault)));
-return table + """
+    private static String table(Column stock, Column systole) {
+        var table =
+                new StringBuilder(
+                        "\n| what happens to `vm1` | guests rebooted: Pacemaker's scheduler | Systole |\n|---|--:|--:|\n");
+        for (Fault fault : Fault.values())
+            table.append(
+                    "| %s | %d | %d |\n"
+                            .formatted(
+                                    fault,
+                                    stock.reboots().get(fault),
+                                    systole.reboots().get(fault)));
+        return table
+                +
+"""
 
 The recovery of the killed guest begins %s after its monitor has failed, instead of %s; the repeated monitor takes %s of that
 (the median of three times).
 
-""".formatted(seconds(systole.delay().untilStop()), seconds(stock.delay().untilStop()), seconds(systole.delay().monitor()));
-}
+"""
+                        .formatted(
+                                seconds(systole.delay().untilStop()),
+                                seconds(stock.delay().untilStop()),
+                                seconds(systole.delay().monitor()));
+    }
 
-private static String seconds(Duration time) { return String.format(Locale.ROOT, "%.1f s", time.toMillis() / 1000.0); }
+    private static String seconds(Duration time) {
+        return String.format(Locale.ROOT, "%.1f s", time.toMillis() / 1000.0);
+    }
 }

@@ -1,8 +1,8 @@
 package io.systole.cli.dev;
 
-import io.systole.control.ResourceSettings;
 import io.systole.cli.access.ClusterCommand;
 import io.systole.cli.command.Failure;
+import io.systole.control.ResourceSettings;
 import io.systole.control.request.Names;
 import io.systole.model.LenientParser;
 import io.systole.model.NodeName;
@@ -26,8 +26,8 @@ final class FaultCommands {
                     "fail-stop RESOURCE   its next stop fails, after which its host has to be fenced",
                     "fail-migration VM HOST [TIMES]  its next migrations there fail",
                     "set RESOURCE NAME=VALUE   a parameter changes; another config, xmfile or name is another guest",
-"meta RESOURCE NAME=VALUE  a meta-attribute changes, such as on-change=keep",
-"stall VM             its next migration hangs until its time limit",
+                    "meta RESOURCE NAME=VALUE  a meta-attribute changes, such as on-change=keep",
+                    "stall VM             its next migration hangs until its time limit",
                     "slow VM [SECONDS]    its next migration takes so much longer (600)",
                     "half-migrate VM      its next migration fails and leaves a copy behind",
                     "lie VM               its next monitor reports a failure, though it runs",
@@ -60,7 +60,7 @@ final class FaultCommands {
                     case "fail-stop" -> next(Task.STOP, new Fault.Fails(Done.NOTHING), "fail");
                     case "fail-migration" -> failMigration(resource(), host(2), times(3));
                     case "set", "meta" -> set(resource());
-case "stall" -> next(Task.MIGRATE_TO, new Fault.Hangs(), "hang");
+                    case "stall" -> next(Task.MIGRATE_TO, new Fault.Hangs(), "hang");
                     case "half-migrate" ->
                             next(
                                     Task.MIGRATE_TO,
@@ -132,14 +132,19 @@ case "stall" -> next(Task.MIGRATE_TO, new Fault.Hangs(), "hang");
     }
 
     private String set(String resource) {
-String[] pair = words.getLast().split("=", 2);
-if (words.size() != 3 || pair.length < 2 || !pair[0].matches("[A-Za-z_][\\w.-]*")) throw new Failure(Failure.USAGE, "What shall change? Write it as NAME=VALUE.");
-var before = cluster.document();
-var changed = words.getFirst().equals("meta") ? ResourceSettings.with(before, resource, pair[0], pair[1]) : ResourceSettings.withParameter(before, resource, pair[0], pair[1]);
-return cluster.change(before, changed).orElse("%s has %s now.".formatted(resource, words.getLast()));
-}
+        String[] pair = words.getLast().split("=", 2);
+        if (words.size() != 3 || pair.length < 2 || !pair[0].matches("[A-Za-z_][\\w.-]*"))
+            throw new Failure(Failure.USAGE, "What shall change? Write it as NAME=VALUE.");
+        var before = cluster.document();
+        var changed =
+                words.getFirst().equals("meta")
+                        ? ResourceSettings.with(before, resource, pair[0], pair[1])
+                        : ResourceSettings.withParameter(before, resource, pair[0], pair[1]);
+        return cluster.change(before, changed)
+                .orElse("%s has %s now.".formatted(resource, words.getLast()));
+    }
 
-private String lie(String resource) {
+    private String lie(String resource) {
         cluster.misreport(resource);
         return "The next monitor of " + resource + " will report a failure.";
     }

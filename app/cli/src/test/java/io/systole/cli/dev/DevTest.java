@@ -263,4 +263,19 @@ class DevTest {
         assertEquals(0, code);
         assertTold(", 0 stops.");
     }
+
+    @Test
+    void theAdvisedOptionKeepsAChangedVmRunningAndTheStatusTellsSo() {
+        script(
+                "doctor",
+                "meta domU1 on-change=keep",
+                "set domU1 shutdown_timeout=9",
+                "drain xen1",
+                "status",
+                "status --format json");
+        assertTold("--resource domU1 --meta --set-parameter on-change --parameter-value keep");
+        assertTold("running, not started since its parameters were changed");
+        assertTold("\"changedSinceStart\": true");
+        assertTold(", 0 stops.");
+    }
 }

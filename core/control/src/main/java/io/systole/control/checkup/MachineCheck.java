@@ -10,6 +10,7 @@ import io.systole.cib.xml.CibReader;
 import io.systole.control.ResourceSettings;
 import io.systole.model.Interval;
 import io.systole.model.LenientParser;
+import io.systole.model.Policy;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -50,6 +51,7 @@ final class MachineCheck {
         check.liveMigration(found);
         check.stickiness(found);
         check.management(found);
+        check.changes(found);
         for (PrimitiveDefinition machine : check.machines) check.timeLimit(machine, found);
     }
 
@@ -93,6 +95,19 @@ final class MachineCheck {
                             "VMs move whenever a host comes back, only to balance their number."
                                     + others(loose),
                             command(loose, "resource-stickiness", "100")));
+    }
+
+    private void changes(Consumer<Finding> found) {
+        if (cluster.snapshot().policy() == Policy.PACEMAKER) return;
+        List<String> undecided = those(machine -> setting(machine, "on-change").isEmpty());
+        if (!undecided.isEmpty())
+            found.accept(
+                    Finding.advice(
+                            "Any change of a parameter reboots %s (on-change is not set)."
+                                    .formatted(Sentences.list(undecided, "and")),
+                            "With on-change=keep a VM goes on if its host finds it running with the new parameters; on-change=restart ends this advice."
+                                    + others(undecided),
+                            command(undecided, "on-change", "keep")));
     }
 
     private void management(Consumer<Finding> found) {

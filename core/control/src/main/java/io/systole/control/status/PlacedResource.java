@@ -18,6 +18,7 @@ import java.util.OptionalLong;
 /// @param group  the group or clone that it is part of
 /// @param wishes the host to which it is pinned, and those that it avoids
 /// @param note   what its state does not tell, without a subject
+/// @param changedSinceStart it went on when its parameters were changed, and has not been started since
 public record PlacedResource(
         String id,
         Kind kind,
@@ -30,7 +31,8 @@ public record PlacedResource(
         Optional<String> group,
         Optional<Migration> migration,
         List<Wish> wishes,
-        Optional<String> note) {
+        Optional<String> note,
+        boolean changedSinceStart) {
 
     public enum Kind {
         VM,

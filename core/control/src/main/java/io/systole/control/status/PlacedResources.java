@@ -141,7 +141,9 @@ final class PlacedResources {
                         migration,
                         Wish.of(document, group.orElse(id), now),
                         note(status, state)
-                                .or(() -> preference(id).filter(_ -> state == State.RUNNING))));
+                                .or(() -> preference(id).filter(_ -> state == State.RUNNING))
+                                .or(() -> changeNote(states)),
+                        status.keptAfterChange()));
     }
 
     private Optional<String> preference(String id) {
@@ -196,6 +198,12 @@ final class PlacedResources {
                         + next.map(it -> "; next attempt at " + it).orElse(""));
     }
 
+    private static Optional<String> changeNote(List<PrimitiveState> states) {
+        return states.stream().anyMatch(PrimitiveState::keptAfterChange)
+                ? Optional.of("not started since its parameters were changed")
+                : Optional.empty();
+    }
+
     private void addCopies(PrimitiveDefinition primitive, String clone) {
         List<PrimitiveState> copies = observed.getOrDefault(primitive.id(), List.of());
         List<NodeName> hosts =
@@ -226,6 +234,8 @@ final class PlacedResources {
                         Optional.empty(),
                         Wish.of(document, clone, now),
                         Optional.ofNullable(alarms.get(primitive.id()))
-                                .map(AlarmState.Open::tell)));
+                                .map(AlarmState.Open::tell)
+                                .or(() -> changeNote(copies)),
+                        changeNote(copies).isPresent()));
     }
 }

@@ -106,9 +106,11 @@ public final class KeptChanges {
         var own = guest(resource, node);
         return own.isPresent()
                 && situation.runningOn(node).stream()
-                        .filter(other -> other != resource )
+                        .filter(other -> other != resource)
                         .anyMatch(other -> guest(other, node).equals(own));
     }
 
     private Optional<String> guest(Primitive machine, Node node) {
-return machine.agent().guest(situation.parameters(machine, Optional.of(node))); }}
+        return machine.agent().guest(situation.parameters(machine, Optional.of(node)));
+    }
+}

@@ -148,6 +148,13 @@ public final class Explanation {
         var search = new CauseSearch(decided());
         var causes = new ArrayList<>(search.of(primitive));
         causes.addAll(search.delays(primitive));
+        if (drift.isReplaced(primitive))
+            causes.add(new Reason.ChangeNotKept(primitive.plainName()).end());
+        else if ((drift.needsCheck(primitive) || situation.of(primitive).keptAfterChange())
+                && !decided().outcome(primitive).disturbed())
+            causes.add(
+                    new Reason.ChangeKept(primitive.plainName(), !drift.needsCheck(primitive))
+                            .end());
         for (Alarm alarm : situation.alarms())
             if (alarm.resource() == primitive
                     && AlarmState.of(alarm) instanceof AlarmState.Open open)

@@ -114,6 +114,14 @@ public sealed interface Reason {
 
     record DefinitionChanged(String resource) implements Reason {}
 
+    /// It goes on although its parameters were changed (`on-change=keep`).
+    ///
+    /// @param confirmed whether its host has found it running with the new ones
+    record ChangeKept(String resource, boolean confirmed) implements Reason {}
+
+    /// In spite of `on-change=keep`, nothing shows that the new parameters name what runs.
+    record ChangeNotKept(String resource) implements Reason {}
+
     /// @param unset only `allow-migrate` is missing
     record NotLive(String resource, String detail, boolean unset) implements Reason {}
 

@@ -86,6 +86,15 @@ final class ReasonText {
                             .formatted(name);
             case Reason.ActiveTwice it ->
                     it.resource() + " is active in more than one place: " + list(it.nodes());
+            case Reason.ChangeKept(var name, var confirmed) ->
+                    confirmed
+                            ? name
+                                    + " has not been started since its parameters were changed (on-change=keep)"
+                            : "the parameters of %s were changed, and it goes on if its host finds it running with them (on-change=keep)"
+                                    .formatted(name);
+            case Reason.ChangeNotKept(var name) ->
+                    "on-change=keep does not help: the new parameters of %s may name something else than what runs"
+                            .formatted(name);
             case Reason.DefinitionChanged(var name) -> "the definition of " + name + " was changed";
             case Reason.NotLive it -> it.resource() + " can't migrate live: " + it.detail();
             case Reason.Kept(var name, var node, var because, var isSent) ->

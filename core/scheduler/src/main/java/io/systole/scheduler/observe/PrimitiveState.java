@@ -32,7 +32,8 @@ public record PrimitiveState(
         boolean managed,
         boolean migratable,
         boolean uncertain,
-        boolean probed, boolean keptAfterChange,
+        boolean probed,
+        boolean keptAfterChange,
         List<Failure> failures,
         List<FailedMigration> failedMigrations) {
 
@@ -66,7 +67,8 @@ public record PrimitiveState(
                 activity.managed() && !activity.blocked(),
                 activity.migratable() || primitive.metaIsTrue("allow-migrate"),
                 activity.isLocationUncertain(),
-                activity.knownOn().containsAll(online), activity.keptAfterChange(),
+                activity.knownOn().containsAll(online),
+                activity.keptAfterChange(),
                 List.copyOf(failures),
                 activity.failedTargets().stream()
                         .map(it ->

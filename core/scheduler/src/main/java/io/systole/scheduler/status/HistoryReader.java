@@ -25,6 +25,9 @@ import java.util.Set;
 /// Reads what one node has recorded of one resource: finds the resource, sorts and replays the entries, and handles
 /// failures.
 final class HistoryReader {
+    private record Miss(Primitive resource, NodeConditionBuilder node, HistoryEntry probe) {}
+
+    private final List<Miss> misses = new ArrayList<>();
     private final HistoryContext context;
     private final SituationBuilder builder;
     private final HistoryIdentity identity;
@@ -82,10 +85,8 @@ final class HistoryReader {
                 node,
                 context.migrationPolicy().apply(resource, node, replay.strategy()),
                 replay.lastFailureAt());
-        if (activity.role == Role.STOPPED
-                && ChangeCheck.mayHaveMissed(entries)
-                && !activity.danglingSources.contains(node.node))
-            activity.danglingSources.addFirst(node.node);
+        if (activity.role == Role.STOPPED && ChangeCheck.mayHaveMissed(entries))
+            misses.add(new Miss(resource, node, entries.getLast()));
         if (activity.role.above(Role.STOPPED) && !entries.isEmpty())
             activity.keptAfterChange |= ChangeCheck.isKept(entries.getLast());
         activity.limitNextRole();
@@ -111,6 +112,23 @@ final class HistoryReader {
                             alarm.resource(), node.node, Task.MONITOR, monitor.interval()));
         }
         return counted;
+    }
+
+    /// What no node has found with its changed parameters may still run with the former ones. It is recovered by a stop
+    /// on each of them. Call this when all else is known.
+    void recoverMissed() {
+        var lost =
+                misses.stream()
+                        .filter(it ->
+                                builder.of(it.resource()).active.isEmpty() && it.node().isClean())
+                        .toList();
+        for (Miss miss : lost) {
+            var activity = builder.of(miss.resource());
+            activity.role = activity.activeRole();
+            activity.failToStop();
+            builder.list(miss.resource(), miss.node(), miss.probe(), false);
+            new ActivityRecorder(builder).add(miss.resource(), miss.node(), true);
+        }
     }
 
     private void readLock(

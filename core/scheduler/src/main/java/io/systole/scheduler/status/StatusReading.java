@@ -67,6 +67,7 @@ final class StatusReading {
         }
         for (Node node : inventoryBuilder.nodes()) remoteNodes.settle(node);
         migrationPolicy.settle();
+        histories.recoverMissed();
         guests.settle();
     }
 

@@ -90,6 +90,12 @@ final class RemedyFinder {
                     it.bond().stream().flatMap(bond -> untie(bond, it.resource(), it.partner()));
             case Reason.NotInterleaved it ->
                     remedies.meta(it.resource(), "interleave", "true", Harm.NONE);
+            case Reason.DefinitionChanged(var name) ->
+                    when(
+                            policy == Policy.CONTINUITY && configured.isMachine(name),
+                            provided(
+                                    "if the change can wait for its next start",
+                                    remedies.meta(name, "on-change", "keep", Harm.SETTING)));
             case Reason.NotLive it -> when(it.unset(), ofColdMove(it.resource()));
             case Reason.Spared(var other) ->
                     when(
@@ -187,7 +193,8 @@ final class RemedyFinder {
                     Reason.InDoubt _,
                     Reason.AskedAgain _,
                     Reason.ActiveTwice _,
-                    Reason.DefinitionChanged _,
+                    Reason.ChangeKept _,
+                    Reason.ChangeNotKept _,
                     Reason.Kept _,
                     Reason.MayRelocate _,
                     Reason.PlacedEarlier _,

@@ -129,11 +129,14 @@ public final class Cluster implements AutoCloseable {
     }
 
     /// Sets a parameter of a resource's agent.
-public void setParameter(String resource, String name, String value) {
-anyHost().run("crm_resource --resource %s --set-parameter %s --parameter-value %s".formatted(resource, name, value));
-}
+    public void setParameter(String resource, String name, String value) {
+        anyHost()
+                .run(
+                        "crm_resource --resource %s --set-parameter %s --parameter-value %s"
+                                .formatted(resource, name, value));
+    }
 
-public void enable(String resource) {
+    public void enable(String resource) {
         anyHost()
                 .run(
                         "crm_resource --meta --resource %s --delete-parameter target-role"

@@ -141,17 +141,21 @@ public record ConfigurationPart(String section, String xml, List<String> guests)
     }
 
     /// The same primitive with one more meta-attribute.
-public ConfigurationPart withMeta(String name, String value) { return with("meta_attributes", pairs(id(), Map.of(name, value))); }
+    public ConfigurationPart withMeta(String name, String value) {
+        return with("meta_attributes", pairs(id(), Map.of(name, value)));
+    }
 
-/// The same primitive with one more parameter.
-public ConfigurationPart withParameter(String name, String value) { return with("instance_attributes", pairs(id(), Map.of(name, value))); }
+    /// The same primitive with one more parameter.
+    public ConfigurationPart withParameter(String name, String value) {
+        return with("instance_attributes", pairs(id(), Map.of(name, value)));
+    }
 
-private ConfigurationPart with(String parent, String child) {
-String end = "</" + parent + ">";
-return resource(xml.replace(end, child + end), guests);
-}
+    private ConfigurationPart with(String parent, String child) {
+        String end = "</" + parent + ">";
+        return resource(xml.replace(end, child + end), guests);
+    }
 
-/// The id of its outermost element.
+    /// The id of its outermost element.
     String id() {
         return xml.replaceFirst("(?s).*? id=.([^'\"]+).*", "$1");
     }

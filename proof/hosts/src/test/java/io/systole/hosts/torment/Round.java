@@ -40,6 +40,7 @@ final class Round {
     static List<Event> draw(long seed) {
         var round = new Round(seed);
         round.draw();
+        round.suspicions(seed);
         round.events.sort(Comparator.comparing(Event::after));
         return List.copyOf(round.events);
     }
@@ -65,6 +66,33 @@ final class Round {
         if (aHostIsSpare) ban();
         for (int i = random.nextInt(4); i > 0; i--) move();
         for (int i = random.nextInt(3); i > 0; i--) killDaemon();
+    }
+
+    /// The guests take turns, because frequent alarms count as a failure.
+    private void suspicions(long seed) {
+        String guest =
+                TormentCluster.GUESTS.get(Math.floorMod(seed / 2, TormentCluster.GUESTS.size()));
+        if (random.nextInt(3) > 0)
+            alarm(randomTime().dividedBy(2), guest, "exit 7", "says \"not running\"");
+        else {
+            alarm(Duration.ZERO, guest, "sleep 1000", "hangs");
+            change(Duration.ofSeconds(45), "that monitor has timed out", _ -> {});
+        }
+        for (int i = 1 + random.nextInt(3); i > 0; i--) {
+            String changed = any(TormentCluster.GUESTS);
+            String seconds = Integer.toString(5 + random.nextInt(8));
+            change(
+                    randomTime(),
+                    "%s gets shutdown_timeout=%s".formatted(changed, seconds),
+                    cluster -> cluster.setParameter(changed, "shutdown_timeout", seconds));
+        }
+    }
+
+    private void alarm(Duration after, String guest, String bash, String what) {
+        inject(
+                after,
+                "the next monitor of %s %s".formatted(guest, what),
+                cluster -> cluster.nextTime("monitor", guest, GuestFailure.unlessProbe(bash)));
     }
 
     private void migrationFails() {

@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /// Plays round after round on one cluster, and checks what was observed from outside against the promises.
 ///
@@ -62,12 +63,16 @@ public final class Torment {
         int fencings = cluster.power().fencings().size();
         Instant begin = Instant.now();
         var watch = cluster.watch();
+        Optional<GuestFailure> failure = Optional.empty();
         try (Recorder recorder = cluster.record()) {
             try {
                 for (Event event : Round.draw(seed)) execute(cluster, event, begin);
                 settle(cluster, daemons);
                 new StatusTrial(cluster, daemons, recorder, seed).run();
                 restore(cluster, recorder);
+                failure = Optional.of(GuestFailure.play(cluster, seed));
+                score.failures++;
+                untilAllRun(recorder);
                 untruths.addAll(untrueNarration(cluster, daemons, recorder, begin));
                 for (String action : cluster.stockActions())
                     problems.add("Pacemaker's own scheduler, if it took over, would do: " + action);
@@ -77,7 +82,7 @@ public final class Torment {
             problems.addAll(watch.storageTaken());
             problems.addAll(harmfulPlans(cluster, begin));
             problems.addAll(recorder.contradictions());
-            problems.addAll(interruptions(cluster, recorder));
+            problems.addAll(interruptions(cluster, recorder, failure));
             problems.addAll(failedStarts(cluster, begin));
             score.rounds++;
             score.migrations += migrations(recorder);
@@ -120,6 +125,10 @@ public final class Torment {
         for (Host host : cluster.hosts())
             retry("no host is on standby", () -> cluster.endStandby(host));
         cluster.untilIdle();
+        untilAllRun(recorder);
+    }
+
+    private static void untilAllRun(Recorder recorder) {
         for (String guest : TormentCluster.GUESTS)
             until(guest + " runs", () -> !recorder.where(guest).isEmpty());
     }
@@ -149,13 +158,17 @@ public final class Torment {
         return judge.untrue();
     }
 
-    private List<String> interruptions(Cluster cluster, Recorder recorder) {
+    private List<String> interruptions(
+            Cluster cluster, Recorder recorder, Optional<GuestFailure> failure) {
         List<Outage> outages = Outage.in(recorder.stays());
         var judge = new OutageJudge(cluster, outages);
         var avoidable = new ArrayList<String>();
         for (Outage outage : outages) {
             score.interruptions++;
             judge.reason(outage)
+                    .or(() ->
+                            failure.filter(it -> it.explains(outage))
+                                    .map(it -> it.guest() + " had to be started anew"))
                     .ifPresentOrElse(
                             reason -> System.out.println("  " + outage + ": " + reason),
                             () -> avoidable.add(outage.toString()));

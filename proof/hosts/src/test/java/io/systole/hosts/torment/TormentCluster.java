@@ -52,6 +52,8 @@ final class TormentCluster {
                 ClusterSetup.textbook(hosts(seed).toArray(String[]::new))
                         .withGroupThatCannotMigrate()
                         .start();
+        cluster.coordinator()
+                .run("crm_attribute --type rsc_defaults --name on-change --update keep");
         cluster.add(PARTS);
         return cluster;
     }
