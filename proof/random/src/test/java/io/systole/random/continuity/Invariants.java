@@ -31,11 +31,10 @@ public final class Invariants {
         /// Whether the reason can be true for a resource in this condition.
         public boolean isPossibleFor(Health health) {
             return switch (need) {
-                case FAILED, UNFINISHED, ACTIVE_TWICE -> health == Health.FAULTY;
+                case FAILED, UNFINISHED, CHANGED, ACTIVE_TWICE -> health == Health.FAULTY;
                 case NOT_MIGRATABLE,
                         ALLOWED,
                         NOT_WANTED,
-                        CHANGED,
                         INCOMPLETE_COPY,
                         NODE_LOST,
                         NODE_LEAVES,
