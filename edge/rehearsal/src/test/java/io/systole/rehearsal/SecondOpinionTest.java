@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.systole.cib.xml.CibReader;
 import io.systole.cib.xml.ReadResult;
 import io.systole.control.Drain;
+import io.systole.control.ResourceSettings;
 import io.systole.model.NodeName;
 import io.systole.model.Policy;
 import io.systole.model.Task;
@@ -187,6 +188,15 @@ class SecondOpinionTest {
         assertEquals(List.of(), started());
         falseAlarms(cluster("Dummy", MONITOR, "priority", "0"), 1, 60);
         assertEquals(List.of("db", "web"), started());
+    }
+
+    @Test
+    void anUnmanagedVmIsAskedForToo() {
+        var cluster = cluster("priority", "0");
+        cluster.change(
+                cluster.document(), ResourceSettings.managed(cluster.document(), "db", false));
+        falseAlarms(cluster, 1, 15);
+        assertTrue(!calls.isEmpty() && calls.stream().allMatch(AgentCall::recurs), calls::toString);
     }
 
     @Test

@@ -94,7 +94,10 @@ final class CauseSearch {
     /// What has to end before its change begins.
     List<Cause> delays(Primitive primitive) {
         Outcome outcome = decided.outcome(primitive);
-        if (outcome.change().isEmpty()
+        boolean isAskedFor =
+                situation.alarms().stream()
+                        .anyMatch(it -> it.isOpen() && it.resource() == primitive);
+        if ((outcome.change().isEmpty() && !isAskedFor)
                 || outcome.isStuck()
                 || !outcome.well()
                 || decided.busy.contains(primitive)) return List.of();

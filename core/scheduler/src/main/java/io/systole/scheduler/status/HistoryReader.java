@@ -61,7 +61,7 @@ final class HistoryReader {
         activity.role = Role.UNKNOWN;
         var entries = HistoryOrder.sorted(context.migrationPolicy().relevant(history.entries()));
         Optional<Alarm> alarm =
-                node.online && !node.maintenance && activity.managed
+                node.online && !node.maintenance && !activity.maintenance && !activity.blocked
                         ? AlarmReader.read(
                                 builder.inventoryBuilder,
                                 resource,

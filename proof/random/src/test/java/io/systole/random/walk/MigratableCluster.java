@@ -17,7 +17,8 @@ final class MigratableCluster {
     private final List<Disk> disks = new ArrayList<>();
     private final List<String> nodes = new ArrayList<>();
     private final List<String> machines = new ArrayList<>();
-    private final List<String> singles = new ArrayList<>(); private final List<String> keptOnChange = new ArrayList<>();
+    private final List<String> singles = new ArrayList<>();
+    private final List<String> keptOnChange = new ArrayList<>();
     private final List<String> askedAgain = new ArrayList<>();
     private final List<Element> resources = new ArrayList<>();
     private final List<Element> constraints = new ArrayList<>();
@@ -55,9 +56,11 @@ final class MigratableCluster {
     }
 
     /// VMs with `on-change=keep`.
-List<String> keptOnChange() { return List.copyOf(keptOnChange); }
+    List<String> keptOnChange() {
+        return List.copyOf(keptOnChange);
+    }
 
-List<Disk> disks() {
+    List<Disk> disks() {
         return List.copyOf(disks);
     }
 
@@ -225,8 +228,11 @@ List<Disk> disks() {
                         .adding(pair("allow-migrate", "true"));
         if (oneIn(12))
             meta = meta.adding(pair("on-drain", one("relocate", "stop", "stay", "live")));
-        if (oneIn(3)) { keptOnChange.add(name); meta = meta.adding(pair("on-change", "keep")); }
-return primitive(name, "VirtualDomain").adding(meta);
+        if (oneIn(3)) {
+            keptOnChange.add(name);
+            meta = meta.adding(pair("on-change", "keep"));
+        }
+        return primitive(name, "VirtualDomain").adding(meta);
     }
 
     private Element service() {

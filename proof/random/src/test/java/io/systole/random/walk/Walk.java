@@ -118,7 +118,9 @@ final class Walk {
     private Optional<Invariants> lastCheck = Optional.empty();
     private Element planned = Element.of("cib");
     private Instant plannedAt = Instant.EPOCH;
-    private int transitionsAtEvent; private int changes; private boolean wasAnyUnmanaged;
+    private int transitionsAtEvent;
+    private int changes;
+    private boolean wasAnyUnmanaged;
     private Optional<Instant> shutdownSince = Optional.empty();
 
     Walk(long seed, AgentFaults agentFaults) {
@@ -365,7 +367,8 @@ final class Walk {
             }
             case 15 -> {
                 String resource = one(configuration.resources());
-                record(() -> "event: unmanage " + resource); wasAnyUnmanaged = true;
+                record(() -> "event: unmanage " + resource);
+                wasAnyUnmanaged = true;
                 change(document -> ResourceSettings.managed(document, resource, false));
             }
             case 16 -> {
@@ -375,7 +378,8 @@ final class Walk {
                             ResourceSettings.managed(
                                     Wish.removed(document, resource), resource, true));
             }
-            case 18, 19 -> falseAlarm(); case 21, 22 -> changeParameter();
+            case 18, 19 -> falseAlarm();
+            case 21, 22 -> changeParameter();
             case 20 -> {
                 String resource = one(configuration.singles());
                 record(() -> "event: " + resource + " falls sick");
@@ -406,20 +410,27 @@ final class Walk {
     }
 
     /// Only a change that names another guest may restart the VM. Nothing else is done until the host has been asked for
-/// that: after a clean-up or the death of its controller it can't know the former guest, under any scheduler.
-private void changeParameter() {
- if (configuration.keptOnChange().isEmpty()) return;
- String machine = one(configuration.keptOnChange());
- boolean isOtherGuest = random.nextInt(3) == 0 && isSettled() && !wasAnyUnmanaged && !everFailed.contains(machine) && cluster.hosts().stream().allMatch(Host::isUp);
- String parameter = isOtherGuest ? "config" : "migration_speed";
- record(() -> "event: " + parameter + " of " + machine + " changes");
- change(document -> ResourceSettings.withParameter(document, machine, parameter, Integer.toString(++changes)));
- if (!isOtherGuest) return;
- faulty.add(machine);
- cluster.runTo(cluster.now().plus(Duration.ofMinutes(10)));
-}
+    /// that: after a clean-up or the death of its controller it can't know the former guest, under any scheduler.
+    private void changeParameter() {
+        if (configuration.keptOnChange().isEmpty()) return;
+        String machine = one(configuration.keptOnChange());
+        boolean isOtherGuest =
+                random.nextInt(3) == 0
+                        && isSettled()
+                        && !wasAnyUnmanaged
+                        && !everFailed.contains(machine)
+                        && cluster.hosts().stream().allMatch(Host::isUp);
+        String parameter = isOtherGuest ? "config" : "migration_speed";
+        record(() -> "event: " + parameter + " of " + machine + " changes");
+        change(document ->
+                ResourceSettings.withParameter(
+                        document, machine, parameter, Integer.toString(++changes)));
+        if (!isOtherGuest) return;
+        faulty.add(machine);
+        cluster.runTo(cluster.now().plus(Duration.ofMinutes(10)));
+    }
 
-private void change(UnaryOperator<Element> edit) {
+    private void change(UnaryOperator<Element> edit) {
         Element document = cluster.document();
         cluster.change(document, edit.apply(document));
     }
