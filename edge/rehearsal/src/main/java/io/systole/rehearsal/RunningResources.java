@@ -56,7 +56,7 @@ public final class RunningResources {
     }
 
     /// Whether an agent finds the resource there: agents report a paused copy as running.
-    boolean isThere(String resource, NodeName host) {
+    public boolean isThere(String resource, NodeName host) {
         return copies(resource).containsKey(host);
     }
 

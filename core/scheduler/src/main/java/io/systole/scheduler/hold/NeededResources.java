@@ -64,6 +64,7 @@ final class NeededResources {
                 for (Need need : needs.of(user))
                     if (!need.whenPromoted() || staysPromoted(user))
                         for (Primitive lost : lostOn(node, need)) hold(lost, user, node);
+            if (has(user, Task.MIGRATE_FROM)) holdInstancesElsewhere(user);
             // A minimum is needed wherever the resource migrates to.
             if (has(user, Task.MIGRATE_FROM)) review.assignment().node(user).ifPresent(nodes::add);
             for (Node node : nodes)
@@ -72,6 +73,16 @@ final class NeededResources {
                         lost.forEachPrimitive(part -> hold(part, user, node));
         }
         return List.copyOf(found.values());
+    }
+
+    /// Without an instance on the node that it leaves, it uses another one while it migrates.
+    private void holdInstancesElsewhere(Primitive user) {
+        Node source = situation.currentNode(user).orElseThrow();
+        for (Need need : needs.of(user))
+            if (need.resource() instanceof Clone && !need.whenPromoted())
+                for (Primitive lost : lostOn(source, need))
+                    if (!situation.of(lost).active().contains(source))
+                        hold(lost, user, review.assignment().node(user).orElse(source));
     }
 
     /// The nodes on which it runs or may run, and which the plan does not take it off.

@@ -3,7 +3,9 @@ package io.systole.scheduler.hold;
 import io.systole.model.Role;
 import io.systole.scheduler.constraint.Colocation;
 import io.systole.scheduler.constraint.Constraints;
+import io.systole.scheduler.inventory.Clone;
 import io.systole.scheduler.inventory.ClusterOptions.NoQuorum;
+import io.systole.scheduler.inventory.Group;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.inventory.Resource;
@@ -36,10 +38,21 @@ final class RunningResources {
         boolean isSomewhere =
                 activity.active().size() == 1 || activity.partialMigration().isPresent();
         if (!isSomewhere || activity.failed() || isInContainer(resource)) return false;
+        if (followsFailedMember(resource)) return false;
         if (!activity.managed() || activity.blocked() || constraints.isFrozen(resource))
             return false;
 
         return situation.of(node(resource)).isClean();
+    }
+
+    /// An instance of a cloned group is recovered as a whole. Holding its later members would tear it apart.
+    private boolean followsFailedMember(Primitive resource) {
+        return resource.top() instanceof Clone
+                && resource.parent().orElse(null) instanceof Group group
+                && group.isOrdered()
+                && group.members().stream()
+                        .takeWhile(it -> it != resource)
+                        .anyMatch(it -> situation.of(it).failed() && !situation.of(it).blocked());
     }
 
     /// Without quorum or its ticket it may be started elsewhere at any moment, so no other resource can keep it up.

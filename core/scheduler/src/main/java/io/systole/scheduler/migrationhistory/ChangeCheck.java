@@ -36,6 +36,17 @@ public final class ChangeCheck {
                         || StepNumber.noteIn(step(entry)) instanceof StepNumber.Note.ChangeCheck);
     }
 
+    /// A failed check stays as the last failure, also when a probe has replaced the restart that followed it.
+    public static List<HistoryEntry> withoutOutdated(List<HistoryEntry> entries) {
+        for (HistoryEntry entry : entries)
+            if (entry.isLastFailure()
+                    && isResult(entry)
+                    && entries.stream()
+                            .anyMatch(it -> it.isProbe() && HistoryOrder.isNewer(it, entry)))
+                return entries.stream().filter(it -> it != entry).toList();
+        return entries;
+    }
+
     /// Whether the operation was made after a change, and before the next start.
     public static boolean isKept(HistoryEntry entry) {
         return StepNumber.isKept(step(entry)) || entry.attribute(KEPT).isPresent();

@@ -2,6 +2,7 @@ package io.systole.scheduler.migrationhistory;
 
 import io.systole.cib.status.HistoryEntry;
 import io.systole.cib.status.TransitionKey;
+import io.systole.model.Task;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -17,6 +18,27 @@ public final class HistoryOrder {
     /// Oldest first. Entries that compare equal end up in *reverse* document order.
     public static List<HistoryEntry> sorted(List<HistoryEntry> inDocumentOrder) {
         return sort(inDocumentOrder.reversed());
+    }
+
+    /// A recurring monitor keeps the number of its first call. So its failure would come before probes and monitors that
+    /// began later but reported earlier, and these would cancel it.
+    public static List<HistoryEntry> withLateFailureLast(List<HistoryEntry> sorted) {
+        for (int at = 0; at < sorted.size() - 1; at++) {
+            HistoryEntry failure = sorted.get(at);
+            if (!failure.interval().isRecurring() || !failure.isLastFailure()) continue;
+            boolean isLatest =
+                    sorted.subList(at + 1, sorted.size()).stream()
+                            .allMatch(it ->
+                                    it.task().equals(Task.NOTIFY)
+                                            || (it.task().equals(Task.MONITOR)
+                                                    && !it.key().equals(failure.key())
+                                                    && byTime(it, failure) < 0));
+            if (!isLatest) break;
+            var moved = new ArrayList<>(sorted);
+            moved.add(moved.remove(at));
+            return moved;
+        }
+        return sorted;
     }
 
     private static List<HistoryEntry> sort(List<HistoryEntry> entries) {

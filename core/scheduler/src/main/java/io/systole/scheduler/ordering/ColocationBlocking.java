@@ -79,7 +79,12 @@ final class ColocationBlocking {
     /// colocation, not an order.
     private void block(
             Resource dependent, TaskName task, Action because, RequirementPropagation propagation) {
-        if (goesOnWithout(dependent, because.resource().orElseThrow())) return;
+        Resource primary = because.resource().orElseThrow();
+        // A half-done migration is finished, even while the partner is being looked for.
+        boolean arrives =
+                situation.of(primary).isLocationUncertain()
+                        && situation.of(dependent).partialMigration().isPresent();
+        if (arrives || goesOnWithout(dependent, primary)) return;
         for (Action action : draft.all(dependent, task)) {
             if (!action.isRunnable()) continue;
             action.setRunnable(false);

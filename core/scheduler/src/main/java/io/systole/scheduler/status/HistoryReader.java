@@ -4,6 +4,7 @@ import io.systole.cib.status.HistoryEntry;
 import io.systole.cib.status.ResourceHistory;
 import io.systole.model.ExecutionStatus;
 import io.systole.model.LenientParser;
+import io.systole.model.Policy;
 import io.systole.model.Role;
 import io.systole.model.Task;
 import io.systole.scheduler.alarm.Alarm;
@@ -60,6 +61,9 @@ final class HistoryReader {
         Role before = activity.role;
         activity.role = Role.UNKNOWN;
         var entries = HistoryOrder.sorted(context.migrationPolicy().relevant(history.entries()));
+        entries = ChangeCheck.withoutOutdated(entries);
+        if (builder.inventoryBuilder.policy() == Policy.CONTINUITY)
+            entries = HistoryOrder.withLateFailureLast(entries);
         Optional<Alarm> alarm =
                 node.online && !node.maintenance && !activity.maintenance && !activity.blocked
                         ? AlarmReader.read(

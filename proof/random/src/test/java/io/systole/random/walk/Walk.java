@@ -272,8 +272,7 @@ final class Walk {
     /// By what really runs, not by the plan. Storage that has failed may have to be recovered beneath its VM.
     private void checkDisks(AgentCall call, NodeName host) {
         for (var disk : configuration.disks()) {
-            if (everFailed.contains(disk.resource())
-                    || !cluster.running().runs(disk.machine(), host)) continue;
+            if (hasFailedUpTo(disk) || !cluster.running().runs(disk.machine(), host)) continue;
             boolean takesAway =
                     call.resource().equals(disk.resource())
                             && (call.is(Task.STOP) || call.is(Task.DEMOTE))
@@ -292,6 +291,14 @@ final class Walk {
                         "%s migrates to %s without %s"
                                 .formatted(disk.machine(), target.get(), disk.resource()));
         }
+    }
+
+    /// The disk itself, or a member before it in its group.
+    private boolean hasFailedUpTo(MigratableCluster.Disk disk) {
+        var disks = configuration.disks();
+        return disks.subList(0, disks.indexOf(disk) + 1).stream()
+                .anyMatch(it ->
+                        it.machine().equals(disk.machine()) && everFailed.contains(it.resource()));
     }
 
     private boolean serves(MigratableCluster.Disk disk, NodeName host) {
@@ -390,6 +397,11 @@ final class Walk {
             default -> {
                 String any = one(configuration.singles());
                 record(() -> "event: clean up " + any);
+                // Only the history tells a paused copy from the VM itself.
+                for (Host other : cluster.hosts())
+                    if (cluster.running().isThere(any, other.name())
+                            && !cluster.running().runs(any, other.name())
+                            && everFailed.contains(any)) faulty.add(any);
                 cluster.cleanUp(any);
             }
         }

@@ -1,5 +1,6 @@
 package io.systole.random.walk;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.systole.random.continuity.KnownBreaches;
@@ -12,6 +13,8 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.Executors;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Runs many small clusters through random events, each from its own seed, always the same ones.
 ///
@@ -44,6 +47,13 @@ class WalkTest {
 
         var open = KnownBreaches.of(HOME, "walks");
         assertEquals(List.of(), open.unlisted(broken), "promises broken");
+    }
+
+    /// Rare walks in each of which a fault was once found. They last as long as the walk draws its events alike.
+    @ParameterizedTest
+    @ValueSource(longs = {127, 139, 472, 753, 1445})
+    void aRareWalkKeepsAllPromises(long seed) {
+        assertDoesNotThrow(() -> new Walk(seed, faultsOf(seed)).run(TRANSITIONS_PER_WALK));
     }
 
     private static int run(long seed, Set<String> broken) {
