@@ -128,7 +128,8 @@ final class Controller {
         recheck =
                 graph.header("recheck-by")
                         .map(text -> Instant.ofEpochSecond(LenientParser.integer(text).orElse(0)));
-        if (graph.steps().isEmpty()) {
+        if (!graph.hasWork()) operations.correctFailCounts(cib);
+if (graph.steps().isEmpty()) {
             callSchedulerLater(recheck);
             return;
         }

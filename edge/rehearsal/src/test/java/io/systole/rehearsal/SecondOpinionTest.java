@@ -111,15 +111,7 @@ class SecondOpinionTest {
         pass(cluster, 60);
         falseAlarms(cluster, 2, 100);
         assertEquals(List.of(HOME), cluster.running().hosts("db"));
-        var alarms =
-                Scheduler.observe(
-                                CibReader.understand(cluster.document()),
-                                cluster.now(),
-                                Policy.CONTINUITY)
-                        .alarms();
-        assertEquals(
-                Map.of("fail-count-db#monitor_10000", 1),
-                ((AlarmState.Refuted) alarms.getFirst()).failCounts());
+        assertFalse(Scheduler.schedule(CibReader.understand(cluster.document()), cluster.now(), Policy.PACEMAKER).graph().hasWork());
         cluster.crash("db");
         pass(cluster, 60);
         assertNotEquals(HOME, cluster.running().host("db").orElseThrow());

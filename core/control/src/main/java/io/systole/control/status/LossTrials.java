@@ -1,5 +1,6 @@
 package io.systole.control.status;
 
+import io.systole.control.ConfiguredResources;
 import io.systole.control.CibDocument;
 import io.systole.control.ClusterView;
 import io.systole.control.FenceDevices;
@@ -25,7 +26,7 @@ final class LossTrials {
     private static final int MOST_TRIED_WHILE_BUSY = 500;
 
     private final Snapshot snapshot;
-    private final boolean isSettled;
+    private final boolean isSettled; private final boolean hasPromotable;
     private final List<NodeName> online;
     private final List<PlacedResource> running;
     private final List<HostFencing> fencing;
@@ -39,7 +40,7 @@ final class LossTrials {
             List<HostStatus> hosts,
             List<PlacedResource> resources) {
         this.snapshot = view.snapshot();
-        this.isSettled = view.isSettled();
+        this.isSettled = view.isSettled(); this.hasPromotable = !ConfiguredResources.of(snapshot.document()).promotable().isEmpty();
         this.fencing = fencing;
         online =
                 snapshot.hosts().stream()
@@ -124,7 +125,8 @@ final class LossTrials {
             if (outage.to().isEmpty()) doubtful.add(outage.resource());
             else doubtful.remove(outage.resource());
         // What the first transition leaves down may come up in a later one.
-        if (!among(doubtful).isEmpty() && isSettled && running.size() * online.size() <= MOST_TRIED)
+        // What needs a promoted instance may be stopped only then.
+if ((hasPromotable || !among(doubtful).isEmpty()) && isSettled && running.size() * online.size() <= MOST_TRIED)
             for (PrimitiveState state :
                     snapshot.withLost(List.of(host)).atRest().observe().primitives())
                 if (state.nodes().isEmpty()
