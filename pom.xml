@@ -80,6 +80,10 @@
     <errorprone.checks>-XepExcludedPaths:.*/(target|wronghouse)/.* -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -Xep:MissingSummary:OFF -Xep:StringSplitter:OFF -Xep:StringConcatToTextBlock:OFF</errorprone.checks>
 
     <rewrite>false</rewrite>
+    <!-- The test classes of a module run side by side, the tests of a class in turn. -->
+    <tests.parallel>true</tests.parallel>
+    <!-- Tests run for seconds: optimising their code costs more than it gains. -->
+    <tests.compiler>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=200m</tests.compiler>
   </properties>
 
   <dependencyManagement>
@@ -300,6 +304,15 @@
           <version>3.5.4</version>
           <configuration>
             <trimStackTrace>true</trimStackTrace>
+            <argLine>${tests.compiler} -XX:+UseSerialGC -Xmn200m --enable-native-access=ALL-UNNAMED</argLine>
+            <properties>
+              <configurationParameters>
+                junit.jupiter.execution.parallel.enabled=${tests.parallel}
+                junit.jupiter.execution.parallel.mode.classes.default=concurrent
+                junit.jupiter.execution.parallel.config.strategy=fixed
+                junit.jupiter.execution.parallel.config.fixed.parallelism=3
+              </configurationParameters>
+            </properties>
             <systemPropertyVariables>
               <!-- The top folder of the project, for tests that read scenarios, examples or reference data. -->
               <systole.home>${maven.multiModuleProjectDirectory}</systole.home>
@@ -399,13 +412,17 @@
               <groupId>org.apache.maven.plugins</groupId>
               <artifactId>maven-compiler-plugin</artifactId>
               <configuration>
-                <fork>true</fork>
                 <compilerArgs combine.children="append">
                   <arg>-XDcompilePolicy=simple</arg>
                   <arg>--should-stop=ifError=FLOW</arg>
                   <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
                   <arg>-Xplugin:ErrorProne ${errorprone.checks}</arg>
-                  <!-- Each compiler lives for seconds: optimising its own code costs more than it gains. -->
+                  <!-- On Java 25 the compiler runs inside Maven, with the options of .mvn/jvm.config. Otherwise each compilation
+                       has a process with those below: it lives for seconds, and reuses the classes that the first one has loaded. -->
+                  <arg>-J-XX:+AutoCreateSharedArchive</arg>
+                  <arg>-J-XX:SharedArchiveFile=${maven.multiModuleProjectDirectory}/core/model/target/compiler.jsa</arg>
+                  <arg>-J-Xlog:disable</arg>
+                  <arg>-J-Xmn200m</arg>
                   <arg>-J-XX:TieredStopAtLevel=1</arg>
                   <arg>-J-XX:+UseSerialGC</arg>
                   <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>

@@ -15,6 +15,12 @@
   <name>Systole · app/cli</name>
   <description>The command line: one file per command.</description>
 
+  <properties>
+    <!-- Tests replace the standard streams: so two processes instead of threads. -->
+    <forkCount>2</forkCount>
+    <tests.parallel>false</tests.parallel>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.systole</groupId>

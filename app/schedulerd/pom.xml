@@ -15,6 +15,11 @@
   <name>Systole · app/schedulerd</name>
   <description>The program that takes the place of Pacemaker's scheduler daemon.</description>
 
+  <properties>
+    <!-- Tests open services of libqb, which is not made for several threads. -->
+    <tests.parallel>false</tests.parallel>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.systole</groupId>
@@ -51,13 +56,6 @@
       </resource>
     </resources>
     <plugins>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <configuration>
-          <argLine>--enable-native-access=ALL-UNNAMED</argLine>
-        </configuration>
-      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>

@@ -15,6 +15,11 @@
   <name>Systole · core/scheduler</name>
   <description>From a document and a time to a transition graph and its reasons.</description>
 
+  <properties>
+    <!-- Some tests take millions of steps along colocations: they gain from the optimising compiler. -->
+    <tests.compiler/>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.systole</groupId>

@@ -15,6 +15,11 @@
   <name>Systole · edge/pacemaker</name>
   <description>A stock Pacemaker cluster, from outside: its daemons, tools and files.</description>
 
+  <properties>
+    <!-- Tests open services of libqb, which is not made for several threads. -->
+    <tests.parallel>false</tests.parallel>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.systole</groupId>
@@ -42,16 +47,4 @@
       <artifactId>commons-compress</artifactId>
     </dependency>
   </dependencies>
-
-  <build>
-    <plugins>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <configuration>
-          <argLine>--enable-native-access=ALL-UNNAMED</argLine>
-        </configuration>
-      </plugin>
-    </plugins>
-  </build>
 </project>

@@ -15,6 +15,11 @@
   <name>Systole · proof/page</name>
   <description>Tests of the web page: its types, its colours, its logic, and the page itself in a browser.</description>
 
+  <properties>
+    <!-- Playwright works on one thread. -->
+    <tests.parallel>false</tests.parallel>
+  </properties>
+
   <dependencies>
     <!-- For the simulated cluster of `systole dev`, and the page as it is served. -->
     <dependency>

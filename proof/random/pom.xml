@@ -76,6 +76,8 @@
     <profile>
       <id>mixtures</id>
       <properties>
+        <tests.compiler/>
+        <tests.parallel>false</tests.parallel>
         <systole.mixtures.minutes>${minutes}</systole.mixtures.minutes>
         <minutes>10</minutes>
       </properties>
@@ -83,12 +85,16 @@
     <profile>
       <id>walk</id>
       <properties>
+        <tests.compiler/>
+        <tests.parallel>false</tests.parallel>
         <systole.walk.transitions>1000000</systole.walk.transitions>
       </properties>
     </profile>
     <profile>
       <id>random</id>
       <properties>
+        <tests.compiler/>
+        <tests.parallel>false</tests.parallel>
         <systole.random.minutes>10</systole.random.minutes>
       </properties>
     </profile>
