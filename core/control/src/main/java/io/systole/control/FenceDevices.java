@@ -1,11 +1,14 @@
 package io.systole.control;
 
 import io.systole.cib.document.Element;
+import io.systole.cib.xml.CibReader;
 import io.systole.model.LenientParser;
 import io.systole.model.NodeName;
+import io.systole.scheduler.Scheduler;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiPredicate;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 import java.util.stream.Stream;
@@ -39,12 +42,10 @@ public final class FenceDevices {
     }
 
     /// A host from which a device is banned does not use it. Standby does not matter.
-    public static boolean isBanned(Element document, String device, NodeName host) {
-        return section(document, "constraints")
-                .anyMatch(rule ->
-                        rule.attribute("rsc", "").equals(device)
-                                && host.isSame(rule.attribute("node", ""))
-                                && rule.attribute("score", "").startsWith("-"));
+    public static BiPredicate<String, NodeName> bans(Snapshot cluster) {
+        var bans =
+                Scheduler.fenceDeviceBans(CibReader.understand(cluster.document()), cluster.now());
+        return (device, host) -> bans.getOrDefault(device, List.of()).contains(host);
     }
 
     /// The levels of the fencing topology for the host. All devices of one level must work.

@@ -15,11 +15,14 @@ import org.junit.jupiter.api.Test;
 
 /// Every resource that is stopped, moved or not promoted has an answer, and advice does what it promises.
 class TrueAnswersTest {
+    /// `-Dsystole.advice.all=true` leaves no document out, and takes minutes.
+    private static final boolean ALL = Boolean.getBoolean("systole.advice.all");
+
     /// Trials are costly, so advice is judged for one document of so many.
-    private static final int EVERY = Integer.getInteger("systole.advice.every", 25);
+    private static final int EVERY = ALL ? 1 : 25;
 
     /// Documents with more primitives are left out, for time.
-    private static final int LARGEST = Integer.getInteger("systole.advice.largest", 60);
+    private static final int LARGEST = ALL ? Integer.MAX_VALUE : 60;
 
     private final AnswerJudge judge = new AnswerJudge();
 
@@ -38,14 +41,20 @@ class TrueAnswersTest {
 
     @Test
     void inRandomClusters() {
-        for (int seed = 1; seed <= Integer.getInteger("systole.advice.documents", 400); seed++) {
-            var numbers = new Random(seed).ints(600, 0, 1_000).boxed().toList();
-            check(
-                    "seed " + seed,
-                    Documents.text(new RandomCluster(new Choices(numbers)).document()),
-                    seed);
-        }
+        for (int seed = 1; seed <= Integer.getInteger("systole.advice.documents", 400); seed++)
+            check("seed " + seed, cluster(seed), seed);
         assertNoFault();
+    }
+
+    @Test
+    void twoAnonymousInstancesOnOneNodeCountOnce() {
+        check("seed 191", cluster(191), 0);
+        assertNoFault();
+    }
+
+    private static String cluster(int seed) {
+        var numbers = new Random(seed).ints(600, 0, 1_000).boxed().toList();
+        return Documents.text(new RandomCluster(new Choices(numbers)).document());
     }
 
     private void check(String name, String document, int number) {

@@ -24,6 +24,10 @@ import org.junit.jupiter.api.io.TempDir;
 /// Gives one advised command of each kind to the shell, with pcs, crmsh and Pacemaker's tools on a saved document. The tool
 /// has to accept it, and the document that it leaves has to bring about what was promised.
 class AdvisedCommandsTest {
+    /// A clean-up needs a running cluster, so a stand-in for `crm_resource` tells what pcs and crmsh ask of it.
+    private static final String PCS_WITH_TOOLS_HERE =
+            "python3 -c 'import os, sys; from pcs import settings, app; settings.pacemaker_binaries = os.getcwd(); app.main(sys.argv[1:])' ";
+
     @TempDir Path folder = Path.of("");
 
     @TestFactory
@@ -45,7 +49,9 @@ class AdvisedCommandsTest {
                                     .toList())
                         if (!line.isEmpty() && !line.startsWith("systole"))
                             byKind.putIfAbsent(
-                                    kind(line) + change.getClass(),
+                                    kind(line)
+                                            + change.getClass()
+                                            + question.cluster().bundles.keySet(),
                                     dynamicTest(
                                             line,
                                             () -> check(question, advice.goal(), change, line)));
@@ -62,9 +68,7 @@ class AdvisedCommandsTest {
 
     private void check(Question question, Goal goal, Change change, String line)
             throws IOException, InterruptedException {
-        assumeTrue(
-                !(change instanceof Change.CleanUp),
-                "a clean-up needs a running cluster: on a file crm_resource 2.1.5 crashes");
+
         assumeTrue(
                 !line.startsWith("crm node online"),
                 "it needs a running cluster: crmsh pings the node");
@@ -77,20 +81,33 @@ class AdvisedCommandsTest {
                         .replaceFirst(
                                 "validate-with=\\S+ crm_feature_set=\\S+",
                                 "validate-with='pacemaker-3.9' crm_feature_set='3.14.0' admin_epoch='0' epoch='1' num_updates='0'"));
+        String command = line.replaceFirst("^pcs ", "pcs -f cib.xml ");
+        if (change instanceof Change.CleanUp) {
+            assumeTrue(!line.startsWith("crm_resource"), "it needs a running cluster");
+            Files.writeString(folder.resolve("crm_resource"), "#!/bin/sh\necho \"$@\"\n")
+                    .toFile()
+                    .setExecutable(true);
+            command = line.replaceFirst("^pcs ", PCS_WITH_TOOLS_HERE);
+        } else Files.deleteIfExists(folder.resolve("crm_resource"));
         var shell =
-                new ProcessBuilder("sh", "-c", line.replaceFirst("^pcs ", "pcs -f cib.xml "))
+                new ProcessBuilder("sh", "-c", command)
                         .directory(folder.toFile())
                         .redirectErrorStream(true)
                         .redirectOutput(said.toFile());
         shell.environment().put("CIB_file", file.toString());
-        shell.environment().put("PATH", "/usr/sbin:/usr/bin:/bin");
+        shell.environment().put("PATH", folder + ":/usr/sbin:/usr/bin:/bin");
         Process process = shell.start();
         process.getOutputStream().close();
         int exitCode = process.waitFor();
         assertEquals(0, exitCode, Files.readString(said));
 
-        assertTrue(
-                goal.isMet(question.snapshot(Files.readString(file)).schedule().explanation()),
-                goal + " is not met. " + Files.readString(said));
+        if (change instanceof Change.CleanUp(var resource, var node))
+            assertEquals(
+                    "--cleanup --resource %s --node %s".formatted(resource, node),
+                    Files.readString(said).strip());
+        else
+            assertTrue(
+                    goal.isMet(question.snapshot(Files.readString(file)).schedule().explanation()),
+                    goal + " is not met. " + Files.readString(said));
     }
 }

@@ -16,11 +16,11 @@ import java.util.Set;
 /// |---|---|
 /// | `nodes A B …` | cluster nodes, all online |
 /// | `vm NAME [on NODE …] [migratable] [monitor 10s] [unknown] [META=VALUE …]` | a virtual machine; stopped if no node is given; `unknown`: not probed yet |
-/// | `service NAME …` | the same for another kind of resource |
+/// | `filesystem NAME …`, `service NAME …` | the same for another kind of resource |
 /// | `remote NAME on NODE [migratable]` | a remote node, by its connection; must come before the resources that run there |
 /// | `guest NAME in VM` | a guest node in a running VM |
 /// | `group NAME of A B …`, `clone NAME of A [META=VALUE …]` | of resources declared before |
-/// | `bundle NAME on NODE …` | a container on each of these nodes, with nothing inside |
+/// | `bundle NAME on NODE …` | a container on each of these nodes, with nothing inside; `META=VALUE` after them counts for all bundles |
 /// | `order A then B [ATTRIBUTE=VALUE …]` | |
 /// | `any A B … then C [ATTRIBUTE=VALUE …]` | C after any one of them |
 /// | `colocate A with B [SCORE]` | |
@@ -44,7 +44,7 @@ import java.util.Set;
 /// | `closed GUEST` | the connection to the guest node was closed, as before its VM migrates |
 /// | `removed NAME` | no longer configured |
 /// | `forgotten NAME on NODE` | the node has no history of it |
-/// | `option NAME=VALUE`, `no quorum`, `fencing [META=VALUE …]`, `policy continuity` | |
+/// | `option NAME=VALUE`, `default META=VALUE`, `no quorum`, `fencing [META=VALUE …]`, `policy continuity` | |
 final class ScenarioCluster {
     /// A primitive, and the nodes it runs on.
     static final class Resource {
@@ -93,6 +93,8 @@ final class ScenarioCluster {
     /// Ids of the containers, by the name of the bundle.
     final Map<String, List<String>> bundles = new LinkedHashMap<>();
 
+    final Map<String, String> defaults = new LinkedHashMap<>();
+    final Map<String, String> bundleMeta = new LinkedHashMap<>();
     final List<Collective> collectives = new ArrayList<>();
     final List<String> constraints = new ArrayList<>();
     final Map<String, Map<String, String>> attributes = new LinkedHashMap<>();
@@ -141,6 +143,8 @@ final class ScenarioCluster {
                     resource(words, "class=\"ocf\" provider=\"heartbeat\" type=\"VirtualDomain\"");
             case "service" ->
                     resource(words, "class=\"ocf\" provider=\"pacemaker\" type=\"Dummy\"");
+            case "filesystem" ->
+                    resource(words, "class=\"ocf\" provider=\"heartbeat\" type=\"Filesystem\"");
             case "remote" -> {
                 remotes.add(words.getFirst());
                 resource(words, "class=\"ocf\" provider=\"pacemaker\" type=\"remote\"");
@@ -193,6 +197,7 @@ final class ScenarioCluster {
             case "closed" -> closed.add(words.getFirst());
             case "removed" -> removed.add(words.getFirst());
             case "forgotten" -> forgotten.add(words.get(0) + "@" + words.get(2));
+            case "default" -> pair(words.getFirst(), defaults);
             case "option" -> pair(words.getFirst(), options);
             case "no" -> quorum = false;
             case "fencing" -> fencing(words);
@@ -262,6 +267,10 @@ final class ScenarioCluster {
     private void bundle(String name, List<String> places) {
         var containers = new ArrayList<String>();
         for (String node : places) {
+            if (node.contains("=")) {
+                pair(node, bundleMeta);
+                continue;
+            }
             var container =
                     new Resource(
                             name + "-docker-" + containers.size(),

@@ -48,7 +48,13 @@ final class ScenarioClusterXml {
         resources();
         out.append("</resources><constraints>");
         cluster.constraints.forEach(out::append);
-        out.append("</constraints></configuration><status>");
+        out.append("</constraints>");
+        if (!cluster.defaults.isEmpty()) {
+            out.append("<rsc_defaults>");
+            meta("defaults", cluster.defaults);
+            out.append("</rsc_defaults>");
+        }
+        out.append("</configuration><status>");
         cluster.nodes.forEach(this::state);
         cluster.remotes.forEach(this::remoteState);
         return out.append("</status></cib>").toString();
@@ -106,10 +112,13 @@ final class ScenarioClusterXml {
         cluster.collectives.stream()
                 .filter(collective -> !inside.contains(collective.name()))
                 .forEach(this::collective);
-        cluster.bundles.forEach((name, containers) ->
-                out.append(
-                        "<bundle id=\"%s\"><docker image=\"image\" replicas=\"%d\"/></bundle>"
-                                .formatted(name, containers.size())));
+        cluster.bundles.forEach((name, containers) -> {
+            out.append(
+                    "<bundle id=\"%s\"><docker image=\"image\" replicas=\"%d\"/>"
+                            .formatted(name, containers.size()));
+            meta(name, cluster.bundleMeta);
+            out.append("</bundle>");
+        });
     }
 
     private boolean isContainer(String name) {

@@ -15,6 +15,8 @@ public final class AuditJson {
     public static Map<String, Object> data(Audit audit) {
         var map = new LinkedHashMap<String, Object>();
         map.put("findings", audit.findings().stream().map(AuditJson::finding).toList());
+        map.put("absent", audit.absent());
+        map.put("down", audit.down());
         map.put("trials", audit.trials().stream().map(AuditJson::trial).toList());
         return map;
     }

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.systole.cib.document.Element;
 import io.systole.control.CibDocument;
 import io.systole.control.ClusterView;
+import io.systole.control.Drain;
 import io.systole.control.Snapshot;
 import io.systole.control.TargetRole;
 import io.systole.control.request.Progress;
@@ -115,6 +116,39 @@ class TrueStatusTest extends TextbookCommands {
         expect("status", 0, "db    kvm2  running, prefers kvm1", "systole migrate db kvm1");
         expect("migrate db kvm1 --yes", 0);
         expect("status", 0, "db    kvm1  running\n");
+    }
+
+    @Test
+    void aDeviceIsAlsoBannedByARuleOrAPattern() {
+        var test =
+                Element.of("expression", "id", "e", "attribute", "#uname")
+                        .with("operation", "ne")
+                        .with("value", "kvm1");
+        configure(
+                "constraints",
+                Element.of("rsc_location", "id", "wrong-way-round", "rsc-pattern", "^fence-.*1")
+                        .adding(Element.of("rule", "id", "r", "score", "-INFINITY").adding(test)));
+        expect("status", 0, "At risk: kvm1 can't be fenced: fence-kvm1 is banned from all other");
+    }
+
+    @Test
+    void aDrainThatIsStuckIsToldInTheFirstLine() {
+        expect("maintenance on web", 0);
+        change(document -> Drain.begin(document, KVM1, cluster.now()));
+        expect("status", 0, "kvm1 is being drained; ", "web can't leave kvm1");
+    }
+
+    @Test
+    void aLostHostThatNoDeviceReachesIsToldBeforeAnyAttempt() {
+        var lost =
+                new Snapshot(
+                                TargetRole.stopped(cluster.document(), "fence-kvm1"),
+                                cluster.now(),
+                                _ -> Policy.CONTINUITY)
+                        .withLost(List.of(KVM1));
+        assertEquals(
+                "kvm1 is lost, and no fence device can reach it; web waits for it",
+                ClusterStatus.of(lost, ClusterView.of(lost), Map.of()).protection().reason());
     }
 
     @Test

@@ -127,6 +127,14 @@ class ReportedAnswersTest {
     }
 
     @Test
+    void anAuditTellsWhatItCouldNotTry() {
+        assertTold(
+                "audit 09-drbd-fence-constraint",
+                "Not in service, and so not tried: n1.",
+                "Not running, or about to stop: erp.");
+    }
+
+    @Test
     void aSingleMigrationMakesRoom() {
         assertTold("simulate 14c-knapsack-one-move --why kvm-c", "systole migrate kvm-a large");
         assertTold(

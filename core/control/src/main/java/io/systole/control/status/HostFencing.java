@@ -11,6 +11,7 @@ import io.systole.scheduler.observe.PrimitiveState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiPredicate;
 import java.util.stream.Stream;
 
 /// Whether the other hosts can fence a host, as far as the cluster knows.
@@ -35,13 +36,13 @@ public record HostFencing(
     /// Also asks the devices without a list of hosts which hosts they reach, which takes a while.
     public static List<HostFencing> of(Cluster cluster, Snapshot snapshot) {
         Element document = snapshot.document();
+        var bans = FenceDevices.bans(snapshot);
         // A device that is banned from the asking host gives no answer there.
         List<String> asked =
                 FenceDevices.withoutHostList(document).stream()
                         .filter(device ->
                                 snapshot.hosts().stream()
-                                        .noneMatch(host ->
-                                                FenceDevices.isBanned(document, device, host)))
+                                        .noneMatch(host -> bans.test(device, host)))
                         .toList();
         List<PrimitiveState> states = snapshot.observe().primitives();
         List<PastFencing> past = cluster.fencings();
@@ -58,7 +59,8 @@ public record HostFencing(
                                                                 .contains(device))
                                         .toList(),
                                 states,
-                                past))
+                                past,
+                                bans))
                 .toList();
     }
 
@@ -67,6 +69,7 @@ public record HostFencing(
     /// @param past of all hosts, the latest first
     public static List<HostFencing> of(
             Snapshot snapshot, List<PrimitiveState> states, List<PastFencing> past) {
+        var bans = FenceDevices.bans(snapshot);
         return snapshot.hosts().stream()
                 .map(host ->
                         of(
@@ -74,7 +77,8 @@ public record HostFencing(
                                 host,
                                 FenceDevices.reaching(snapshot.document(), host),
                                 states,
-                                past))
+                                past,
+                                bans))
                 .toList();
     }
 
@@ -83,7 +87,8 @@ public record HostFencing(
             NodeName host,
             List<String> reaching,
             List<PrimitiveState> states,
-            List<PastFencing> past) {
+            List<PastFencing> past,
+            BiPredicate<String, NodeName> bans) {
         var its = past.stream().filter(fencing -> fencing.host().isSame(host.value())).toList();
         var devices = new ArrayList<>(reaching);
         if (FenceDevices.hasWatchdog(snapshot.document()) && !devices.contains(WATCHDOG))
@@ -93,13 +98,17 @@ public record HostFencing(
                 List.copyOf(devices),
                 its.stream().findFirst(),
                 its.stream().filter(PastFencing::isProof).findFirst(),
-                ofDevices(snapshot, host, devices, states)
+                ofDevices(snapshot, host, devices, states, bans)
                         .or(() -> ofAttempts(host, devices, its)));
     }
 
     /// One level whose devices all work is enough. Without a topology each device is a level.
     private static Optional<FencingTrouble> ofDevices(
-            Snapshot snapshot, NodeName host, List<String> devices, List<PrimitiveState> states) {
+            Snapshot snapshot,
+            NodeName host,
+            List<String> devices,
+            List<PrimitiveState> states,
+            BiPredicate<String, NodeName> bans) {
         if (devices.isEmpty())
             return Optional.of(
                     new FencingTrouble(
@@ -113,7 +122,7 @@ public record HostFencing(
                             .flatMap(device ->
                                     devices.contains(device)
                                             ? failure(device, states)
-                                                    .or(() -> ban(snapshot, host, device))
+                                                    .or(() -> ban(snapshot, host, device, bans))
                                                     .stream()
                                             : Stream.of(
                                                     new FencingTrouble(
@@ -145,17 +154,15 @@ public record HostFencing(
                                 "systole cleanup " + device));
     }
 
-    private static Optional<FencingTrouble> ban(Snapshot snapshot, NodeName host, String device) {
+    private static Optional<FencingTrouble> ban(
+            Snapshot snapshot, NodeName host, String device, BiPredicate<String, NodeName> bans) {
         List<NodeName> others =
                 snapshot.hosts().stream()
                         .filter(other ->
                                 !other.equals(host)
                                         && CibDocument.isOnline(snapshot.document(), other))
                         .toList();
-        return others.isEmpty()
-                        || !others.stream()
-                                .allMatch(other ->
-                                        FenceDevices.isBanned(snapshot.document(), device, other))
+        return others.isEmpty() || !others.stream().allMatch(other -> bans.test(device, other))
                 ? Optional.empty()
                 : Optional.of(
                         new FencingTrouble(

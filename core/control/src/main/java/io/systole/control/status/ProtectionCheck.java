@@ -2,6 +2,7 @@ package io.systole.control.status;
 
 import io.systole.control.ClusterView;
 import io.systole.control.Drain;
+import io.systole.control.HostState;
 import io.systole.control.SchedulerNotice;
 import io.systole.control.Snapshot;
 import io.systole.control.quorum.QuorumLoss;
@@ -77,10 +78,21 @@ final class ProtectionCheck {
     private Optional<Protection> lostHost() {
         List<NodeName> lost = hosts(host -> host.state() == HostStatus.State.LOST);
         for (NodeName host : lost) {
-            if (snapshot.fencing(host).isEmpty()) continue;
+            Optional<String> trouble =
+                    snapshot.fencing(host)
+                            .map(_ -> "its fencing has failed")
+                            .or(() ->
+                                    fencing.stream()
+                                            .filter(it ->
+                                                    it.host().equals(host)
+                                                            && it.devices().isEmpty()
+                                                            && observed.isFencingEnabled())
+                                            .findFirst()
+                                            .map(_ -> "no fence device can reach it"));
+            if (trouble.isEmpty()) continue;
             List<String> waiting = resources(it -> it.hosts().contains(host));
             String reason =
-                    "%s is lost, and its fencing has failed".formatted(host)
+                    "%s is lost, and %s".formatted(host, trouble.get())
                             + (waiting.isEmpty()
                                     ? ""
                                     : "; " + subject(waiting, "waits", "wait") + " for it");
@@ -262,6 +274,9 @@ final class ProtectionCheck {
         List<NodeName> empty = drained.stream().filter(host -> !occupied.contains(host)).toList();
         var parts = new ArrayList<String>();
         if (!occupied.isEmpty()) parts.add(subject(occupied, "is", "are") + " being drained");
+        for (NodeName host : occupied)
+            if (view.host(host) instanceof HostState.Blocked it && it.nextTry().isEmpty())
+                parts.add("%s can't leave %s".formatted(it.names(), host));
         if (!empty.isEmpty()) parts.add(subject(empty, "is", "are") + " drained");
         if (isLast)
             parts.add(

@@ -18,7 +18,20 @@ public final class AuditText {
 
     public static String tell(Audit audit) {
         var text = new StringBuilder();
-        if (audit.findings().isEmpty())
+        if (!audit.absent().isEmpty())
+            text.append(
+                    "Not in service, and so not tried: %s.\n"
+                            .formatted(
+                                    names(
+                                            audit.absent().stream().map(NodeName::value).toList(),
+                                            "and")));
+        if (!audit.down().isEmpty())
+            text.append(
+                    "Not running, or about to stop: %s. To see why: systole simulate FILE --why %s\n"
+                            .formatted(names(audit.down(), "and"), audit.down().getFirst()));
+        if (audit.findings().isEmpty() && !text.isEmpty())
+            text.append("For the rest there is no surprise: nothing restarts that need not.\n");
+        else if (audit.findings().isEmpty())
             text.append(
                     "Each host can be emptied, and each can be lost, without a surprise: nothing restarts that need not.\n");
         else text.append(headline(audit));

@@ -134,6 +134,15 @@ public final class ConstraintIndex {
         return inherited(resource, constraints::locations);
     }
 
+    /// The sum of these locations for a node; empty if none names it.
+    public Optional<Score> score(Resource resource, Node node) {
+        return locations(resource).stream()
+                .flatMap(it -> it.wishes().stream())
+                .filter(it -> it.node() == node)
+                .map(Location.Wish::score)
+                .reduce(Score::plus);
+    }
+
     /// The colocations in which it, or an ancestor, is the dependent.
     public List<Colocation> primaries(Resource resource) {
         return inherited(resource, constraints::thisWith);

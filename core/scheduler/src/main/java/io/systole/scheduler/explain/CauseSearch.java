@@ -80,6 +80,11 @@ final class CauseSearch {
                                 && it.resource().lineage().contains(resource));
     }
 
+    /// Whether the question at hand came up on the way to another answer.
+    boolean isFollowing() {
+        return open.size() > 1;
+    }
+
     /// Why it comes to its outcome.
     List<Cause> of(Primitive primitive) {
         var found = new ArrayList<>(fate(primitive));
@@ -87,7 +92,7 @@ final class CauseSearch {
         if (found.isEmpty() && outcome.is(Verb.START) && !outcome.isStuck())
             found.add(new Reason.ShallRun(outcome.name()).end());
         if (found.isEmpty() && outcome.change().isEmpty())
-            assignment.node(primitive).ifPresent(node -> found.add(stays(primitive, node)));
+            assignment.node(primitive).ifPresent(node -> found.addAll(stays(primitive, node)));
         return found;
     }
 
@@ -188,7 +193,9 @@ final class CauseSearch {
         if (situation.of(primitive).startPending())
             found.add(new Reason.Starting(outcome.name()).end());
         for (Node node : situation.of(primitive).active())
-            if (!assignment.of(node).isClean()) found.addAll(unfit(node));
+            if (!assignment.of(node).isClean()
+                    || (decided.isLeftAlone(primitive) && assignment.of(node).isDrained()))
+                found.addAll(unfit(node));
         if (!isSettled) found.addAll(placement(primitive, outcome));
         if (!isSettled
                 && (open.size() == 1
@@ -365,7 +372,7 @@ final class CauseSearch {
                 decided.outcome(other));
     }
 
-    private Cause stays(Primitive primitive, Node node) {
+    private List<Cause> stays(Primitive primitive, Node node) {
         var scores = assignment.scores(primitive);
         List<ScorePart> wanted = primitive.isUnique() ? ScorePart.wishes(scores, node) : List.of();
         var others =
@@ -373,7 +380,18 @@ final class CauseSearch {
         boolean isTied =
                 primitive.parent().isPresent() || !decided.index.primaries(primitive).isEmpty();
         boolean hasChoice = isTied || others.anyMatch(it -> !scores.of(it).isNegative());
-        return new Reason.Stays(primitive.plainName(), node.name(), wanted, hasChoice)
-                .from(new NodeObstacles(this, decided).pull(primitive, wanted, node));
+        var found = new ArrayList<Cause>();
+        for (Node other : scores.nodes()) {
+            var parts = ScorePart.wishes(scores, other);
+            if (primitive.isUnique() && ScorePart.sum(parts).compareTo(ScorePart.sum(wanted)) > 0)
+                found.add(
+                        new Reason.InVain(primitive.plainName(), other.name(), parts)
+                                .from(against(primitive, other)));
+        }
+        var stays = new Reason.Stays(primitive.plainName(), node.name(), wanted, hasChoice);
+        return found.isEmpty()
+                ? List.of(
+                        stays.from(new NodeObstacles(this, decided).pull(primitive, wanted, node)))
+                : found;
     }
 }

@@ -119,6 +119,7 @@ final class DecidedPlan {
         var own = assignment.initialNodes(primitive);
         if (primitive.isBundled() && primitive.top() instanceof Clone && !own.isEmpty()) return own;
         return inventory.nodes().stream()
+                .filter(it -> !it.connection().equals(Optional.of(primitive)))
                 .filter(it -> it.isClusterNode() || (own.contains(it) && !it.isInsideBundle()))
                 .toList();
     }

@@ -155,6 +155,7 @@ public final class Explanation {
             causes.add(
                     new Reason.ChangeKept(primitive.plainName(), !drift.needsCheck(primitive))
                             .end());
+        causes.addAll(new Pitfalls(decided()).of(primitive));
         for (Alarm alarm : situation.alarms())
             if (alarm.resource() == primitive
                     && AlarmState.of(alarm) instanceof AlarmState.Open open)

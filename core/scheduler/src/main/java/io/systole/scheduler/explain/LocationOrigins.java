@@ -1,5 +1,6 @@
 package io.systole.scheduler.explain;
 
+import io.systole.cib.check.SpellingSuggestion;
 import io.systole.cib.config.ConstraintDefinition.LocationDefinition;
 import io.systole.cib.config.RequestedLocation;
 import io.systole.cib.rule.Condition;
@@ -121,7 +122,11 @@ final class LocationOrigins {
         others.add(named);
         LenientParser.integer(named).ifPresent(number -> others.add(Long.toString(number + 1)));
         node.attribute(name).ifPresent(others::remove);
-        return new Reason.Attribute(node.name(), name, node.attribute(name), List.copyOf(others))
-                .end();
+        var found =
+                new Reason.Attribute(node.name(), name, node.attribute(name), List.copyOf(others));
+        if (inventory.nodes().stream().anyMatch(it -> it.attribute(name).isPresent()))
+            return found.end();
+        var alike = new SpellingSuggestion(node.attributes().keySet()).nearest(name).stream();
+        return found.from(alike.map(it -> new Reason.SimilarAttribute(it).end()).toList());
     }
 }

@@ -48,6 +48,7 @@ final class NodeObstacles {
     List<Cause> of(Primitive primitive, Node node) {
         var found = new ArrayList<>(own.of(primitive));
         if (decided.isLeftAlone(primitive) || primitive.isRemoved()) return found;
+        if (search.isFollowing() && primitive.targetRole() == Role.STOPPED) return found;
         found.addAll(search.unfit(node));
         if (assignment.holds().of(primitive).isPresent())
             return found.isEmpty() ? search.kept(primitive) : found;
@@ -110,7 +111,9 @@ final class NodeObstacles {
                     List.of(new Reason.LockedElsewhere(name, new NodeName(part.by())).end());
             case NOT_NAMED -> List.of(new Reason.NotNamed(name, node.name()).end());
             case CAPACITY ->
-                    List.of(new Reason.NoRoom(name, node.name(), shortages(resource, node)).end());
+                    List.of(
+                            new Reason.NoRoom(name, node.name(), shortages(resource, node))
+                                    .from(newcomers(resource, node)));
             case COLOCATION, PARTNER -> isFit ? partners(resource, node, banned) : List.of();
             case INSTANCE -> isFit ? instances(resource, node) : List.of();
             case NOT_FOR_REMOTE_NODES, BUNDLE ->
@@ -160,6 +163,25 @@ final class NodeObstacles {
         int most = failed.options().migrationThreshold();
         return List.of(
                 new Reason.TooManyFailures(failed.plainName(), node.name(), count, most).from(why));
+    }
+
+    /// Those that take the room which the resource has had.
+    private List<Cause> newcomers(Resource resource, Node node) {
+        var found = new ArrayList<Cause>();
+        var there = decided.situation.runningOn(node);
+        if (!there.contains(resource)) return found;
+        for (UtilizationLine line : assignment.utilizationLines())
+            if (line instanceof UtilizationLine.Taken(Primitive it, _, var need)
+                    && decided.isPlaced(it, node)
+                    && !there.contains(it)
+                    && !need.byName().isEmpty())
+                found.add(
+                        new Reason.RoomTaken(node.name(), it.plainName())
+                                .from(
+                                        it.priority() > resource.priority()
+                                                ? OwnCauses.setting(it, "priority")
+                                                : List.of()));
+        return found;
     }
 
     private List<Reason.Shortage> shortages(Resource resource, Node node) {
@@ -279,10 +301,7 @@ final class NodeObstacles {
                 ScorePart.of(scores, node).stream()
                         .filter(it -> !it.points().isMinusInfinity())
                         .toList();
-        Score here =
-                scores.of(node).isMinusInfinity()
-                        ? pro.stream().map(ScorePart::points).reduce(Score.ZERO, Score::plus)
-                        : scores.of(node);
+        Score here = scores.of(node).isMinusInfinity() ? ScorePart.sum(pro) : scores.of(node);
         Score there = scores.of(other);
         if (here.compareTo(there) < 0) {
             var contra = ScorePart.of(scores, other);
@@ -312,7 +331,11 @@ final class NodeObstacles {
         if (!here.equals(there))
             return Optional.of(new Reason.PlacedEarlier(name, other.name()).end());
         var by = tieBreak(primitive, other);
-        return Optional.of(new Reason.Tied(name, node.name(), other.name(), there, by).end());
+        boolean isGlued =
+                by == Reason.TieBreak.STAYS
+                        && Score.of(primitive.options().stickiness()).isInfinity();
+        List<Cause> why = isGlued ? OwnCauses.setting(primitive, "resource-stickiness") : List.of();
+        return Optional.of(new Reason.Tied(name, node.name(), other.name(), there, by).from(why));
     }
 
     /// Where the points for a node come from, also those that dependents have handed on.

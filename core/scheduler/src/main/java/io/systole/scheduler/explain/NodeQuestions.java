@@ -62,12 +62,17 @@ record NodeQuestions(DecidedPlan decided) {
         boolean ends = outcome.after().contains(node.name());
         Verdict verdict = ends ? Verdict.COMES : Verdict.STAYS_AWAY;
         if (outcome.before().contains(node.name())) verdict = ends ? Verdict.STAYS : Verdict.LEAVES;
+        var found = new ArrayList<Cause>();
+        if (!ends) {
+            found.addAll(obstacles(primitive, node, new CauseSearch(decided)));
+            found.addAll(new Pitfalls(decided).of(primitive));
+        }
         return new WhyNot(
                 name,
                 node.name(),
                 verdict,
                 outcome.change().map(_ -> ChangeText.tell(outcome)),
-                ends ? List.of() : obstacles(primitive, node, new CauseSearch(decided)));
+                found);
     }
 
     private WhyNot ofCopies(NamedInstances copies, Node node) {

@@ -177,6 +177,25 @@ public sealed interface Reason {
     record Stays(String resource, NodeName node, List<ScorePart> contributions, boolean hasChoice)
             implements Reason {}
 
+    /// Constraints speak for the node, and the resource does not go there.
+    record InVain(String resource, NodeName node, List<ScorePart> contributions)
+            implements Reason {}
+
+    /// The partner arrives, and was placed first.
+    record RoomTaken(NodeName node, String partner) implements Reason {}
+
+    // ---- What does less than people expect.
+
+    record UnknownNode(String constraint, NodeName node) implements Reason {}
+
+    record SimilarAttribute(String name) implements Reason {}
+
+    record AnyRole(String resource, String partner, ResourceLink bond) implements Reason {}
+
+    record OnlyOrdered(String resource, String partner, NodeName otherNode) implements Reason {}
+
+    record FewFailures(String resource, NodeName node, int migrationThreshold) implements Reason {}
+
     // ---- Promotion.
 
     /// A location for the promoted role.

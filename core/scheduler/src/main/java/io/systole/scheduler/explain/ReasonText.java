@@ -21,7 +21,10 @@ final class ReasonText {
             case Reason.Banned(var name, var node, var by) ->
                     by.kind() == ScorePart.Kind.HISTORY
                             ? "%s may not run on %s until it is cleaned up".formatted(name, node)
-                            : "%s may not run on %s: %s".formatted(name, node, by.tell());
+                            : "%s may not run on %s: %s".formatted(name, node, by.tell())
+                                    + (by.points().isMinusInfinity()
+                                            ? ""
+                                            : " (any negative sum forbids a node)");
             case Reason.NotNamed(var name, var node) ->
                     "%s may only run where a location constraint names the node, and none names %s"
                             .formatted(name, node);
@@ -43,7 +46,7 @@ final class ReasonText {
                     "%s must run with %s (%s), and can't run on %s"
                             .formatted(partner, name, bond.tell(), node);
             case Reason.AllInstancesPlaced(var name, var most) ->
-                    "all instances of %s have their places elsewhere: there may be %d"
+                    "all instances of %s have their places elsewhere: there may be %d (clone-max, or replicas)"
                             .formatted(name, most);
             case Reason.NodeIsFull(var name, var node, var most) ->
                     "%s has as many instances of %s as it may have: %d".formatted(node, name, most);
@@ -142,6 +145,20 @@ final class ReasonText {
                                                                     .toList())
                                                     + ")",
                                     spared);
+            case Reason.InVain(_, var node, var parts) -> sum(node, parts) + ", but in vain";
+            case Reason.RoomTaken(var node, var partner) -> partner + " gets the room on " + node;
+            case Reason.UnknownNode(var id, var node) ->
+                    "the location '%s' has no effect: no node is called %s".formatted(id, node);
+            case Reason.AnyRole(var name, var partner, var bond) ->
+                    "%s may run with any instance of %s: %s lacks with-rsc-role=Promoted"
+                            .formatted(name, partner, bond.tell());
+            case Reason.OnlyOrdered(var name, var partner, var node) ->
+                    "%s is ordered after %s, which is on %s: only a colocation keeps them together"
+                            .formatted(name, partner, node);
+            case Reason.FewFailures(var name, var node, var most) ->
+                    "%s has not failed often enough to be kept from %s (migration-threshold %s)"
+                            .formatted(name, node, Score.of(most));
+            case Reason.SimilarAttribute(var name) -> "no node has it; maybe " + name + " is meant";
             case Reason.Stays it -> stays(it);
             case Reason.PromotionLocation(var name, var node, var by) ->
                     name

@@ -49,6 +49,8 @@ public record ScorePart(Kind kind, String by, Score points) {
     /// `location 'loc1'`, `stickiness`; what is implied, as `colocation (group members)`.
     public String name() {
         if (by.equals(HEALTH)) return "node health";
+        if (kind == Kind.PARTNER && by.equals("#group-members"))
+            return "score of a later member of the group";
         if (kind == Kind.MIGRATION) return by;
         if (by.isEmpty() || kind == Kind.INSTANCE || kind == Kind.ROLE) return kind.words;
         return by.startsWith("#")
@@ -82,6 +84,10 @@ public record ScorePart(Kind kind, String by, Score points) {
     public boolean isConstraint() {
         boolean isNamed = kind == Kind.LOCATION || kind == Kind.COLOCATION || kind == Kind.PARTNER;
         return isNamed && !isHealth() && !by.startsWith("#");
+    }
+
+    static Score sum(List<ScorePart> parts) {
+        return parts.stream().map(ScorePart::points).reduce(Score.ZERO, Score::plus);
     }
 
     /// What constraints say for the node.

@@ -31,7 +31,14 @@ import java.util.stream.Stream;
 /// @param policy   the one in force
 /// @param trials   one for each policy, event and host
 /// @param findings under the policy in force, the worst first
-public record Audit(Policy policy, List<Trial> trials, List<AuditFinding> findings) {
+/// @param absent   hosts that were not tried, for they are not in service
+/// @param down     resources of which the trials tell nothing, for they should run and do not
+public record Audit(
+        Policy policy,
+        List<Trial> trials,
+        List<AuditFinding> findings,
+        List<NodeName> absent,
+        List<String> down) {
     /// Remedies are tried only for this many findings, the worst ones, because a trial takes as long as a decision of the scheduler.
     public static final int MOST_TRIED = 10;
 
@@ -62,7 +69,7 @@ public record Audit(Policy policy, List<Trial> trials, List<AuditFinding> findin
     public static Audit of(Cib cib, Policy policy, Instant present, Workers workers) {
         var events = new EventTrials(cib, present);
         var ofHosts = new ArrayList<Supplier<List<Trial>>>();
-        for (NodeName host : events.hosts(policy))
+        for (NodeName host : events.hosts(policy, true))
             ofHosts.add(() -> trialsOf(host, events, policy));
         List<Trial> trials =
                 workers.all(Stage.HOSTS, ofHosts).stream()
@@ -78,7 +85,8 @@ public record Audit(Policy policy, List<Trial> trials, List<AuditFinding> findin
                         .toList();
         var findings = new ArrayList<>(workers.all(Stage.REMEDIES, searches));
         cases.stream().skip(MOST_TRIED).forEach(it -> findings.add(it.finding()));
-        return new Audit(policy, trials, findings);
+        return new Audit(
+                policy, trials, findings, events.hosts(policy, false), events.down(policy));
     }
 
     private static List<Trial> trialsOf(NodeName host, EventTrials events, Policy inForce) {

@@ -1,6 +1,7 @@
 package io.systole.simulator.audit;
 
 import io.systole.cib.Cib;
+import io.systole.model.InstanceName;
 import io.systole.model.NodeName;
 import io.systole.model.Policy;
 import io.systole.scheduler.Schedule;
@@ -9,6 +10,7 @@ import io.systole.scheduler.explain.Cause;
 import io.systole.scheduler.explain.Outcome;
 import io.systole.scheduler.explain.Why;
 import io.systole.scheduler.observe.NodeStatus;
+import io.systole.scheduler.observe.PrimitiveState;
 import io.systole.scheduler.outage.HeldResource;
 import io.systole.scheduler.outage.ImpactReport;
 import io.systole.scheduler.outage.InterruptionCause;
@@ -53,11 +55,26 @@ final class EventTrials {
                         }));
     }
 
-    /// The cluster nodes that are online.
-    List<NodeName> hosts(Policy policy) {
+    /// What should run, and has no copy that runs both now and after the plan that is due.
+    List<String> down(Policy policy) {
+        var up =
+                anyway.getOrDefault(policy, List.of()).stream()
+                        .filter(it -> it.well() && !it.before().isEmpty())
+                        .map(it -> InstanceName.base(it.name()))
+                        .collect(Collectors.toSet());
+        return Scheduler.observe(cib, present, policy).primitives().stream()
+                .filter(it -> !it.disabled())
+                .map(PrimitiveState::id)
+                .distinct()
+                .filter(it -> !up.contains(it) && !fenceDevices.contains(it))
+                .toList();
+    }
+
+    /// The cluster nodes that are in service, or the others.
+    List<NodeName> hosts(Policy policy, boolean inService) {
         return Scheduler.observe(cib, present, policy).status().nodes().stream()
                 .filter(node -> node.kind() == NodeStatus.Kind.CLUSTER)
-                .filter(node -> node.state() == NodeStatus.State.ONLINE)
+                .filter(node -> inService == (node.state() == NodeStatus.State.ONLINE))
                 .map(NodeStatus::name)
                 .toList();
     }

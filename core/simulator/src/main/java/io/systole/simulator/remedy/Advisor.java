@@ -200,9 +200,7 @@ public final class Advisor {
                             || (it.change().isEmpty()
                                     && reasons.stream().anyMatch(Reason.Kept.class::isInstance))))
                 return Optional.of(new Goal.Leaves(name, node));
-        if (!it.well())
-            return Optional.of(
-                    new Goal.Runs(name, (int) all.stream().filter(Outcome::well).count() + 1));
+        if (!it.well()) return Optional.of(new Goal.Runs(name, Goal.Runs.count(all) + 1));
         if (it.role() == Role.UNPROMOTED
                 && all.stream().noneMatch(other -> other.role() == Role.PROMOTED))
             return Optional.of(new Goal.Promoted(name));

@@ -12,7 +12,17 @@ import java.util.List;
 /// What a remedy has to bring about. Instances of a clone may swap their numbers from plan to plan, so goals go by plain names.
 public sealed interface Goal {
     /// @param copies how many instances at least
-    record Runs(String resource, int copies) implements Goal {}
+    record Runs(String resource, int copies) implements Goal {
+        /// Anonymous instances on the same node are one and the same.
+        static int count(List<Outcome> outcomes) {
+            return (int)
+                    outcomes.stream()
+                            .filter(Outcome::well)
+                            .map(it -> List.of(it.name(), it.after()))
+                            .distinct()
+                            .count();
+        }
+    }
 
     /// It runs without having to wait for a fencing.
     record RunsUnfenced(String resource) implements Goal {}
@@ -55,7 +65,7 @@ public sealed interface Goal {
     default boolean isMet(Explanation plan) {
         var outcomes = outcomes(plan);
         return switch (this) {
-            case Runs it -> outcomes.stream().filter(Outcome::well).count() >= it.copies();
+            case Runs it -> Runs.count(outcomes) >= it.copies();
             case RunsUnfenced _ ->
                     outcomes.stream().anyMatch(Outcome::well)
                             && Cause.reasons(causes(plan)).stream()

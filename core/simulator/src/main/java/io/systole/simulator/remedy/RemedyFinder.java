@@ -142,6 +142,15 @@ final class RemedyFinder {
                                             Harm.SETTING),
                                     preferences(it.contributions(), cause))
                             .flatMap(Function.identity());
+            case Reason.FewFailures it ->
+                    remedies.meta(it.resource(), "migration-threshold", "1", Harm.SETTING);
+            case Reason.Disabled(var name) ->
+                    when(
+                            Cause.reasons(cause.because()).stream()
+                                    .anyMatch(it ->
+                                            it instanceof Reason.Setting setting
+                                                    && setting.resource().isEmpty()),
+                            remedies.meta(name, "target-role", "Started", Harm.NONE));
             case Reason.Tied it -> prefer(it.resource(), it.node(), it.score());
             case Reason.Stays it -> preferences(it.contributions(), cause);
             case Reason.PromotionScore it ->
@@ -181,13 +190,18 @@ final class RemedyFinder {
                             .limit(MOST_ALIKE + 1)
                             .flatMap(value -> remedies.attribute(it.node(), it.name(), value));
             case Reason.NoNodeForIt _,
+                    Reason.InVain _,
+                    Reason.RoomTaken _,
+                    Reason.UnknownNode _,
+                    Reason.AnyRole _,
+                    Reason.OnlyOrdered _,
+                    Reason.SimilarAttribute _,
                     Reason.NodeIsFull _,
                     Reason.WaitsForOperation _,
                     Reason.WaitsForFencing _,
                     Reason.ShallRun _,
                     Reason.Starting _,
                     Reason.Removed _,
-                    Reason.Disabled _,
                     Reason.Unmanaged _,
                     Reason.Blocked _,
                     Reason.InDoubt _,
@@ -216,7 +230,8 @@ final class RemedyFinder {
 
     private Stream<Remedy> ofNode(Reason.NodeUnfit unfit) {
         NodeName node = unfit.node();
-        if (given.contains(node)) return Stream.empty();
+        if (given.contains(node) && unfit.state() != Reason.NodeState.MAINTENANCE)
+            return Stream.empty();
         return switch (unfit.state()) {
             case UNCLEAN ->
                     when(
@@ -247,7 +262,8 @@ final class RemedyFinder {
                     case "is-managed" -> Stream.of("true");
                     case "maintenance" -> Stream.of("false");
                     case "on-drain" -> Stream.of("live", "relocate");
-                    case "promoted-max" -> Stream.of("1");
+                    case "resource-stickiness" -> Stream.of("100");
+                    case "promoted-max", "clone-max" -> Stream.of("1");
                     default -> Stream.empty();
                 };
         return value.flatMap(it ->
