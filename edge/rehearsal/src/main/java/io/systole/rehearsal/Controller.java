@@ -129,7 +129,7 @@ final class Controller {
                 graph.header("recheck-by")
                         .map(text -> Instant.ofEpochSecond(LenientParser.integer(text).orElse(0)));
         if (!graph.hasWork()) operations.correctFailCounts(cib);
-if (graph.steps().isEmpty()) {
+        if (graph.steps().isEmpty()) {
             callSchedulerLater(recheck);
             return;
         }

@@ -1,15 +1,15 @@
 package io.systole.rehearsal;
 
-import io.systole.model.Policy;
-import io.systole.scheduler.Scheduler;
-import io.systole.scheduler.observe.AlarmState;
 import io.systole.cib.Cib;
 import io.systole.cib.status.TransitionKey;
 import io.systole.control.CibDocument;
 import io.systole.control.ConfiguredResources;
 import io.systole.model.LenientParser;
 import io.systole.model.NodeName;
+import io.systole.model.Policy;
 import io.systole.model.Task;
+import io.systole.scheduler.Scheduler;
+import io.systole.scheduler.observe.AlarmState;
 import io.systole.simulator.AgentResult;
 import io.systole.simulator.RecordedOperation;
 import io.systole.transition.Step;
@@ -21,7 +21,8 @@ final class HostOperations {
     private final Function<NodeName, Host> hosts;
     private final LiveDocument document;
     private final SimulatedTime time;
-    private final ConfiguredResources resources; private boolean hasAskedAgain;
+    private final ConfiguredResources resources;
+    private boolean hasAskedAgain;
 
     HostOperations(
             Function<NodeName, Host> hosts,
@@ -63,7 +64,8 @@ final class HostOperations {
                                     controller));
             return;
         }
-        hasAskedAgain |= step.secondOpinion().isPresent(); AgentCall call = AgentCall.of(step);
+        hasAskedAgain |= step.secondOpinion().isPresent();
+        AgentCall call = AgentCall.of(step);
         write(node, key, step, AgentResult.pending(time.now()));
         if (step.intervalMillis() > 0)
             host.cancelMonitor(name(step), Duration.ofMillis(step.intervalMillis()));
@@ -180,13 +182,21 @@ final class HostOperations {
     }
 
     /// As the scheduler's daemon does when the cluster is idle.
-void correctFailCounts(Cib cib) {
- if (!hasAskedAgain) return;
- for (AlarmState alarm : Scheduler.observe(cib, time.now(), Policy.CONTINUITY).alarms()) if (alarm instanceof AlarmState.Refuted refuted)
-  refuted.failCounts().forEach((name, count) -> document.write(NodeStates.withAttribute(document.now(), document.node(alarm.node()), name, count.toString())));
-}
+    void correctFailCounts(Cib cib) {
+        if (!hasAskedAgain) return;
+        for (AlarmState alarm : Scheduler.observe(cib, time.now(), Policy.CONTINUITY).alarms())
+            if (alarm instanceof AlarmState.Refuted refuted)
+                refuted.failCounts()
+                        .forEach((name, count) ->
+                                document.write(
+                                        NodeStates.withAttribute(
+                                                document.now(),
+                                                document.node(alarm.node()),
+                                                name,
+                                                count.toString())));
+    }
 
-void forgetFailures(Step step) {
+    void forgetFailures(Step step) {
         NodeRef node = document.node(new NodeName(step.target().orElseThrow().name()));
         document.write(NodeStates.withoutFailures(document.now(), node, name(step)));
     }

@@ -13,10 +13,8 @@ import io.systole.model.NodeName;
 import io.systole.model.Policy;
 import io.systole.model.Task;
 import io.systole.scheduler.Scheduler;
-import io.systole.scheduler.observe.AlarmState;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -111,7 +109,13 @@ class SecondOpinionTest {
         pass(cluster, 60);
         falseAlarms(cluster, 2, 100);
         assertEquals(List.of(HOME), cluster.running().hosts("db"));
-        assertFalse(Scheduler.schedule(CibReader.understand(cluster.document()), cluster.now(), Policy.PACEMAKER).graph().hasWork());
+        assertFalse(
+                Scheduler.schedule(
+                                CibReader.understand(cluster.document()),
+                                cluster.now(),
+                                Policy.PACEMAKER)
+                        .graph()
+                        .hasWork());
         cluster.crash("db");
         pass(cluster, 60);
         assertNotEquals(HOME, cluster.running().host("db").orElseThrow());

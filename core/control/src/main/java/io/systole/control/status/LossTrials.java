@@ -1,8 +1,8 @@
 package io.systole.control.status;
 
-import io.systole.control.ConfiguredResources;
 import io.systole.control.CibDocument;
 import io.systole.control.ClusterView;
+import io.systole.control.ConfiguredResources;
 import io.systole.control.FenceDevices;
 import io.systole.control.Snapshot;
 import io.systole.control.quorum.QuorumLoss;
@@ -26,7 +26,8 @@ final class LossTrials {
     private static final int MOST_TRIED_WHILE_BUSY = 500;
 
     private final Snapshot snapshot;
-    private final boolean isSettled; private final boolean hasPromotable;
+    private final boolean isSettled;
+    private final boolean hasPromotable;
     private final List<NodeName> online;
     private final List<PlacedResource> running;
     private final List<HostFencing> fencing;
@@ -40,7 +41,8 @@ final class LossTrials {
             List<HostStatus> hosts,
             List<PlacedResource> resources) {
         this.snapshot = view.snapshot();
-        this.isSettled = view.isSettled(); this.hasPromotable = !ConfiguredResources.of(snapshot.document()).promotable().isEmpty();
+        this.isSettled = view.isSettled();
+        this.hasPromotable = !ConfiguredResources.of(snapshot.document()).promotable().isEmpty();
         this.fencing = fencing;
         online =
                 snapshot.hosts().stream()
@@ -126,7 +128,9 @@ final class LossTrials {
             else doubtful.remove(outage.resource());
         // What the first transition leaves down may come up in a later one.
         // What needs a promoted instance may be stopped only then.
-if ((hasPromotable || !among(doubtful).isEmpty()) && isSettled && running.size() * online.size() <= MOST_TRIED)
+        if ((hasPromotable || !among(doubtful).isEmpty())
+                && isSettled
+                && running.size() * online.size() <= MOST_TRIED)
             for (PrimitiveState state :
                     snapshot.withLost(List.of(host)).atRest().observe().primitives())
                 if (state.nodes().isEmpty()

@@ -1,0 +1,5 @@
+/// Time and memory on real hosts, for docs/performance.md. Each class runs only when it is named by `-Dtest`.
+@NullMarked
+package io.systole.hosts.benchmark;
+
+import org.jspecify.annotations.NullMarked;
