@@ -1,5 +1,6 @@
 package io.systole.cli.render;
 
+import io.systole.control.history.FalseAlarm;
 import io.systole.control.history.ClusterHistory.Gap;
 import io.systole.control.history.ExplainedDecision;
 import io.systole.control.history.ExplainedDecision.ExplainedMovement;
@@ -41,7 +42,7 @@ public final class HistoryText {
     private record Row(String number, Instant at, String what, String why) {}
 
     public String table(ExplainedHistory history) {
-        var rows = new ArrayList<Row>();
+        var rows = new ArrayList<Row>(); for (FalseAlarm alarm : history.alarms()) rows.add(new Row("-", alarm.at(), "%s went on running on %s after a false alarm".formatted(alarm.resource(), alarm.host()), "its monitor failed (%s), but not when the host was asked again".formatted(alarm.failure())));
         for (HostEvent event : history.hosts())
             rows.add(new Row(event.number().orElse("-"), event.at(), sentence(event), ""));
         for (ExplainedDecision decision : history.decisions())
@@ -173,7 +174,7 @@ public final class HistoryText {
     public static Map<String, Object> data(ExplainedHistory history) {
         var json = new LinkedHashMap<String, Object>();
         json.put("decisions", history.decisions().stream().map(HistoryText::json).toList());
-        json.put("hosts", history.hosts());
+        json.put("hosts", history.hosts()); json.put("alarms", history.alarms());
         json.put("gaps", history.gaps());
         return json;
     }

@@ -8,10 +8,10 @@ import java.util.List;
 /// Tells from each document of a series what has happened since the one before. Events and histories are both made of it.
 final class ClusterChanges {
     /// @param operations begun or ended, the oldest first. Not the stops that only clear up after a migration
-    record News(List<HostEvent> hosts, List<PastOperation> operations) {}
+    record News(List<HostEvent> hosts, List<PastOperation> operations, List<FalseAlarm> alarms) {}
 
     private final NewOperations operations = new NewOperations();
-    private final Leftovers leftovers = new Leftovers();
+    private final FalseAlarms alarms = new FalseAlarms(); private final Leftovers leftovers = new Leftovers();
     private final ProbedArrivals arrivals = new ProbedArrivals();
     private final Membership membership = new Membership(leftovers);
 
@@ -31,6 +31,7 @@ final class ClusterChanges {
                         found.add(arrival);
                     });
         }
-        return new News(hosts, found);
+        var refuted = new ArrayList<FalseAlarm>(); for (PastOperation operation : found) alarms.follow(operation, document).ifPresent(refuted::add);
+return new News(hosts, found, refuted);
     }
 }

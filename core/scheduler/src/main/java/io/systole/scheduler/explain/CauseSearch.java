@@ -230,12 +230,12 @@ final class CauseSearch {
                     found.isEmpty()
                             || outcome.isStuck()
                             || (!outcome.well() && assignment.node(primitive).isPresent());
-            // Placement has told of a colocation that leaves it without a node.
+            // Placement has told what leaves it without a node.
             for (Cause other : others(primitive, isUnexplained))
                 if (isUnexplained
                         || outcome.well()
                         || !(other.reason() instanceof Reason.Follows it
-                                && it.tie() == Reason.Tie.WITH)) found.add(other);
+                                && (it.tie() == Reason.Tie.WITH || it.tie() == Reason.Tie.AFTER))) found.add(other);
         }
         if (outcome.isStuck())
             assignment.node(primitive).ifPresent(node -> found.addAll(unfit(node)));

@@ -1,5 +1,7 @@
 package io.systole.scheduler.operation;
 
+import io.systole.scheduler.placement.HoldReason;
+import io.systole.scheduler.placement.Hold;
 import io.systole.model.Interval;
 import io.systole.model.Task;
 import io.systole.scheduler.drift.DeferredComparison;
@@ -54,7 +56,7 @@ public final class ConfigurationChanges {
         }
     }
 
-    private void plan(Difference difference) {
+    private void plan(Difference difference) { if (isPutOff(difference)) return;
         switch (difference) {
             case Difference.AgentChanged(var resource, var node) ->
                     draft.obtain(resource, Task.STOP, node, Necessity.REQUIRED);
@@ -82,7 +84,12 @@ public final class ConfigurationChanges {
         }
     }
 
-    private void cleanUp(Primitive resource, Node node) {
+    /// A restart waits while a resource that the cluster can't stop needs it.
+private boolean isPutOff(Difference difference) {
+ return difference instanceof Difference.RestartNeeded && assignment.holds().of(difference.resource()).filter(it -> it.strength() == Hold.Strength.KEEP_RUNNING && it.reason() instanceof HoldReason.NeededBy).isPresent();
+}
+
+private void cleanUp(Primitive resource, Node node) {
         var condition = assignment.of(node);
         if (situation.of(resource).failed() || !condition.online() || condition.unclean()) return;
         draft.obtain(resource, Task.DELETE, node, Necessity.REQUIRED);

@@ -1,5 +1,6 @@
 package io.systole.http.api;
 
+import io.systole.control.history.FalseAlarm;
 import io.systole.cib.document.Element;
 import io.systole.control.ActiveOnHost;
 import io.systole.control.CibDocument;
@@ -48,7 +49,7 @@ final class HistoryRoutes {
 
     /// @param decisions the newest first
     /// @param hosts     how hosts went and came in the time that was searched, the oldest first
-    public record Decisions(List<Decision> decisions, List<HostEvent> hosts, List<Gap> gaps) {}
+    public record Decisions(List<Decision> decisions, List<HostEvent> hosts, List<FalseAlarm> alarms, List<Gap> gaps) {}
 
     /// @param configuration what had changed since the decision before, line by line
     public record Explained(
@@ -155,7 +156,7 @@ final class HistoryRoutes {
                         .limit(limit)
                         .map(Decision::of)
                         .toList(),
-                history.hosts(),
+                history.hosts(), history.alarms(),
                 history.gaps());
     }
 
@@ -191,7 +192,7 @@ final class HistoryRoutes {
 
     /// Looks back further and further, until enough is found.
     private ClusterHistory search(Instant until, Predicate<ClusterHistory> isEnough) {
-        var history = new ClusterHistory(List.of(), List.of(), List.of());
+        var history = new ClusterHistory(List.of(), List.of(), List.of(), List.of());
         for (Duration reach : REACHES) {
             history = read(until.minus(reach), until);
             if (isEnough.test(history) || at(until.minus(reach)).isEmpty()) break;

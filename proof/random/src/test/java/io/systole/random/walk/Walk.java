@@ -119,7 +119,11 @@ final class Walk {
     private Element planned = Element.of("cib");
     private Instant plannedAt = Instant.EPOCH;
     private int transitionsAtEvent;
-    private int changes;
+    
+/// Their stops don't fail: only an operator could end the former guest then.
+private final Set<String> replaced = new HashSet<>();
+
+private int changes;
     private boolean wasAnyUnmanaged;
     private Optional<Instant> shutdownSince = Optional.empty();
 
@@ -248,7 +252,7 @@ final class Walk {
                 case 3 -> new Fault.Hangs();
                 default -> new Fault.Fails(Done.NOTHING);
             };
-        boolean isHarmless = call.is(Task.STOP) && random.nextInt(4) > 0;
+        boolean isHarmless = call.is(Task.STOP) && (random.nextInt(4) > 0 || replaced.contains(call.resource()));
         return isHarmless
                 ? new Fault.Slow(Duration.ofSeconds(random.nextInt(10)))
                 : new Fault.Fails(Done.NOTHING);
@@ -437,9 +441,9 @@ final class Walk {
         change(document ->
                 ResourceSettings.withParameter(
                         document, machine, parameter, Integer.toString(++changes)));
-        if (!isOtherGuest) return;
+        if (!isOtherGuest) return; replaced.add(machine);
         faulty.add(machine);
-        cluster.runTo(cluster.now().plus(Duration.ofMinutes(10)));
+        cluster.runTo(cluster.now().plus(Duration.ofMinutes(10))); replaced.remove(machine);
     }
 
     private void change(UnaryOperator<Element> edit) {

@@ -1,0 +1,32 @@
+package io.systole.control.history;
+
+import io.systole.cib.document.Element;
+import io.systole.cib.secret.Secrets;
+import io.systole.cib.status.HistoryEntry;
+import io.systole.model.NodeName;
+import io.systole.model.StepNumber.Note.SecondOpinion;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+
+/// Finds false alarms by the monitor that the scheduler starts once all answers were good.
+final class FalseAlarms {
+
+    private record Place(String resource, NodeName host) {}
+
+    private final Map<Place, PastOperation> open = new HashMap<>();
+
+    Optional<FalseAlarm> follow(PastOperation operation, Element document) {
+        var place = new Place(operation.resource(), operation.host());
+        if (operation.isMovement()) open.remove(place);
+        if (!operation.isRecurring() || operation.isPending()) return Optional.empty();
+        if (!operation.hasWorked()) open.putIfAbsent(place, operation);
+        if (!operation.hasWorked() || !endsAlarm(operation)) return Optional.empty();
+        return Optional.ofNullable(open.remove(place))
+                .map(alarm -> new FalseAlarm(alarm.began(), place.resource(), place.host(), Secrets.of(document).maskedIn(alarm.failure().orElseThrow())));
+    }
+
+    private static boolean endsAlarm(PastOperation monitor) {
+        return new HistoryEntry(monitor.entry().attributes()).note() instanceof SecondOpinion note && note.question() == 0;
+    }
+}
