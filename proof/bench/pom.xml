@@ -25,6 +25,10 @@
       <artifactId>systole-pacemaker</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.systole</groupId>
+      <artifactId>systole-rehearsal</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.openjdk.jmh</groupId>
       <artifactId>jmh-core</artifactId>
     </dependency>

@@ -187,6 +187,12 @@ export let Moves;
  */
 export let Decision;
 
+/** @typedef {{at: string, host: string, what: string, resources: !Array<string>}} */
+export let HostEvent;
+
+/** @typedef {{at: string, resource: string, host: string, failure: string}} */
+export let FalseAlarm;
+
 /** @typedef {{id: string, first: string, then: string, kind: string}} */
 export let Ordering;
 

@@ -5,6 +5,7 @@ import {changed} from '../model/changed.js';
 import {machines} from '../model/cluster.js';
 import {Episode, episodes} from '../model/episodes.js';
 import {gist} from '../model/gist.js';
+import {Incident, incidents} from '../model/incidents.js';
 import {Weave, weave} from '../model/threads.js';
 
 /** What the timeline and the strip on the overview have in common: which decisions, which moves. */
@@ -30,6 +31,12 @@ export function decisions() {
 let raw = [];
 /** @type {!Array<!api.Decision>} */
 let told = [];
+
+/** @return {!Array<!Incident>} lost hosts, fencing and false alarms of the same time */
+export function pastIncidents() {
+    const answer = ask('decisions?limit=50').value;
+    return incidents(answer?.hosts ?? [], answer?.alarms ?? []);
+}
 
 /** @return {!Array<!Episode>} the newest first */
 export function pastEpisodes() {

@@ -13,7 +13,7 @@ import {decisionPart} from './decision.js';
 import {icon} from './icons.js';
 import {threadLines} from './lines.js';
 import {command} from './parts.js';
-import {Story, decisions, pastEpisodes, story} from './story.js';
+import {Story, decisions, pastEpisodes, pastIncidents, story} from './story.js';
 
 const LEFT = 148;
 const TOP = 24;
@@ -58,10 +58,24 @@ export function timeline(cluster) {
                 ${neighbour(past[index - 1], 'on', 'Later')}</nav>` : nothing}
             ${command(episode && commandLine('history', '--since', `${Math.ceil((now() - episode.from) / 3600e3)}h`))}</header>
         ${shown ? picture(shown, all, chosen) : nothing}
-        <div class="log"><ol aria-label="Decisions">${repeat(all, (it) => it.number, (it) => html`<li>
-            <a href=${address('timeline', 'decision', it.number)} aria-current=${it === chosen}
-                ><time datetime=${it.at}>${when(Date.parse(it.at), now())}</time><span>${sentence(it.summary ?? '')}</span></a></li>`)}</ol>
+        <div class="log"><ol aria-label="Decisions">${log(all, chosen)}</ol>
         ${chosen ? decisionPart(chosen) : nothing}</div>`;
+}
+
+/**
+ * @param {!Array<!api.Decision>} all
+ * @param {!api.Decision|undefined} chosen
+ * @return {!Object} the decisions, and what happened between them, the newest first
+ */
+function log(all, chosen) {
+    const line = (/** string */ at, /** string */ text) =>
+        html`<time datetime=${at}>${when(Date.parse(at), now())}</time><span>${sentence(text)}</span>`;
+    const rows = [
+        ...all.map((it) => ({key: it.number, at: it.at, view: html`<a href=${address('timeline', 'decision', it.number)}
+            aria-current=${it === chosen}>${line(it.at, it.summary ?? '')}</a>`})),
+        ...pastIncidents().reverse().map((it) => ({key: it.at + it.text, at: it.at, view: html`<p>${line(it.at, it.text)}</p>`})),
+    ].sort((one, other) => Date.parse(other.at) - Date.parse(one.at));
+    return repeat(rows, (row) => row.key, (row) => html`<li>${row.view}</li>`);
 }
 
 /**

@@ -13,12 +13,14 @@ package io.systole.model;
 /// | in a recurring monitor instead: how far a second opinion has come | 1,000,000 × its code more |
 /// | the step checks a resource after its live migration, at an OCF check level | 1,000,000,000 + 1,000,000 × level more |
 /// | the step asks for a resource with its changed parameters | 2,100,000,000 + 1,000,000 × question more |
+/// | the probe is repeated because another host has lost its history | 2,120,000,000 more |
 /// | beside any of these: the resource has not been started since its parameters changed | 500,000 more |
 public record StepNumber(int number, Note note) {
     private static final int KEPT = 500_000;
     private static final int CHANGE_CHECK = 2_100_000_000;
     private static final int NOTE_UNIT = 1_000_000;
     private static final int ARRIVAL_CHECK = 1_000_000_000;
+    private static final int REPEATED_PROBE = 2_120_000_000;
     private static final int MAX_FAILURES = 999;
     private static final int MAX_LEVEL = 1_000;
 
@@ -65,6 +67,8 @@ public record StepNumber(int number, Note note) {
         /// @param question counts from 1; 0 if the step only tells the host the parameters
         record ChangeCheck(int question) implements Note {}
 
+        record RepeatedProbe() implements Note {}
+
         Note NONE = new None();
     }
 
@@ -80,6 +84,7 @@ public record StepNumber(int number, Note note) {
         if (number >= NOTE_UNIT) return number;
         return switch (note) {
             case Note.None _ -> number;
+            case Note.RepeatedProbe _ -> number + REPEATED_PROBE;
             case Note.ChangeCheck(int question) -> number + CHANGE_CHECK + NOTE_UNIT * question;
             case Note.SecondOpinion opinion -> number + NOTE_UNIT * opinion.code();
             case Note.MigrationFailures(int inARow) ->
@@ -100,6 +105,7 @@ public record StepNumber(int number, Note note) {
 
     public static Note noteIn(long written) {
         if (written < NOTE_UNIT || written > Integer.MAX_VALUE) return Note.NONE;
+        if (written >= REPEATED_PROBE) return new Note.RepeatedProbe();
         if (written >= CHANGE_CHECK)
             return new Note.ChangeCheck((int) (written - CHANGE_CHECK) / NOTE_UNIT);
         return written >= ARRIVAL_CHECK

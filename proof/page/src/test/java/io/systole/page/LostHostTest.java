@@ -31,6 +31,8 @@ class LostHostTest extends PageTest {
 
             assertEquals(0, cluster.run(command.replace("kvm2", "kvm3"), "--yes"));
             assertThat(state(page, "kvm3")).hasText("out of the cluster");
+            click(page.locator("body"), LINK, "Timeline");
+            assertThat(page.locator(".log")).containsText("kvm2 was lost; ");
         }
     }
 

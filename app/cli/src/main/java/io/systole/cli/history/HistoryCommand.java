@@ -72,7 +72,10 @@ public final class HistoryCommand extends ClusterCommand {
                 past.about(
                         name.given().map(it -> concerning(it, past.document())).orElse(Set.of()),
                         from);
-        boolean isEmpty = history.decisions().isEmpty() && history.hosts().isEmpty() && history.alarms().isEmpty();
+        boolean isEmpty =
+                history.decisions().isEmpty()
+                        && history.hosts().isEmpty()
+                        && history.alarms().isEmpty();
         if (isEmpty) name.given().ifPresent(it -> requireKnown(it, past.document()));
         var text = new HistoryText(zone);
         out().print(

@@ -51,7 +51,8 @@ final class HistoryShowCommand extends ClusterCommand {
                         source.layout.tell(
                                 () ->
                                         HistoryText.data(
-                                                new ExplainedHistory(decisions, hosts, List.of(), List.of())),
+                                                new ExplainedHistory(
+                                                        decisions, hosts, List.of(), List.of())),
                                 () ->
                                         text.tellHosts(hosts)
                                                 + decisions.stream()

@@ -1,10 +1,10 @@
 package io.systole.cli.render;
 
-import io.systole.control.history.FalseAlarm;
 import io.systole.control.history.ClusterHistory.Gap;
 import io.systole.control.history.ExplainedDecision;
 import io.systole.control.history.ExplainedDecision.ExplainedMovement;
 import io.systole.control.history.ExplainedHistory;
+import io.systole.control.history.FalseAlarm;
 import io.systole.control.history.HostEvent;
 import io.systole.control.history.Movement;
 import io.systole.control.history.Movement.Result;
@@ -42,7 +42,16 @@ public final class HistoryText {
     private record Row(String number, Instant at, String what, String why) {}
 
     public String table(ExplainedHistory history) {
-        var rows = new ArrayList<Row>(); for (FalseAlarm alarm : history.alarms()) rows.add(new Row("-", alarm.at(), "%s went on running on %s after a false alarm".formatted(alarm.resource(), alarm.host()), "its monitor failed (%s), but not when the host was asked again".formatted(alarm.failure())));
+        var rows = new ArrayList<Row>();
+        for (FalseAlarm alarm : history.alarms())
+            rows.add(
+                    new Row(
+                            "-",
+                            alarm.at(),
+                            "%s went on running on %s after a false alarm"
+                                    .formatted(alarm.resource(), alarm.host()),
+                            "its monitor failed (%s), but not when the host was asked again"
+                                    .formatted(alarm.failure())));
         for (HostEvent event : history.hosts())
             rows.add(new Row(event.number().orElse("-"), event.at(), sentence(event), ""));
         for (ExplainedDecision decision : history.decisions())
@@ -174,7 +183,8 @@ public final class HistoryText {
     public static Map<String, Object> data(ExplainedHistory history) {
         var json = new LinkedHashMap<String, Object>();
         json.put("decisions", history.decisions().stream().map(HistoryText::json).toList());
-        json.put("hosts", history.hosts()); json.put("alarms", history.alarms());
+        json.put("hosts", history.hosts());
+        json.put("alarms", history.alarms());
         json.put("gaps", history.gaps());
         return json;
     }

@@ -4,6 +4,7 @@ import io.systole.cib.document.Element;
 import io.systole.cib.patch.Version;
 import io.systole.cib.xml.XmlTreeReader;
 import io.systole.cli.command.Failure;
+import io.systole.cli.command.ProgressBar;
 import io.systole.cli.files.DocumentSearch;
 import io.systole.cli.files.Documents;
 import io.systole.cli.files.Found;
@@ -33,7 +34,12 @@ import java.util.function.Supplier;
 /// line of each file is read to sort them, and the whole file when its turn comes.
 final class InputFiles {
     /// Of packed files out of archives. An archive with more is read again for each further portion.
-    static final int HELD_BYTES = 48_000_000;
+    static final int HELD_BYTES = 32_000_000;
+
+    /// After so many inputs. The serial collector would let old documents fill the whole heap first.
+    private static final int COLLECTION = 200;
+
+    private static final int DRAWING = 20;
 
     /// @param source the argument in which it was found
     /// @param heldSize 0 for a file that can be opened by its name
@@ -87,7 +93,8 @@ final class InputFiles {
         try (var work = new OrderedWork<Read<SavedInput>>(read -> take(read).ifPresent(reader))) {
             for (int done = 0; done < inputs.size(); done++) {
                 work.add(reading(inputs.subList(done, inputs.size())));
-                progress.read(done, inputs.size());
+                if (done % DRAWING == 0) progress.show(done, inputs.size(), "inputs");
+                if ((done + 1) % COLLECTION == 0) System.gc();
             }
             work.finish();
         }
@@ -118,7 +125,7 @@ final class InputFiles {
     private void note(Head head) {
         if (head.at().isPresent()) inputs.add(head);
         else others.add(head);
-        progress.found(inputs.size());
+        if (inputs.size() % DRAWING == 0) progress.show("Looking for inputs: " + inputs.size());
     }
 
     private Supplier<Read<Head>> head(Path source, Found found) {

@@ -7,7 +7,7 @@ import io.systole.cli.command.Options;
 import io.systole.cli.command.Options.Flag;
 import io.systole.cli.command.Options.Value;
 import io.systole.cli.command.Options.Values;
-import io.systole.cli.command.Terminal;
+import io.systole.cli.command.ProgressBar;
 import io.systole.cli.files.Documents;
 import io.systole.control.review.Review;
 import java.io.PrintWriter;
@@ -112,10 +112,7 @@ public final class ReviewCommand implements Callable<Integer> {
         if (names.contains("")) throw new Failure(Failure.NO_INPUT, "The file name is empty.");
         Optional<StockComparison> comparison =
                 compare.isGiven() ? Optional.of(StockComparison.ofThisHost()) : Optional.empty();
-        try (var progress =
-                Terminal.isThere()
-                        ? new ProgressBar(command.commandLine().getErr())
-                        : ProgressBar.hidden()) {
+        try (var progress = ProgressBar.onTerminal()) {
             return new ReviewRun(words, comparison)
                     .over(names.stream().map(Path::of).toList(), InputFiles.HELD_BYTES, progress);
         } catch (InvalidPathException wrong) {

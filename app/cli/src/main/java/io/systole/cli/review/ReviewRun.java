@@ -3,6 +3,7 @@ package io.systole.cli.review;
 import static java.util.stream.Collectors.joining;
 
 import io.systole.cli.command.Failure;
+import io.systole.cli.command.ProgressBar;
 import io.systole.control.review.Review;
 import io.systole.control.review.ReviewPass;
 import io.systole.control.review.SavedInput;

@@ -1,10 +1,10 @@
 package io.systole.cli.live;
 
-import java.time.Duration;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.systole.control.CibDocument;
+import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
 /// What `systole doctor` finds. Each test breaks one thing.
@@ -24,15 +24,20 @@ class DoctorTest extends RehearsedCommands {
         assertFalse(out.contains("Danger") || out.contains("Warning"), out);
     }
 
-    @Test void aFalseAlarmIsToldForAWeek() {
-cluster.falseAlarm("domU1");
-cluster.runTo(cluster.now().plusSeconds(3600));
-isFound(0, "The monitor of domU1 has raised a false alarm on xen1.", "systole history domU1");
-cluster.runTo(cluster.now().plus(Duration.ofDays(7)));
-type("doctor");
-assertFalse(out.contains("alarm"), out); }
+    @Test
+    void aFalseAlarmIsToldForAWeek() {
+        cluster.falseAlarm("domU1");
+        cluster.runTo(cluster.now().plusSeconds(3600));
+        isFound(
+                0,
+                "The monitor of domU1 has raised a false alarm on xen1.",
+                "systole history domU1");
+        cluster.runTo(cluster.now().plus(Duration.ofDays(7)));
+        type("doctor");
+        assertFalse(out.contains("alarm"), out);
+    }
 
-@Test
+    @Test
     void withoutFencingVmsMayRunTwice() {
         cluster = started(document -> CibDocument.withOption(document, "stonith-enabled", "false"));
         isFound(

@@ -101,17 +101,19 @@ class HistoryOfTroubleTest extends RehearsedCommands {
         assertTold("cli-prefer");
     }
 
-    @Test void aFalseAlarmIsToldOnceAndATrueOneIsNotCalledFalse() throws IOException {
-cluster.hangMonitor("db", 2);
-cluster.runTo(cluster.now().plusSeconds(1800));
-cluster.crash("db");
-cluster.runTo(cluster.now().plusSeconds(900));
-type("history db" + journal());
-assertTrue(line("db went on running").contains("its monitor failed (timed out)"), out);
-assertEquals(1, out.lines().filter(it -> it.contains("false alarm")).count(), out);
-assertTold("db restarted"); }
+    @Test
+    void aFalseAlarmIsToldOnceAndATrueOneIsNotCalledFalse() throws IOException {
+        cluster.hangMonitor("db", 2);
+        cluster.runTo(cluster.now().plusSeconds(1800));
+        cluster.crash("db");
+        cluster.runTo(cluster.now().plusSeconds(900));
+        type("history db" + journal());
+        assertTrue(line("db went on running").contains("its monitor failed (timed out)"), out);
+        assertEquals(1, out.lines().filter(it -> it.contains("false alarm")).count(), out);
+        assertTold("db restarted");
+    }
 
-@Test
+    @Test
     void aLostHostIsToldWithItsFencingAndWhatWentDown() throws IOException {
         NodeName host = host("db").orElseThrow();
         cluster.losePower(host);

@@ -3,6 +3,7 @@ package io.systole.cli.simulate;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertLinesMatch;
 
+import io.systole.cli.command.ProgressBar;
 import io.systole.simulator.audit.Audit;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -14,7 +15,7 @@ class AuditWorkersTest {
     void theBarFillsAndIsErasedAtTheEnd() {
         var screen = new StringWriter();
         List<String> results =
-                new AuditWorkers(new PrintWriter(screen), () -> true)
+                new AuditWorkers(new ProgressBar(new PrintWriter(screen), () -> true))
                         .all(Audit.Stage.HOSTS, List.of(() -> "a", () -> "b"));
         assertEquals(List.of("a", "b"), results);
         assertLinesMatch(

@@ -11,7 +11,8 @@ final class ClusterChanges {
     record News(List<HostEvent> hosts, List<PastOperation> operations, List<FalseAlarm> alarms) {}
 
     private final NewOperations operations = new NewOperations();
-    private final FalseAlarms alarms = new FalseAlarms(); private final Leftovers leftovers = new Leftovers();
+    private final FalseAlarms alarms = new FalseAlarms();
+    private final Leftovers leftovers = new Leftovers();
     private final ProbedArrivals arrivals = new ProbedArrivals();
     private final Membership membership = new Membership(leftovers);
 
@@ -31,7 +32,9 @@ final class ClusterChanges {
                         found.add(arrival);
                     });
         }
-        var refuted = new ArrayList<FalseAlarm>(); for (PastOperation operation : found) alarms.follow(operation, document).ifPresent(refuted::add);
-return new News(hosts, found, refuted);
+        var refuted = new ArrayList<FalseAlarm>();
+        for (PastOperation operation : found)
+            alarms.follow(operation, document).ifPresent(refuted::add);
+        return new News(hosts, found, refuted);
     }
 }

@@ -9,12 +9,17 @@ import java.util.List;
 /// @param decisions the oldest first
 /// @param hosts     how hosts went and came, the oldest first
 /// @param gaps      when this host did not listen, though something happened
-public record ClusterHistory(List<PastDecision> decisions, List<HostEvent> hosts, List<FalseAlarm> alarms, List<Gap> gaps) {
+public record ClusterHistory(
+        List<PastDecision> decisions,
+        List<HostEvent> hosts,
+        List<FalseAlarm> alarms,
+        List<Gap> gaps) {
     public record Gap(Instant from, Instant until) {}
 
     public ClusterHistory {
         decisions = List.copyOf(decisions);
-        hosts = List.copyOf(hosts); alarms = List.copyOf(alarms);
+        hosts = List.copyOf(hosts);
+        alarms = List.copyOf(alarms);
         gaps = List.copyOf(gaps);
     }
 

@@ -45,8 +45,11 @@ public final class EventMessages {
         for (PastOperation operation : news.operations())
             if (operation.isPending() || !operation.ended().isBefore(beginning))
                 sentence(operation).ifPresent(messages::add);
-        for (FalseAlarm alarm : news.alarms()) messages.add("%s runs on %s after all: it was a false alarm.".formatted(alarm.resource(), alarm.host()));
-return messages;
+        for (FalseAlarm alarm : news.alarms())
+            messages.add(
+                    "%s runs on %s after all: it was a false alarm."
+                            .formatted(alarm.resource(), alarm.host()));
+        return messages;
     }
 
     private static String sentence(HostEvent event) {
@@ -117,7 +120,8 @@ return messages;
             case Task.START, Task.STOP, Task.PROMOTE, Task.DEMOTE ->
                     Optional.of("could not %s on %s".formatted(operation.task(), host));
             case Task.MONITOR ->
-                    Optional.of("is reported as failed on " + host).filter(_ -> operation.isRecurring());
+                    Optional.of("is reported as failed on " + host)
+                            .filter(_ -> operation.isRecurring());
             default -> Optional.empty();
         };
     }

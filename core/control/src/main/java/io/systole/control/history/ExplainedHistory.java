@@ -9,10 +9,14 @@ import java.util.List;
 /// @param hosts     how hosts went and came, the oldest first
 /// @param gaps      when systoled did not listen, though something happened
 public record ExplainedHistory(
-        List<ExplainedDecision> decisions, List<HostEvent> hosts, List<FalseAlarm> alarms, List<Gap> gaps) {
+        List<ExplainedDecision> decisions,
+        List<HostEvent> hosts,
+        List<FalseAlarm> alarms,
+        List<Gap> gaps) {
     public ExplainedHistory {
         decisions = List.copyOf(decisions);
-        hosts = List.copyOf(hosts); alarms = List.copyOf(alarms);
+        hosts = List.copyOf(hosts);
+        alarms = List.copyOf(alarms);
         gaps = List.copyOf(gaps);
     }
 }

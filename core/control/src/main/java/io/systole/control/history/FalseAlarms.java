@@ -23,10 +23,16 @@ final class FalseAlarms {
         if (!operation.hasWorked()) open.putIfAbsent(place, operation);
         if (!operation.hasWorked() || !endsAlarm(operation)) return Optional.empty();
         return Optional.ofNullable(open.remove(place))
-                .map(alarm -> new FalseAlarm(alarm.began(), place.resource(), place.host(), Secrets.of(document).maskedIn(alarm.failure().orElseThrow())));
+                .map(alarm ->
+                        new FalseAlarm(
+                                alarm.began(),
+                                place.resource(),
+                                place.host(),
+                                Secrets.of(document).maskedIn(alarm.failure().orElseThrow())));
     }
 
     private static boolean endsAlarm(PastOperation monitor) {
-        return new HistoryEntry(monitor.entry().attributes()).note() instanceof SecondOpinion note && note.question() == 0;
+        return new HistoryEntry(monitor.entry().attributes()).note() instanceof SecondOpinion note
+                && note.question() == 0;
     }
 }

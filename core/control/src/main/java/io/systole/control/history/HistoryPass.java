@@ -20,7 +20,8 @@ public final class HistoryPass implements Consumer<Entry> {
     private record Pending(PastOperation operation, DecisionDraft draft) {}
 
     private final Map<String, DecisionDraft> drafts = new LinkedHashMap<>();
-    private final List<HostEvent> hosts = new ArrayList<>(); private final List<FalseAlarm> alarms = new ArrayList<>();
+    private final List<HostEvent> hosts = new ArrayList<>();
+    private final List<FalseAlarm> alarms = new ArrayList<>();
     private final List<ClusterHistory.Gap> gaps = new ArrayList<>();
 
     /// The latest live migration of each resource. Another transition may end what one has begun.
@@ -51,13 +52,17 @@ public final class HistoryPass implements Consumer<Entry> {
                 && !entry.update().version().follows(before.update().version()))
             gaps.add(new ClusterHistory.Gap(before.at(), entry.at()));
         var news = changes.in(document, entry.at());
-        alarms.addAll(news.alarms()); news.hosts().forEach(event -> follow(backdated(event)));
+        alarms.addAll(news.alarms());
+        news.hosts().forEach(event -> follow(backdated(event)));
         for (PastOperation operation : news.operations()) follow(operation, before, entry);
     }
 
     public ClusterHistory history() {
         return new ClusterHistory(
-                drafts.values().stream().map(DecisionDraft::decision).toList(), hosts, alarms, gaps);
+                drafts.values().stream().map(DecisionDraft::decision).toList(),
+                hosts,
+                alarms,
+                gaps);
     }
 
     /// A host falls silent before the others give it up. Until then they can't change the document, even if they have fenced it.

@@ -47,8 +47,11 @@ public interface PastDecisions {
             hosts.add(event);
             if (event.what() == HostEvent.Kind.LOST) lost.add(event.host());
         }
-        var alarms = history.alarms().stream().filter(it -> names.isEmpty() || names.stream().anyMatch(it::concerns)).toList();
-return new ExplainedHistory(history.decisions(), hosts, alarms, history.gaps());
+        var alarms =
+                history.alarms().stream()
+                        .filter(it -> names.isEmpty() || names.stream().anyMatch(it::concerns))
+                        .toList();
+        return new ExplainedHistory(history.decisions(), hosts, alarms, history.gaps());
     }
 
     /// The events of hosts that have this number, or that have led to these decisions: each from the loss of a host to its return.

@@ -85,8 +85,13 @@ final class PastPlan {
                 .map(ResourceImpact.Live::to);
     }
 
-    /// A reload is recorded as a start.
+    /// A reload is recorded as a start. And a migration that was cut short may be finished by a start where it runs already.
     boolean startsWithoutStop(String resource) {
+        if (histories.isMigrating(resource)
+                && diagnosis(resource).isEmpty()
+                && explanation().outcomes(resource).stream()
+                        .anyMatch(it -> it.change().isPresent() && !it.is(Verb.MIGRATE)))
+            return true;
         return explanation().outcomes(resource).stream()
                 .anyMatch(it -> it.is(Verb.RELOAD) && !it.disturbed());
     }

@@ -235,7 +235,8 @@ final class CauseSearch {
                 if (isUnexplained
                         || outcome.well()
                         || !(other.reason() instanceof Reason.Follows it
-                                && (it.tie() == Reason.Tie.WITH || it.tie() == Reason.Tie.AFTER))) found.add(other);
+                                && (it.tie() == Reason.Tie.WITH || it.tie() == Reason.Tie.AFTER)))
+                    found.add(other);
         }
         if (outcome.isStuck())
             assignment.node(primitive).ifPresent(node -> found.addAll(unfit(node)));

@@ -99,6 +99,9 @@ public final class ControllerGraph {
                         .<Note>map(Note.MigrationFailures::new)
                         .or(() -> number(step, MigrationMeta.CHECK).map(Note.ArrivalCheck::new))
                         .or(() -> number(step, ChangeCheck.NAME).map(Note.ChangeCheck::new))
+                        .or(() ->
+                                number(step, MigrationMeta.REPEATED_PROBE)
+                                        .map(_ -> new Note.RepeatedProbe()))
                         .or(step::secondOpinion)
                         .orElse(Note.NONE);
         var number = new StepNumber(step.id(), note);

@@ -133,13 +133,22 @@ final class RoomByMigration implements HoldRule {
                 && isFree(other);
     }
 
+    /// With fewer instances than nodes, the next plan may have them elsewhere.
+    private boolean isEverywhere(Resource resource) {
+        return resource instanceof Clone clone
+                && clone.copies().max()
+                        >= review.situation().inventory().nodes().stream()
+                                .filter(Node::isClusterNode)
+                                .count();
+    }
+
     /// It need not run with others than clones, and has no hold yet.
     private boolean isFree(Primitive resource) {
         if (resource.parent().isPresent()) return false;
         if (review.assignment().holds().of(resource).isPresent() || nodes.isRelocated(resource))
             return false;
         for (Colocation colocation : review.running().colocations(resource))
-            if (colocation.score().isInfinity() && !(colocation.primary() instanceof Clone))
+            if (colocation.score().isInfinity() && !isEverywhere(colocation.primary()))
                 return false;
         return true;
     }

@@ -1,7 +1,5 @@
 package io.systole.scheduler.operation;
 
-import io.systole.scheduler.placement.HoldReason;
-import io.systole.scheduler.placement.Hold;
 import io.systole.model.Interval;
 import io.systole.model.Task;
 import io.systole.scheduler.drift.DeferredComparison;
@@ -10,6 +8,8 @@ import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.migration.ChangeChecks;
 import io.systole.scheduler.placement.Assignment;
+import io.systole.scheduler.placement.Hold;
+import io.systole.scheduler.placement.HoldReason;
 import io.systole.scheduler.plan.Action;
 import io.systole.scheduler.plan.ActionOrder;
 import io.systole.scheduler.plan.ActionReason;
@@ -56,7 +56,8 @@ public final class ConfigurationChanges {
         }
     }
 
-    private void plan(Difference difference) { if (isPutOff(difference)) return;
+    private void plan(Difference difference) {
+        if (isPutOff(difference)) return;
         switch (difference) {
             case Difference.AgentChanged(var resource, var node) ->
                     draft.obtain(resource, Task.STOP, node, Necessity.REQUIRED);
@@ -85,11 +86,18 @@ public final class ConfigurationChanges {
     }
 
     /// A restart waits while a resource that the cluster can't stop needs it.
-private boolean isPutOff(Difference difference) {
- return difference instanceof Difference.RestartNeeded && assignment.holds().of(difference.resource()).filter(it -> it.strength() == Hold.Strength.KEEP_RUNNING && it.reason() instanceof HoldReason.NeededBy).isPresent();
-}
+    private boolean isPutOff(Difference difference) {
+        return difference instanceof Difference.RestartNeeded
+                && assignment
+                        .holds()
+                        .of(difference.resource())
+                        .filter(it ->
+                                it.strength() == Hold.Strength.KEEP_RUNNING
+                                        && it.reason() instanceof HoldReason.NeededBy)
+                        .isPresent();
+    }
 
-private void cleanUp(Primitive resource, Node node) {
+    private void cleanUp(Primitive resource, Node node) {
         var condition = assignment.of(node);
         if (situation.of(resource).failed() || !condition.online() || condition.unclean()) return;
         draft.obtain(resource, Task.DELETE, node, Necessity.REQUIRED);

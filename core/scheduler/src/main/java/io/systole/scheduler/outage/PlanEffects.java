@@ -102,7 +102,9 @@ final class PlanEffects {
     private Set<Node> activeNodes(Primitive resource) {
         var activity = situation.of(resource);
         var activeNodes = new LinkedHashSet<>(activity.active());
-        activeNodes.removeAll(activity.danglingSources());
+        // Pacemaker's rules take the source of a failed migration for a leftover, too.
+        if (!activity.failed() || !activity.danglingSources().containsAll(activeNodes))
+            activeNodes.removeAll(activity.danglingSources());
         return activeNodes;
     }
 }

@@ -10,5 +10,8 @@ public final class MigrationMeta {
     /// probes.
     public static final String FAILURES = "migration-failures";
 
+    /// The probe looks for an arrival of which no history tells.
+    public static final String REPEATED_PROBE = "repeated-probe";
+
     private MigrationMeta() {}
 }

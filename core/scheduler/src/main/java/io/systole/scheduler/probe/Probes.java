@@ -85,6 +85,7 @@ public final class Probes {
     /// If it still runs on a host that lost its history, a copy elsewhere is incomplete, although its agent calls it running.
     private void probeAfter(List<Node> hostsWithoutHistory, Primitive resource, Node node) {
         Action probe = probe(resource, node);
+        probe.setMeta(MigrationMeta.REPEATED_PROBE, "1");
         for (Node host : hostsWithoutHistory)
             for (Action first : draft.exactly(resource, Task.MONITOR, host))
                 draft.order(side(first), side(probe), OrderFlag.PLAIN);

@@ -1,6 +1,7 @@
 package io.systole.scheduler.probe;
 
 import io.systole.cib.status.HistoryEntry;
+import io.systole.model.StepNumber;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.placement.Assignment;
@@ -73,8 +74,11 @@ final class UnseenArrivals {
                 .orElse(0);
     }
 
+    /// A probe that was repeated for this reason is no sign of a lost history: else the hosts would be asked in turn for ever.
     private static boolean hasOnlyProbed(OperationHistory history) {
-        return history.entries().stream().allMatch(HistoryEntry::isProbe);
+        return history.entries().stream()
+                .allMatch(it ->
+                        it.isProbe() && !(it.note() instanceof StepNumber.Note.RepeatedProbe));
     }
 
     private static long lastChange(OperationHistory history) {

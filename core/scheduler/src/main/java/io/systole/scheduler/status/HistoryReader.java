@@ -147,10 +147,22 @@ final class HistoryReader {
         }
     }
 
+    /// A monitor whose first run fails stays recorded as pending, and only the last failure is kept. Two such monitors of a
+    /// resource that is not recovered would be started in turn for ever.
+    private boolean hasFailedAtOnce(OperationHistory history) {
+        return builder.inventoryBuilder.policy() == Policy.CONTINUITY
+                && history.sinceStart().stream()
+                        .anyMatch(it ->
+                                it.isLastFailure()
+                                        && it.interval().isRecurring()
+                                        && !history.rescheduled().contains(it));
+    }
+
     /// Recurring operations since the last start are still active there.
     private void noteRecurring(OperationHistory history) {
         for (HistoryEntry entry : history.sinceStart()) {
-            if (!entry.interval().isRecurring() || entry.status() == ExecutionStatus.PENDING.code())
+            if (!entry.interval().isRecurring()) continue;
+            if (entry.status() == ExecutionStatus.PENDING.code() && !hasFailedAtOnce(history))
                 continue;
             builder.findings.add(
                     new RecoveryNeed.RecurringActive(

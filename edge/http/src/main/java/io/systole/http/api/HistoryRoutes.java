@@ -1,6 +1,5 @@
 package io.systole.http.api;
 
-import io.systole.control.history.FalseAlarm;
 import io.systole.cib.document.Element;
 import io.systole.control.ActiveOnHost;
 import io.systole.control.CibDocument;
@@ -8,6 +7,7 @@ import io.systole.control.ConfiguredResources;
 import io.systole.control.history.ClusterHistory;
 import io.systole.control.history.ClusterHistory.Gap;
 import io.systole.control.history.ExplainedDecision;
+import io.systole.control.history.FalseAlarm;
 import io.systole.control.history.HostEvent;
 import io.systole.control.history.PastDecision;
 import io.systole.control.history.PastDocuments;
@@ -49,7 +49,11 @@ final class HistoryRoutes {
 
     /// @param decisions the newest first
     /// @param hosts     how hosts went and came in the time that was searched, the oldest first
-    public record Decisions(List<Decision> decisions, List<HostEvent> hosts, List<FalseAlarm> alarms, List<Gap> gaps) {}
+    public record Decisions(
+            List<Decision> decisions,
+            List<HostEvent> hosts,
+            List<FalseAlarm> alarms,
+            List<Gap> gaps) {}
 
     /// @param configuration what had changed since the decision before, line by line
     public record Explained(
@@ -156,7 +160,8 @@ final class HistoryRoutes {
                         .limit(limit)
                         .map(Decision::of)
                         .toList(),
-                history.hosts(), history.alarms(),
+                history.hosts(),
+                history.alarms(),
                 history.gaps());
     }
 

@@ -1,12 +1,12 @@
 package io.systole.http.client;
 
-import io.systole.control.history.FalseAlarm;
 import io.systole.cib.document.Element;
 import io.systole.control.PastFencing;
 import io.systole.control.history.ClusterHistory.Gap;
 import io.systole.control.history.ExplainedDecision;
 import io.systole.control.history.ExplainedDecision.ExplainedMovement;
 import io.systole.control.history.ExplainedHistory;
+import io.systole.control.history.FalseAlarm;
 import io.systole.control.history.HostEvent;
 import io.systole.control.history.Movement;
 import io.systole.control.history.Movement.Manner;
@@ -54,14 +54,16 @@ record RemoteHistory(RemoteCluster cluster, RemoteServer server, Disclosure disc
     public ExplainedHistory since(Instant from, Predicate<Movement> isMeant) {
         var numbers = new ArrayList<String>();
         Set<HostEvent> hosts = new LinkedHashSet<>();
-        Set<FalseAlarm> alarms = new LinkedHashSet<>(); Set<Gap> gaps = new LinkedHashSet<>();
+        Set<FalseAlarm> alarms = new LinkedHashSet<>();
+        Set<Gap> gaps = new LinkedHashSet<>();
         Instant before = now().plusSeconds(1);
         while (true) {
             Page page =
                     server.get(
                             "/v1/decisions?limit=%d&before=%s".formatted(PAGE, before), Page.class);
             gaps.addAll(page.gaps());
-            hosts.addAll(page.hosts()); alarms.addAll(page.alarms());
+            hosts.addAll(page.hosts());
+            alarms.addAll(page.alarms());
             for (Listed decision : page.decisions()) {
                 before = decision.at();
                 if (before.isBefore(from)) break;
@@ -82,7 +84,11 @@ record RemoteHistory(RemoteCluster cluster, RemoteServer server, Disclosure disc
                         .filter(event -> !event.at().isBefore(from))
                         .sorted(Comparator.comparing(HostEvent::at))
                         .toList(),
-                alarms.stream().filter(it -> !it.at().isBefore(from)).sorted(Comparator.comparing(FalseAlarm::at)).toList(), gaps.stream().filter(gap -> gap.until().isAfter(from)).toList());
+                alarms.stream()
+                        .filter(it -> !it.at().isBefore(from))
+                        .sorted(Comparator.comparing(FalseAlarm::at))
+                        .toList(),
+                gaps.stream().filter(gap -> gap.until().isAfter(from)).toList());
     }
 
     private static ExplainedDecision only(Predicate<Movement> isMeant, ExplainedDecision decision) {
@@ -109,7 +115,11 @@ record RemoteHistory(RemoteCluster cluster, RemoteServer server, Disclosure disc
 
     // ---- What is read of the answers.
 
-    private record Page(List<Listed> decisions, List<HostEvent> hosts, List<FalseAlarm> alarms, List<Gap> gaps) {}
+    private record Page(
+            List<Listed> decisions,
+            List<HostEvent> hosts,
+            List<FalseAlarm> alarms,
+            List<Gap> gaps) {}
 
     private record Listed(String number, Instant at, List<Move> moves) {}
 

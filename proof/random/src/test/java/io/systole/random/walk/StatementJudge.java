@@ -26,6 +26,7 @@ import java.util.function.Predicate;
 /// Holds what an operator is told against what really runs in a rehearsed cluster, and takes promises at their word.
 final class StatementJudge {
     private static final Duration RECOVERY = Duration.ofMinutes(20);
+    private static final int MOST_TRANSITIONS = 100;
 
     /// One in so many states is judged, because each costs several plans.
     private static final int SAMPLE = 4;
@@ -200,6 +201,9 @@ final class StatementJudge {
     }
 
     private void recover() {
+        int before = cluster.transitions();
         cluster.runTo(cluster.now().plus(RECOVERY));
+        if (cluster.transitions() - before > MOST_TRANSITIONS)
+            broken.accept("the cluster does not come to rest");
     }
 }

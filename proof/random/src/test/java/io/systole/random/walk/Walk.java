@@ -119,11 +119,11 @@ final class Walk {
     private Element planned = Element.of("cib");
     private Instant plannedAt = Instant.EPOCH;
     private int transitionsAtEvent;
-    
-/// Their stops don't fail: only an operator could end the former guest then.
-private final Set<String> replaced = new HashSet<>();
 
-private int changes;
+    /// Their stops don't fail: only an operator could end the former guest then.
+    private final Set<String> replaced = new HashSet<>();
+
+    private int changes;
     private boolean wasAnyUnmanaged;
     private Optional<Instant> shutdownSince = Optional.empty();
 
@@ -252,7 +252,8 @@ private int changes;
                 case 3 -> new Fault.Hangs();
                 default -> new Fault.Fails(Done.NOTHING);
             };
-        boolean isHarmless = call.is(Task.STOP) && (random.nextInt(4) > 0 || replaced.contains(call.resource()));
+        boolean isHarmless =
+                call.is(Task.STOP) && (random.nextInt(4) > 0 || replaced.contains(call.resource()));
         return isHarmless
                 ? new Fault.Slow(Duration.ofSeconds(random.nextInt(10)))
                 : new Fault.Fails(Done.NOTHING);
@@ -441,9 +442,11 @@ private int changes;
         change(document ->
                 ResourceSettings.withParameter(
                         document, machine, parameter, Integer.toString(++changes)));
-        if (!isOtherGuest) return; replaced.add(machine);
+        if (!isOtherGuest) return;
+        replaced.add(machine);
         faulty.add(machine);
-        cluster.runTo(cluster.now().plus(Duration.ofMinutes(10))); replaced.remove(machine);
+        cluster.runTo(cluster.now().plus(Duration.ofMinutes(10)));
+        replaced.remove(machine);
     }
 
     private void change(UnaryOperator<Element> edit) {

@@ -1,0 +1,114 @@
+package io.systole.cli.review;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.systole.cli.dev.Documents;
+import io.systole.cli.dev.Example;
+import io.systole.control.CibDocument;
+import io.systole.control.Drain;
+import io.systole.control.TargetRole;
+import io.systole.control.review.Diagnosis;
+import io.systole.control.review.Review;
+import io.systole.control.review.ReviewPass;
+import io.systole.control.review.SavedInput;
+import io.systole.model.NodeName;
+import io.systole.model.Policy;
+import io.systole.rehearsal.Fault;
+import io.systole.rehearsal.RehearsedCluster;
+import io.systole.rehearsal.SchedulerCall;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/// A simulated cluster knows what really ran. `-Dsystole.pasts=N` tries more seeds.
+class RehearsedPastTest {
+    private static final int EVENTS = 16;
+
+    @ParameterizedTest
+    @EnumSource(Policy.class)
+    void aReviewCountsWhatTheHostsHaveCounted(Policy policy) {
+        for (int seed = 1; seed <= Integer.getInteger("systole.pasts", 2); seed++) {
+            var random = new Random(seed);
+            var inputs = new ArrayList<SavedInput>();
+            var setup =
+                    RehearsedCluster.Setup.usual(seed)
+                            .with((call, _) ->
+                                    call.action().isMigration() && random.nextInt(8) == 0
+                                            ? Optional.of(new Fault.Fails(Fault.Done.NOTHING))
+                                            : Optional.empty())
+                            .with((cib, now, number) -> {
+                                inputs.add(
+                                        new SavedInput(
+                                                "pe-input-" + inputs.size(), now, cib.root()));
+                                return SchedulerCall.live(policy).decide(cib, now, number);
+                            });
+            var cluster =
+                    new RehearsedCluster(
+                            CibDocument.withOption(
+                                    Documents.read(Example.OFFICE).root(),
+                                    "scheduling-policy",
+                                    policy.toString()),
+                            setup);
+            cluster.powerOn();
+            settle(cluster);
+            for (int event = 0; event < EVENTS; event++) disturb(cluster, random);
+
+            var pass = new ReviewPass(inputs.getFirst());
+            inputs.stream().skip(1).forEach(input -> pass.add(input, false));
+            Review review =
+                    pass.end(
+                            Optional.of(
+                                    new SavedInput("cib.xml", cluster.now(), cluster.document())));
+
+            assertFalse(review.interruptions().isEmpty());
+            assertEquals(List.of(), review.happened(Diagnosis.Kind.UNKNOWN), "seed " + seed);
+            for (String resource : cluster.resources().single()) {
+                var counted = cluster.running().measured(resource, cluster.now());
+                var told =
+                        review.interruptions().stream()
+                                .filter(it -> it.resource().equals(resource))
+                                .toList();
+                assertEquals(
+                        counted.stops() + counted.crashes(),
+                        told.size(),
+                        "seed %d, %s: %s".formatted(seed, resource, told));
+            }
+        }
+    }
+
+    private static void disturb(RehearsedCluster cluster, Random random) {
+        List<String> machines = cluster.resources().machines();
+        String machine = machines.get(random.nextInt(machines.size()));
+        NodeName host = cluster.hosts().get(random.nextInt(cluster.hosts().size())).name();
+        switch (random.nextInt(6)) {
+            case 0 -> cluster.crash(machine);
+            case 1 -> cluster.misreport(machine);
+            case 2 -> cluster.losePower(host);
+            case 3 -> machines.forEach(cluster::cleanUp);
+            case 4 -> {
+                cluster.change(cluster.document(), TargetRole.stopped(cluster.document(), machine));
+                settle(cluster);
+                cluster.change(cluster.document(), TargetRole.started(cluster.document(), machine));
+            }
+            default -> {
+                cluster.change(
+                        cluster.document(), Drain.begin(cluster.document(), host, cluster.now()));
+                cluster.runTo(cluster.now().plusSeconds(random.nextInt(200)));
+                cluster.change(cluster.document(), Drain.endAlone(cluster.document(), host));
+            }
+        }
+        settle(cluster);
+    }
+
+    private static void settle(RehearsedCluster cluster) {
+        for (int minutes = 0; minutes < 2 || !cluster.isIdle(); minutes++) {
+            assertTrue(minutes < 60, "the cluster does not settle");
+            cluster.runTo(cluster.now().plusSeconds(60));
+        }
+    }
+}

@@ -1,0 +1,33 @@
+import * as api from './api.js';
+
+/**
+ * Something that happened without a decision.
+ *
+ * @typedef {{at: string, text: string}}
+ */
+export let Incident;
+
+/** @type {!Map<string, string>} */
+const WORDS = new Map([
+    ['lost', 'was lost'],
+    ['fenced', 'was fenced'],
+    ['fencing-failed', 'could not be fenced'],
+    ['confirmed-off', 'was confirmed to be off'],
+    ['left', 'left the cluster'],
+    ['joined', 'joined the cluster'],
+]);
+
+/**
+ * @param {!Array<!api.HostEvent>} hosts
+ * @param {!Array<!api.FalseAlarm>} alarms
+ * @return {!Array<!Incident>}
+ */
+export function incidents(hosts, alarms) {
+    return [
+        ...hosts.map((it) => ({
+            at: it.at,
+            text: `${it.host} ${WORDS.get(it.what) ?? it.what}${it.resources.length ? `; ${it.resources.join(', ')} went down with it` : ''}`,
+        })),
+        ...alarms.map((it) => ({at: it.at, text: `${it.resource} went on running on ${it.host} after a false alarm (${it.failure})`})),
+    ];
+}

@@ -1,0 +1,124 @@
+package io.systole.bench;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.systole.cib.document.Element;
+import io.systole.cib.xml.CibReader;
+import io.systole.cib.xml.CibWriter;
+import io.systole.cib.xml.ReadResult;
+import io.systole.control.CibDocument;
+import io.systole.control.Drain;
+import io.systole.model.Policy;
+import io.systole.model.Task;
+import io.systole.pacemaker.libbz2.Bzip2;
+import io.systole.rehearsal.Fault;
+import io.systole.rehearsal.Host;
+import io.systole.rehearsal.RehearsedCluster;
+import io.systole.rehearsal.SchedulerCall;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.zip.GZIPOutputStream;
+
+/// Writes saved inputs of a cluster with 4 hosts and 50 VMs: `GeneratePast COUNT bz2|gz FOLDER`.
+///
+/// A simulated cluster plays one round under Pacemaker's rules, which is repeated with later times: each host is drained, with a
+/// failed migration, a crashed VM and cleanups in between.
+public final class GeneratePast {
+    private static final Pattern GROWING =
+            Pattern.compile(" (last-rc-change|execution-date|epoch)=\"(\\d+)\"");
+    private static final int ROUND_SECONDS = 200_000;
+    private static final int CLEANUPS = 20;
+    private static final int BLOCK_SIZE = 5;
+
+    private final List<String> inputs = new ArrayList<>();
+    private final RehearsedCluster cluster;
+    private boolean failsNextMigration;
+
+    private GeneratePast() throws IOException {
+        var text = new StringBuilder();
+        ClusterDocument.write(ClusterShape.of(4, 50), text);
+        var setup =
+                RehearsedCluster.Setup.usual(1)
+                        .with((call, _) -> {
+                            if (!failsNextMigration || !call.is(Task.MIGRATE_TO))
+                                return Optional.empty();
+                            failsNextMigration = false;
+                            return Optional.of(new Fault.Fails(Fault.Done.NOTHING));
+                        })
+                        .with((cib, now, number) -> {
+                            inputs.add(
+                                    CibWriter.write(
+                                            cib.root()
+                                                    .with(
+                                                            "execution-date",
+                                                            Long.toString(now.getEpochSecond()))));
+                            return SchedulerCall.live(Policy.PACEMAKER).decide(cib, now, number);
+                        });
+        Element document = ((ReadResult.Read) CibReader.read(text, "generated")).cib().root();
+        cluster =
+                new RehearsedCluster(
+                        Drain.endAlone(document, CibDocument.hosts(document).lastEntry().getKey()),
+                        setup);
+    }
+
+    public static void main(String[] arguments) throws IOException {
+        if (arguments.length != 3) {
+            System.err.println("usage: GeneratePast COUNT bz2|gz FOLDER");
+            System.exit(64);
+        }
+        Path folder = Files.createDirectories(Path.of(arguments[2]));
+        var round = new GeneratePast().round();
+        for (int number = 0; number < Integer.parseInt(arguments[0]); number++) {
+            long shift = (long) (number / round.size()) * ROUND_SECONDS;
+            String text =
+                    GROWING.matcher(round.get(number % round.size()))
+                            .replaceAll(
+                                    it -> " $1=\"" + (Long.parseLong(it.group(2)) + shift) + "\"");
+            try (var file =
+                            Files.newOutputStream(
+                                    folder.resolve("pe-input-" + number + "." + arguments[1]));
+                    var out =
+                            arguments[1].equals("gz")
+                                    ? new GZIPOutputStream(file)
+                                    : Bzip2.packing(file, BLOCK_SIZE)) {
+                out.write(text.getBytes(UTF_8));
+            }
+        }
+    }
+
+    /// It begins with histories without a start, which would be taken for a new one each time.
+    private List<String> round() {
+        cluster.powerOn();
+        settle();
+        List<String> machines = cluster.resources().machines();
+        machines.forEach(cluster::cleanUp);
+        settle();
+        inputs.clear();
+        cluster.crash(machines.getLast());
+        settle();
+        failsNextMigration = true;
+        for (Host host : cluster.hosts()) {
+            cluster.change(
+                    cluster.document(),
+                    Drain.begin(cluster.document(), host.name(), cluster.now()));
+            settle();
+            cluster.change(cluster.document(), Drain.endAlone(cluster.document(), host.name()));
+            settle();
+        }
+        for (String machine : machines.subList(0, CLEANUPS)) {
+            cluster.cleanUp(machine);
+            settle();
+        }
+        return inputs;
+    }
+
+    private void settle() {
+        do cluster.runTo(cluster.now().plusSeconds(120));
+        while (!cluster.isIdle());
+    }
+}
