@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.EnumMap;
 import java.util.Locale;
 import java.util.Map;
+import java.util.concurrent.Executors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
@@ -28,9 +29,14 @@ class FaultTableTest {
     private record Column(Map<Fault, Integer> reboots, RecoveryDelay delay) {}
 
     @Test
-    void guestsRebootOnlyWhereTheyMustAndHardlyLater() throws IOException {
-        Column stock = play(Scheduler.STOCK);
-        Column systole = play(Scheduler.SYSTOLE);
+    void guestsRebootOnlyWhereTheyMustAndHardlyLater() throws Exception {
+        Column stock;
+        Column systole;
+        try (var beside = Executors.newSingleThreadExecutor()) {
+            var other = beside.submit(() -> play(Scheduler.STOCK));
+            systole = play(Scheduler.SYSTOLE);
+            stock = other.get();
+        }
         Path readme = Path.of(System.getProperty("systole.home"), "README.md");
         String text = Files.readString(readme);
         Files.writeString(
@@ -53,7 +59,8 @@ class FaultTableTest {
         try (var cluster = new FaultCluster(scheduler, "xen1", "xen2", "xen3")) {
             var reboots = new EnumMap<Fault, Integer>(Fault.class);
             for (Fault fault : Fault.values()) {
-                cluster.reset();
+                // After a clean-up Pacemaker would leave the former domain running.
+                if (fault != Fault.OTHER_DOMAIN) cluster.reset();
                 reboots.put(fault, cluster.rebootsBy(fault::play));
                 System.out.printf("%s, %s: %d%n", scheduler, fault, reboots.get(fault));
             }

@@ -32,7 +32,7 @@ class RehearsedPastTest {
     @ParameterizedTest
     @EnumSource(Policy.class)
     void aReviewCountsWhatTheHostsHaveCounted(Policy policy) {
-        for (int seed = 1; seed <= Integer.getInteger("systole.pasts", 2); seed++) {
+        for (int seed = 1; seed <= Integer.getInteger("systole.pasts", 3); seed++) {
             var random = new Random(seed);
             var inputs = new ArrayList<SavedInput>();
             var setup =

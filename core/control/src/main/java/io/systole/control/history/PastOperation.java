@@ -126,7 +126,7 @@ public record PastOperation(String resource, NodeName host, Element entry) {
         return new NodeName(entry.attribute("migrate_source", ""));
     }
 
-    NodeName target() {
+    public NodeName target() {
         return new NodeName(entry.attribute("migrate_target", ""));
     }
 

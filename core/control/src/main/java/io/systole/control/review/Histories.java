@@ -68,6 +68,15 @@ final class Histories {
                 .anyMatch(it -> it.task().isMigration() && after(it) == Presence.IN_DOUBT);
     }
 
+    /// Of a migration that has succeeded, if its source has done nothing since.
+    Optional<NodeName> reachedTarget(String resource) {
+        return members.stream()
+                .flatMap(host -> latest(resource, host).stream())
+                .filter(it -> it.is(Task.MIGRATE_TO) && it.hasWorked())
+                .map(PastOperation::target)
+                .findFirst();
+    }
+
     Optional<PastOperation> latest(String resource, NodeName host) {
         Element history = histories.getOrDefault(host, Map.of()).get(resource);
         if (history == null) return Optional.empty();

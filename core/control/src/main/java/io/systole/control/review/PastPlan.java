@@ -6,6 +6,7 @@ import io.systole.cib.xml.CibReader;
 import io.systole.control.OperatorWords;
 import io.systole.model.NodeName;
 import io.systole.model.Policy;
+import io.systole.model.Task;
 import io.systole.scheduler.Schedule;
 import io.systole.scheduler.Scheduler;
 import io.systole.scheduler.explain.Cause;
@@ -87,13 +88,22 @@ final class PastPlan {
 
     /// A reload is recorded as a start. And a migration that was cut short may be finished by a start where it runs already.
     boolean startsWithoutStop(String resource) {
-        if (histories.isMigrating(resource)
-                && diagnosis(resource).isEmpty()
-                && explanation().outcomes(resource).stream()
-                        .anyMatch(it -> it.change().isPresent() && !it.is(Verb.MIGRATE)))
-            return true;
+        if (histories
+                .reachedTarget(resource)
+                .filter(it -> has(resource, Task.START, it) && !has(resource, Task.STOP, it))
+                .isPresent()) return true;
         return explanation().outcomes(resource).stream()
                 .anyMatch(it -> it.is(Verb.RELOAD) && !it.disturbed());
+    }
+
+    private boolean has(String resource, Task task, NodeName host) {
+        return made().schedule().graph().steps().stream()
+                .anyMatch(step ->
+                        step.operation().equals(task)
+                                && step.resource()
+                                        .filter(it -> it.id().equals(resource))
+                                        .isPresent()
+                                && step.target().filter(it -> host.isSame(it.name())).isPresent());
     }
 
     boolean restartsAfter(String resource, String first) {

@@ -1,5 +1,6 @@
 package io.systole.scheduler.hold;
 
+import static java.util.Comparator.comparing;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.toList;
 
@@ -140,6 +141,7 @@ final class NeededResources {
         boolean noneLasts = instances.stream().allMatch(it -> goesDown(it, need.promoted()));
         return instances.reversed().stream()
                 .filter(review.running()::isWell)
+                .sorted(comparing(this::isOnLeavingNode))
                 .limit(noneLasts ? 1 : 0);
     }
 
@@ -161,7 +163,13 @@ final class NeededResources {
                         .count();
         return lacking <= 0 || moving > lacking
                 ? List.of()
-                : leaving.stream().limit(lacking).toList();
+                : leaving.stream().sorted(comparing(this::isOnLeavingNode)).limit(lacking).toList();
+    }
+
+    /// A hold there does not last.
+    private boolean isOnLeavingNode(Resource resource) {
+        return situation.of(resource).active().stream()
+                .anyMatch(node -> situation.of(node).shuttingDown());
     }
 
     private List<Primitive> partsUp(Resource resource, boolean promoted) {
