@@ -61,8 +61,9 @@ public final class ActiveOnHost {
                 .flatMap(list -> list.children("lrm_resource"));
     }
 
+    /// A recurring monitor does not count: if its first run fails, it stays recorded as pending.
     static boolean isPending(Element entry) {
-        return number(entry, "op-status") == -1;
+        return number(entry, "op-status") == -1 && number(entry, "interval") <= 0;
     }
 
     private static boolean isActive(Element history) {

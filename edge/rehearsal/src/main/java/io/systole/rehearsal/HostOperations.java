@@ -66,7 +66,8 @@ final class HostOperations {
         }
         hasAskedAgain |= step.secondOpinion().isPresent();
         AgentCall call = AgentCall.of(step);
-        write(node, key, step, AgentResult.pending(time.now()));
+        if (step.meta("record_pending").map(LenientParser::isTrue).orElse(true))
+            write(node, key, step, AgentResult.pending(time.now()));
         if (step.intervalMillis() > 0)
             host.cancelMonitor(name(step), Duration.ofMillis(step.intervalMillis()));
         var delay =

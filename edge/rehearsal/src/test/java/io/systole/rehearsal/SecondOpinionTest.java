@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.cib.xml.CibReader;
 import io.systole.cib.xml.ReadResult;
+import io.systole.control.ActiveOnHost;
+import io.systole.control.ClusterView;
 import io.systole.control.Drain;
 import io.systole.control.ResourceSettings;
 import io.systole.model.NodeName;
@@ -119,6 +121,9 @@ class SecondOpinionTest {
         cluster.crash("db");
         pass(cluster, 60);
         assertNotEquals(HOME, cluster.running().host("db").orElseThrow());
+        assertTrue(
+                ClusterView.of(cluster.document(), cluster.now(), Policy.CONTINUITY).isSettled());
+        assertFalse(ActiveOnHost.on(cluster.document(), HOME).contains("db"));
     }
 
     @Test

@@ -72,6 +72,9 @@ class AdvisedCommandsTest {
         assumeTrue(
                 !line.startsWith("crm node online"),
                 "it needs a running cluster: crmsh pings the node");
+        assumeTrue(
+                !line.startsWith("crm_attribute --type rsc_defaults"),
+                "it needs a running cluster: the tool looks for this host in it");
         Path file = folder.resolve("cib.xml");
         Path said = folder.resolve("said");
         Files.writeString(

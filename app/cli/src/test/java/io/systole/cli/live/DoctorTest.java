@@ -25,6 +25,14 @@ class DoctorTest extends RehearsedCommands {
     }
 
     @Test
+    void whileAHostIsAskedAgainNobodySaysThatAllVmsRun() {
+        cluster.hangMonitor("domU1", 2);
+        cluster.runTo(cluster.now().plusSeconds(20));
+        type("doctor");
+        assertTold("At risk: the monitor of domU1 has failed");
+    }
+
+    @Test
     void aFalseAlarmIsToldForAWeek() {
         cluster.falseAlarm("domU1");
         cluster.runTo(cluster.now().plusSeconds(3600));

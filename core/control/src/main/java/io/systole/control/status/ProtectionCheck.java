@@ -12,6 +12,7 @@ import io.systole.control.text.HostStateText;
 import io.systole.control.text.ShutdownText;
 import io.systole.model.LenientParser;
 import io.systole.model.NodeName;
+import io.systole.scheduler.observe.AlarmState;
 import io.systole.scheduler.observe.Observation;
 import java.util.ArrayList;
 import java.util.List;
@@ -122,6 +123,10 @@ final class ProtectionCheck {
         List<String> failed = resources(it -> it.state() == State.FAILED);
         if (!failed.isEmpty())
             return Optional.of(atRisk(subject(failed, "has", "have") + " failed", why(failed)));
+        for (AlarmState alarm : observed.alarms())
+            if (alarm instanceof AlarmState.Open open)
+                return Optional.of(
+                        atRisk(open.tell(), "`systole status --watch` shows the answer."));
         // A drain restarts elsewhere what can't migrate.
         if (!view.isSettled() && !drained().isEmpty()) return Optional.empty();
         List<String> down =

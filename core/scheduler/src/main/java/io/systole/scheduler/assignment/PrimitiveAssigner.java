@@ -231,7 +231,8 @@ final class PrimitiveAssigner {
                 primitive.parent().orElse(null) instanceof Clone clone && clone.isUnique();
         var condition = builder.of(current);
         return !inUniqueClone
-                && (highest.points() > 0 || !context.rebalancing.isWorthwhile(current, best))
+                && (highest.points() > 0
+                        || !context.rebalancing.isWorthwhile(primitive, current, best))
                 && builder.isUsable(best)
                 && condition.isUsable()
                 && !condition.recordScore().isNegative();

@@ -12,7 +12,7 @@ import io.systole.scheduler.situation.Situation;
 /// Decides whether a running resource without stickiness or preferences should move to an equally good node that is
 /// emptier.
 sealed interface Rebalancing {
-    boolean isWorthwhile(Node from, Node to);
+    boolean isWorthwhile(Primitive resource, Node from, Node to);
 
     static Rebalancing under(Policy policy, Inventory inventory, Situation situation) {
         return switch (policy) {
@@ -27,7 +27,7 @@ sealed interface Rebalancing {
     /// As in Pacemaker, the emptier node always wins, even if the resource has to move.
     record Always() implements Rebalancing {
         @Override
-        public boolean isWorthwhile(Node from, Node to) {
+        public boolean isWorthwhile(Primitive resource, Node from, Node to) {
             return true;
         }
     }
@@ -36,7 +36,7 @@ sealed interface Rebalancing {
     /// move back after the arrival, and others after it.
     record Never() implements Rebalancing {
         @Override
-        public boolean isWorthwhile(Node from, Node to) {
+        public boolean isWorthwhile(Primitive resource, Node from, Node to) {
             return false;
         }
     }
@@ -61,12 +61,10 @@ sealed interface Rebalancing {
         }
 
         @Override
-        public boolean isWorthwhile(Node from, Node to) {
-            return switch (strategy) {
-                case BALANCED -> true;
-                case DEFAULT, UTILIZATION, MINIMAL ->
-                        running[from.index()] - running[to.index()] > 1;
-            };
+        public boolean isWorthwhile(Primitive resource, Node from, Node to) {
+            boolean shiftsLoad =
+                    strategy == PlacementStrategy.BALANCED && !resource.utilization().isEmpty();
+            return shiftsLoad || running[from.index()] - running[to.index()] > 1;
         }
     }
 

@@ -33,7 +33,7 @@ final class StandingHolds {
         var holds = new ArrayList<Hold>();
         for (Resource resource : situation.inventory().all()) {
             if (!(resource instanceof Primitive primitive)) continue;
-            if (isToBeTidiedUp(primitive))
+            if (isToBeTidiedUp(primitive) && !mayWaitInACircle(primitive))
                 holds.add(
                         hold(
                                 primitive,
@@ -55,6 +55,15 @@ final class StandingHolds {
 
     private Hold hold(Primitive resource, Strength strength, HoldReason reason) {
         return new Hold(resource, running.node(resource), strength, reason);
+    }
+
+    /// Two nodes must not wait for each other's fencing. The first of them goes without waiting.
+    private boolean mayWaitInACircle(Primitive resource) {
+        Node node = running.node(resource);
+        return situation.of(resource).danglingSources().stream()
+                .filter(source -> source.index() > node.index())
+                .flatMap(source -> situation.runningOn(source).stream())
+                .anyMatch(this::isToBeTidiedUp);
     }
 
     private boolean isToBeTidiedUp(Primitive resource) {

@@ -46,6 +46,8 @@ public final class SecondOpinions {
             monitor.setMeta(SecondOpinion.META, Integer.toString(wanted.note().code()));
             monitor.setMeta("op_target_rc", Integer.toString(wanted.expectedExitCode()));
             monitor.setMeta("start-delay", Long.toString(alarm.isOpen() ? PAUSE.toMillis() : 0));
+            // After a bad answer it would stay recorded as pending.
+            monitor.setMeta("record-pending", "false");
             // Only so that the controller doesn't count the same failure again.
             if (alarm.isOpen()) monitor.setMeta("on-fail", "ignore");
             // A new failure that is cleared by accident shows again.

@@ -170,7 +170,8 @@ class WhyNotTest {
         var cluster = two();
         cluster.resource(cloneOf("cloned", dummy("web"), "clone-max", "1"))
                 .constraint(location("home", "cloned", "a", "10"));
-        String reason = "all instances of %s have their places elsewhere: there may be 1";
+        String reason =
+                "all instances of %s have their places elsewhere: there may be 1 (clone-max, or replicas)";
         assertEquals(List.of(reason.formatted("cloned")), obstacles(ask(cluster, "cloned", "b")));
         assertEquals(List.of(reason.formatted("web")), obstacles(ask(cluster, "web", "b")));
         assertEquals(Verdict.COMES, ask(cluster, "cloned", "a").verdict());
