@@ -25,7 +25,7 @@ public final class ComparisonText {
             var explained =
                     difference.whys().stream().filter(why -> !why.because().isEmpty()).toList();
             for (Why why : explained) {
-                text.append("    By Systole, ").append(why.what()).append('\n');
+                text.append("    By Systole: ").append(why.what()).append('\n');
                 why.because()
                         .forEach(reason ->
                                 text.append("      because ").append(reason).append('\n'));
