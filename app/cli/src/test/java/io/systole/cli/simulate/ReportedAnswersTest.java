@@ -1,6 +1,5 @@
 package io.systole.cli.simulate;
 
-import java.util.List;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -9,6 +8,7 @@ import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 
@@ -135,11 +135,20 @@ class ReportedAnswersTest {
                 "Not running, or about to stop: erp.");
     }
 
-    @Test void noVmIsRestartedOnASuspicion() {
-for (String file : List.of("37-monitor-timed-out", "38-guest-was-rebooting")) assertTold("simulate " + file + " --policy continuity", "0 outages", "xen1 is asked again", "monitor=10000 on xen1");
-assertTold("simulate 40-harmless-parameter --policy continuity", "set on-change=keep on domU1"); }
+    @Test
+    void noVmIsRestartedOnASuspicion() {
+        for (String file : List.of("37-monitor-timed-out", "38-guest-was-rebooting"))
+            assertTold(
+                    "simulate " + file + " --policy continuity",
+                    "0 outages",
+                    "xen1 is asked again",
+                    "monitor=10000 on xen1");
+        assertTold(
+                "simulate 40-harmless-parameter --policy continuity",
+                "set on-change=keep on domU1");
+    }
 
-@Test
+    @Test
     void aSingleMigrationMakesRoom() {
         assertTold("simulate 14c-knapsack-one-move --why kvm-c", "systole migrate kvm-a large");
         assertTold(

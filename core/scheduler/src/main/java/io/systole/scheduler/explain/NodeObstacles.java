@@ -235,7 +235,15 @@ final class NodeObstacles {
         }
         for (Holds.Ban ban : assignment.holds().bans())
             if (ban.resource() == resource && ban.node() == node)
-                found.addAll(ban.because() == resource ? List.of(new Reason.NotLive(resource.plainName(), "no other node is ready for it, and a shutdown can't wait", false).end()) : search.kept(ban.because()));
+                found.addAll(
+                        ban.because() == resource
+                                ? List.of(
+                                        new Reason.NotLive(
+                                                        resource.plainName(),
+                                                        "no other node is ready for it, and a shutdown can't wait",
+                                                        false)
+                                                .end())
+                                : search.kept(ban.because()));
         return found.isEmpty() && !leadsBack ? List.of(banned.end()) : found;
     }
 

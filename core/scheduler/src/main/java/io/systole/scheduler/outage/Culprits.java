@@ -180,7 +180,8 @@ final class Culprits {
         if (!couldLeave && cantStart(resource))
             for (Primitive first : index.dependencies(resource))
                 if (isDown(first) && !isServedByAnother(resource, first)) next.add(first);
-        for (Primitive culprit : next) { if (isOnlyLeavingElsewhere(culprit, resource, next)) continue;
+        for (Primitive culprit : next) {
+            if (isOnlyLeavingElsewhere(culprit, resource, next)) continue;
             var found = follow(culprit, chain, seen);
             if (found.isPresent()) return found;
         }
@@ -192,13 +193,20 @@ final class Culprits {
     }
 
     /// The shutdown of another node is no consent to taking away the instance that the resource uses.
-private boolean isOnlyLeavingElsewhere(Primitive instance, Primitive resource, List<Primitive> suspects) {
- var here = situation.of(resource).active();
- return situation.of(instance).active().stream().anyMatch(node -> situation.of(node).shuttingDown() && !here.contains(node))
-  && suspects.stream().anyMatch(it -> it != instance && isSameMember(instance, it) && isDown(it) && !Collections.disjoint(situation.of(it).active(), here));
-}
+    private boolean isOnlyLeavingElsewhere(
+            Primitive instance, Primitive resource, List<Primitive> suspects) {
+        var here = situation.of(resource).active();
+        return situation.of(instance).active().stream()
+                        .anyMatch(node -> situation.of(node).shuttingDown() && !here.contains(node))
+                && suspects.stream()
+                        .anyMatch(it ->
+                                it != instance
+                                        && isSameMember(instance, it)
+                                        && isDown(it)
+                                        && !Collections.disjoint(situation.of(it).active(), here));
+    }
 
-private boolean isDown(Primitive resource) {
+    private boolean isDown(Primitive resource) {
         return effects.interruption(resource).isPresent()
                 || (!situation.of(resource).isActive() && cantStart(resource));
     }

@@ -152,9 +152,13 @@ public final class FaultCluster implements AutoCloseable {
 
     /// Does something, and waits until a host has been fenced and is back.
     void untilFenced(Runnable cause) {
-        int before = cluster.power().fencings().size();
+        String fenced = "Peer .* was terminated";
+        int before = cluster.logged(fenced).size();
         cause.run();
-        until("a host is fenced", () -> cluster.power().fencings().size() > before);
+        until(
+                "a host is fenced",
+                Duration.ofSeconds(1),
+                () -> cluster.logged(fenced).size() > before);
         cluster.repair();
         cluster.untilComplete();
     }

@@ -52,7 +52,9 @@ class WalkTest {
     /// Rare walks in each of which a fault was once found. They last as long as the walk draws its events alike.
     @ParameterizedTest
     @ValueSource(
-            longs = {23, 127, 139, 472, 753, 967, 1445, 2242, 2626, 2955, 3641, 2803, 6032, 6370, 6871})
+            longs = {
+                23, 127, 139, 472, 753, 967, 1445, 2242, 2626, 2955, 3641, 2803, 6032, 6370, 6871
+            })
     void aRareWalkKeepsAllPromises(long seed) {
         assertDoesNotThrow(() -> new Walk(seed, faultsOf(seed)).run(TRANSITIONS_PER_WALK));
     }
