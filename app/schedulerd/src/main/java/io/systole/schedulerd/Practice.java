@@ -1,6 +1,5 @@
 package io.systole.schedulerd;
 
-
 import io.systole.pacemaker.libqb.IpcClient;
 import io.systole.pacemaker.wire.Layout;
 import io.systole.pacemaker.wire.MessageWriter;

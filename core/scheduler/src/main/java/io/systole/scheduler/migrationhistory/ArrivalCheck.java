@@ -3,7 +3,6 @@ package io.systole.scheduler.migrationhistory;
 import io.systole.cib.status.HistoryEntry;
 import io.systole.model.ExecutionStatus;
 import io.systole.model.LenientParser;
-import io.systole.model.StepNumber;
 import io.systole.model.StepNumber.Note;
 import io.systole.model.Task;
 import io.systole.scheduler.inventory.Primitive;

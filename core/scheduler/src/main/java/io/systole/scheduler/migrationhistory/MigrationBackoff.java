@@ -2,7 +2,6 @@ package io.systole.scheduler.migrationhistory;
 
 import io.systole.cib.status.HistoryEntry;
 import io.systole.model.LenientParser;
-import io.systole.model.StepNumber;
 import io.systole.model.StepNumber.Note;
 import io.systole.scheduler.inventory.InventoryBuilder;
 import io.systole.scheduler.inventory.Node;
