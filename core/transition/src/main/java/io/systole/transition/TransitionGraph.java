@@ -1,5 +1,6 @@
 package io.systole.transition;
 
+import io.systole.model.Task;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -34,8 +35,13 @@ public record TransitionGraph(
     }
 
     /// Whether there is anything to do: pseudo-steps alone change nothing.
+    ///
+    /// Notifications alone are no work: they announce a change that can't happen, and would be planned again and again.
     public boolean hasWork() {
-        return synapses.stream().anyMatch(it -> it.step().kind() != Step.Kind.PSEUDO);
+        for (Synapse synapse : synapses)
+            if (synapse.step().kind() != Step.Kind.PSEUDO
+                    && !synapse.step().operation().equals(Task.NOTIFY)) return true;
+        return false;
     }
 
     public Optional<String> header(String name) {

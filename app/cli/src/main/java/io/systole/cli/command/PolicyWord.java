@@ -1,7 +1,7 @@
 package io.systole.cli.command;
 
-import io.systole.cib.check.SpellingSuggestion;
 import io.systole.model.Policy;
+import io.systole.model.SpellingSuggestion;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;

@@ -1,12 +1,12 @@
 package io.systole.cli.conformance;
 
-import io.systole.cib.check.SpellingSuggestion;
 import io.systole.cli.command.Failure;
 import io.systole.cli.command.Options;
 import io.systole.cli.command.Options.Flag;
 import io.systole.cli.command.Options.Value;
 import io.systole.cli.command.PolicyWord;
 import io.systole.model.Policy;
+import io.systole.model.SpellingSuggestion;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;

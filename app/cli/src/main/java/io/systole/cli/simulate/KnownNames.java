@@ -1,7 +1,7 @@
 package io.systole.cli.simulate;
 
-import io.systole.cib.check.SpellingSuggestion;
 import io.systole.cli.command.Failure;
+import io.systole.model.SpellingSuggestion;
 import io.systole.scheduler.observe.Observation;
 import java.util.ArrayList;
 import java.util.List;

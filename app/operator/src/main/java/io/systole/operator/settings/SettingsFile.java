@@ -1,7 +1,7 @@
 package io.systole.operator.settings;
 
-import io.systole.cib.check.SpellingSuggestion;
 import io.systole.model.LenientParser;
+import io.systole.model.SpellingSuggestion;
 import io.systole.operator.settings.Settings.PemFiles;
 import java.io.IOException;
 import java.net.InetSocketAddress;

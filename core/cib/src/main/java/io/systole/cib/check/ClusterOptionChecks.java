@@ -6,6 +6,7 @@ import io.systole.model.Interval;
 import io.systole.model.LenientParser;
 import io.systole.model.PacemakerVersion;
 import io.systole.model.Score;
+import io.systole.model.SpellingSuggestion;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

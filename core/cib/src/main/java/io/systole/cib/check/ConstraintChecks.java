@@ -2,6 +2,7 @@ package io.systole.cib.check;
 
 import io.systole.cib.Problem.Severity;
 import io.systole.cib.document.Element;
+import io.systole.model.SpellingSuggestion;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 

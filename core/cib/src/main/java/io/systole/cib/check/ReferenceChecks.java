@@ -2,6 +2,7 @@ package io.systole.cib.check;
 
 import io.systole.cib.document.Element;
 import io.systole.cib.xml.ReferenceResolver;
+import io.systole.model.SpellingSuggestion;
 
 /// Checks elements that refer to others by id: those with an `id-ref`, and the entries of tags.
 final class ReferenceChecks {

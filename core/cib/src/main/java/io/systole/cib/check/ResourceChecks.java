@@ -6,6 +6,7 @@ import io.systole.cib.config.ResourceDefinition.CloneDefinition;
 import io.systole.cib.document.Element;
 import io.systole.model.Interval;
 import io.systole.model.LenientParser;
+import io.systole.model.SpellingSuggestion;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;

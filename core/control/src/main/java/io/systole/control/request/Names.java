@@ -1,10 +1,10 @@
 package io.systole.control.request;
 
-import io.systole.cib.check.SpellingSuggestion;
 import io.systole.cib.document.Element;
 import io.systole.control.CibDocument;
 import io.systole.control.ResourceSettings;
 import io.systole.model.NodeName;
+import io.systole.model.SpellingSuggestion;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;

@@ -1,6 +1,5 @@
 package io.systole.scheduler.explain;
 
-import io.systole.cib.check.SpellingSuggestion;
 import io.systole.cib.config.ConstraintDefinition.LocationDefinition;
 import io.systole.cib.config.RequestedLocation;
 import io.systole.cib.rule.Condition;
@@ -9,6 +8,7 @@ import io.systole.cib.rule.RuleEvaluator;
 import io.systole.cib.rule.RuleText;
 import io.systole.model.LenientParser;
 import io.systole.model.Score;
+import io.systole.model.SpellingSuggestion;
 import io.systole.scheduler.constraint.ConstraintIndex;
 import io.systole.scheduler.constraint.Location;
 import io.systole.scheduler.inventory.Inventory;

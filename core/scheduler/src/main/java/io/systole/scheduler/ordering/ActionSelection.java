@@ -73,10 +73,20 @@ public final class ActionSelection {
             if (!stops && !arrivesBeforeFencing(action)) continue;
             for (Relation relation : action.before()) {
                 Action first = relation.other();
-                if (relation.isTaken() && first.is(Task.STOP) && !reachable.get(first.id()))
-                    relation.waive();
+                if (relation.isTaken()
+                        && first.is(Task.STOP)
+                        && !reachable.get(first.id())
+                        && !isOnlyHeldUp(first, action)) relation.waive();
             }
         }
+    }
+
+    /// A managed resource on the same node, whose own stop waits for one that is blocked.
+    private boolean isOnlyHeldUp(Action stop, Action then) {
+        return then.is(Task.STOP)
+                && stop.node().equals(then.node())
+                && stop.node().filter(node -> assignment.of(node).shuttingDown()).isPresent()
+                && stop.primitive().filter(assignment::isManaged).isPresent();
     }
 
     private boolean arrivesBeforeFencing(Action action) {

@@ -111,6 +111,8 @@ final class StatementJudge {
     /// @param watched those whose death must be noticed all the same
     void atRest(Set<String> faulty, List<String> watched) {
         if (random.nextInt(SAMPLE) > 0) return;
+        // Without quorum no monitor begins.
+        boolean hasQuorum = cluster.document().attribute("have-quorum", "").equals("1");
         for (PlacedResource resource : status().resources()) {
             List<NodeName> really = cluster.running().hosts(resource.id());
             boolean isTrue =
@@ -118,7 +120,7 @@ final class StatementJudge {
                         case RUNNING ->
                                 really.containsAll(resource.hosts())
                                         || (faulty.contains(resource.id())
-                                                && !watched.contains(resource.id()));
+                                                && !(hasQuorum && watched.contains(resource.id())));
                         case DOWN, DISABLED -> really.isEmpty();
                         case FAILED -> really.isEmpty() || faulty.contains(resource.id());
                         case MIGRATING, STARTING, STOPPING, UNKNOWN -> true;

@@ -1,4 +1,4 @@
-package io.systole.cib.check;
+package io.systole.model;
 
 import java.util.Collection;
 import java.util.Locale;

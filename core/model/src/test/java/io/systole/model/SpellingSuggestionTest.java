@@ -1,4 +1,4 @@
-package io.systole.cib.check;
+package io.systole.model;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
