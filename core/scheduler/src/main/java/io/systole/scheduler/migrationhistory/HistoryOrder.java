@@ -2,6 +2,7 @@ package io.systole.scheduler.migrationhistory;
 
 import io.systole.cib.status.HistoryEntry;
 import io.systole.cib.status.TransitionKey;
+import io.systole.model.ExitCode;
 import io.systole.model.Task;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,17 +29,21 @@ public final class HistoryOrder {
             if (!failure.interval().isRecurring() || !failure.isLastFailure()) continue;
             boolean isLatest =
                     sorted.subList(at + 1, sorted.size()).stream()
-                            .allMatch(it ->
-                                    it.task().equals(Task.NOTIFY)
-                                            || (it.task().equals(Task.MONITOR)
-                                                    && !it.key().equals(failure.key())
-                                                    && byTime(it, failure) < 0));
+                            .allMatch(it -> isOutdatedBy(failure, it));
             if (!isLatest) break;
             var moved = new ArrayList<>(sorted);
             moved.add(moved.remove(at));
             return moved;
         }
         return sorted;
+    }
+
+    private static boolean isOutdatedBy(HistoryEntry failure, HistoryEntry entry) {
+        return entry.task().equals(Task.NOTIFY)
+                || (entry.task().equals(Task.MONITOR)
+                        && !entry.key().equals(failure.key())
+                        && entry.exitCode() != ExitCode.NOT_RUNNING
+                        && byTime(entry, failure) < 0);
     }
 
     private static List<HistoryEntry> sort(List<HistoryEntry> entries) {

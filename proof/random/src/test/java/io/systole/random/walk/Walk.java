@@ -282,7 +282,10 @@ final class Walk {
                     call.resource().equals(disk.resource())
                             && (call.is(Task.STOP) || call.is(Task.DEMOTE))
                             && serves(disk, host);
-            if (takesAway && !mayLoseDisks(disk.machine(), host))
+            // A VM that has failed already is believed when it says "not running".
+            boolean seemsGone =
+                    faulty.contains(disk.machine()) && alarms.containsKey(disk.machine());
+            if (takesAway && !seemsGone && !mayLoseDisks(disk.machine(), host))
                 broken(
                         "%s of %s beneath %s on %s"
                                 .formatted(call.action(), disk.resource(), disk.machine(), host));
