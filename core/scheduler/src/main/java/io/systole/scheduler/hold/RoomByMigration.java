@@ -133,9 +133,10 @@ final class RoomByMigration implements HoldRule {
                 && isFree(other);
     }
 
-    /// With fewer instances than nodes, the next plan may have them elsewhere.
+    /// With fewer instances than nodes, or if they need room themselves, the next plan may have them elsewhere.
     private boolean isEverywhere(Resource resource) {
         return resource instanceof Clone clone
+                && clone.primitives().stream().allMatch(it -> it.utilization().isEmpty())
                 && clone.copies().max()
                         >= review.situation().inventory().nodes().stream()
                                 .filter(Node::isClusterNode)

@@ -149,6 +149,7 @@ final class DependencyOrders {
         OrderFlags flags = withYield(ConstraintOrders.flags(pair.force(), supplier.task()), pair);
         if (!(dependant.resource() instanceof Primitive runs) || !isRunning(runs)) {
             order(supplier, dependant, flags);
+            awaitIncompleteInstance(supplier, dependant);
             // A group that is being stopped can count as started.
             if (supplier.resource() instanceof Group group && flags.has(OrderFlag.GATE))
                 for (Primitive member : group.members())
@@ -182,6 +183,25 @@ final class DependencyOrders {
                                 OrderFlag.PLAIN);
                 }
             }
+        }
+    }
+
+    /// The start of a clone does not wait for an instance of which only some members can start.
+    private void awaitIncompleteInstance(Event supplier, Event dependant) {
+        if (!(supplier.resource() instanceof Clone clone)) return;
+        var node = assignment.location(dependant.resource());
+        for (Resource instance : clone.children()) {
+            if (node.isEmpty()
+                    || !(instance instanceof Group group)
+                    || group.members().stream().allMatch(it -> assignment.node(it).isPresent()))
+                continue;
+            for (Primitive member : group.members())
+                if (assignment.node(member).equals(node))
+                    order(
+                            new Event(member, supplier.task()),
+                            dependant,
+                            OrderFlag.PLAIN,
+                            OrderFlag.YIELDS);
         }
     }
 
