@@ -3,7 +3,6 @@ package io.systole.scheduler;
 import io.systole.cib.Cib;
 import io.systole.model.NodeName;
 import io.systole.model.Policy;
-import io.systole.model.Score;
 import io.systole.scheduler.assignment.Assigner;
 import io.systole.scheduler.constraint.ConstraintIndex;
 import io.systole.scheduler.constraint.Constraints;
@@ -14,9 +13,6 @@ import io.systole.scheduler.fencing.FencingPlanner;
 import io.systole.scheduler.graph.GraphWriter;
 import io.systole.scheduler.hold.PostponedRecoveries;
 import io.systole.scheduler.inventory.Inventory;
-import io.systole.scheduler.inventory.Node;
-import io.systole.scheduler.inventory.Primitive;
-import io.systole.scheduler.inventory.Resource;
 import io.systole.scheduler.migration.ChangeChecks;
 import io.systole.scheduler.migration.MigrationHistoryCleanup;
 import io.systole.scheduler.migration.MigrationTimeout;
@@ -50,7 +46,6 @@ import io.systole.scheduler.status.InterpretedStatus;
 import io.systole.transition.TransitionGraph;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -85,20 +80,8 @@ public final class Scheduler {
     public static Map<String, List<NodeName>> fenceDeviceBans(Cib cib, Instant now) {
         var situation = InterpretedStatus.read(Inventory.expand(cib, now, Policy.PACEMAKER));
         var inventory = situation.inventory();
-        var index = new ConstraintIndex(inventory, Constraints.resolve(inventory, situation));
-        var bans = new LinkedHashMap<String, List<NodeName>>();
-        for (Resource resource : inventory.all())
-            if (resource instanceof Primitive it && it.isFenceDevice())
-                bans.put(
-                        it.baseId(),
-                        inventory.nodes().stream()
-                                .filter(node ->
-                                        index.score(it, node)
-                                                .map(Score::isNegative)
-                                                .orElse(!inventory.options().symmetric()))
-                                .map(Node::name)
-                                .toList());
-        return bans;
+        return new ConstraintIndex(inventory, Constraints.resolve(inventory, situation))
+                .fenceDeviceBans(inventory);
     }
 
     /// Schedules for a document in which secrets may be masked: a difference in secrets alone does not count as a

@@ -1,6 +1,7 @@
 package io.systole.scheduler.constraint;
 
 import io.systole.cib.config.ConstraintDefinition;
+import io.systole.model.NodeName;
 import io.systole.model.Score;
 import io.systole.scheduler.inventory.Inventory;
 import io.systole.scheduler.inventory.Node;
@@ -8,12 +9,14 @@ import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.inventory.Resource;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /// Finds the constraints between two resources.
@@ -158,5 +161,22 @@ public final class ConstraintIndex {
                 .flatMap(it -> own.apply(it).stream())
                 .distinct()
                 .toList();
+    }
+
+    /// For each fence device the nodes from which locations keep it.
+    public Map<String, List<NodeName>> fenceDeviceBans(Inventory inventory) {
+        var bans = new LinkedHashMap<String, List<NodeName>>();
+        for (Resource resource : inventory.all())
+            if (resource instanceof Primitive it && it.isFenceDevice()) {
+                Predicate<Node> isBanned =
+                        node ->
+                                score(it, node)
+                                        .map(Score::isNegative)
+                                        .orElse(!inventory.options().symmetric());
+                bans.put(
+                        it.baseId(),
+                        inventory.nodes().stream().filter(isBanned).map(Node::name).toList());
+            }
+        return bans;
     }
 }

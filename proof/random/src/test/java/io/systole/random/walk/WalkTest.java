@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// Runs many small clusters through random events, each from its own seed, always the same ones.
 ///
-/// `systole.walk.transitions` is the total number of transitions (`-Pwalk`: a million, which takes most of an hour and
+/// `systole.walk.transitions` is the total number of transitions (`-Pwalk`: a million, which takes half an hour and
 /// reports its progress), `systole.walk.seed` the first seed, `systole.walk.threads` the number of parallel walks. A walk ends at
 /// its first broken promise and reports its seed; the document of the faulty plan is saved in `target/findings`.
 class WalkTest {
