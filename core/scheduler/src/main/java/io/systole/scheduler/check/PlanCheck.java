@@ -110,7 +110,8 @@ public final class PlanCheck {
                 isForRecovery(down)
                         || (situation.of(copy.node).shuttingDown()
                                 && (!isBeneath || isUntouchable(user)));
-        if (isForced && isUntouchable(user)) return false;
+        if ((isForced || situation.of(user.node).shuttingDown()) && isUntouchable(user))
+            return false;
         boolean isNeedless = end.isEmpty() && !isForced;
         return switch (need.kind()) {
             case TO_START -> false;

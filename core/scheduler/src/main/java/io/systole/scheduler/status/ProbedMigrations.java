@@ -15,6 +15,7 @@ import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.inventory.Resource;
 import io.systole.scheduler.migrationhistory.AvoidedTarget;
 import io.systole.scheduler.migrationhistory.FailedProbe;
+import io.systole.scheduler.migrationhistory.HistoryOrder;
 import io.systole.scheduler.migrationhistory.MigratedResource;
 import io.systole.scheduler.migrationhistory.MigrationBackoff;
 import io.systole.scheduler.migrationhistory.MigrationConclusion;
@@ -157,7 +158,8 @@ final class ProbedMigrations implements MigrationPolicy {
         }
         return switch (place.get()) {
             case HERE -> {
-                if (!activity.role.above(Role.STOPPED)) activity.role = activity.activeRole();
+                if (!activity.role.above(Role.STOPPED) && !hasEndedUnmanaged(resource, node.node))
+                    activity.role = activity.activeRole();
                 yield found;
             }
             case NOT_HERE -> markAsStopped(activity, found);
@@ -166,6 +168,18 @@ final class ProbedMigrations implements MigrationPolicy {
                 yield markAsStopped(activity, found);
             }
         };
+    }
+
+    /// Its monitor has missed it since the probe. For an unmanaged resource that is no failure, and no stop follows.
+    private boolean hasEndedUnmanaged(Primitive resource, Node node) {
+        if (!resource.options().unmanaged()) return false;
+        var entries =
+                HistoryOrder.withLateFailureLast(
+                        HistoryOrder.sorted(
+                                status.entries(node.name().value(), builder.of(resource).name())));
+        return !entries.isEmpty()
+                && entries.getLast().interval().isRecurring()
+                && entries.getLast().exitCode() == ExitCode.NOT_RUNNING;
     }
 
     /// Whether only a failed probe, or a failed stop after it, indicates that it runs there, while it is known to
