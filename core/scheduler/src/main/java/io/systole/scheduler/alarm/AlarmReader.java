@@ -131,11 +131,7 @@ public final class AlarmReader {
     }
 
     private boolean mustStopAtOnce() {
-        return !inventory.cib().hasQuorum()
-                && switch (inventory.options().noQuorum()) {
-                    case STOP, DEMOTE, FENCE -> true;
-                    case IGNORE, FREEZE -> false;
-                };
+        return !inventory.cib().hasQuorum() && inventory.options().stopsWithoutQuorum();
     }
 
     private Optional<Alarm> answered() {

@@ -4,7 +4,6 @@ import io.systole.model.Role;
 import io.systole.scheduler.constraint.Colocation;
 import io.systole.scheduler.constraint.Constraints;
 import io.systole.scheduler.inventory.Clone;
-import io.systole.scheduler.inventory.ClusterOptions.NoQuorum;
 import io.systole.scheduler.inventory.Group;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
@@ -57,9 +56,9 @@ final class RunningResources {
 
     /// Without quorum or its ticket it may be started elsewhere at any moment, so no other resource can keep it up.
     boolean mustStop(Primitive resource) {
-        var answer = situation.inventory().options().noQuorum();
+
         return constraints.lacksTicket(resource)
-                || (!situation.quorate() && answer != NoQuorum.IGNORE && answer != NoQuorum.FREEZE);
+                || (!situation.quorate() && situation.inventory().options().stopsWithoutQuorum());
     }
 
     /// What runs in the container of a bundle stays when the container does.

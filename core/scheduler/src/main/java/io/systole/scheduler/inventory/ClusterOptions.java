@@ -87,4 +87,12 @@ public record ClusterOptions(
     public Optional<String> raw(String name) {
         return Optional.ofNullable(raw.get(name));
     }
+
+    /// Whether running resources must stop when the quorum is lost.
+    public boolean stopsWithoutQuorum() {
+        return switch (noQuorum()) {
+            case STOP, DEMOTE, FENCE -> true;
+            case IGNORE, FREEZE -> false;
+        };
+    }
 }
