@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /// Tells the administrator why a resource stays where it should have left, and the daemon's notices: as attributes
-/// of nodes, which `crm_mon -A` shows.
+/// of nodes, which `crm_mon -A` shows. Also takes false alarms out of fail counts.
 ///
 /// Each change of an attribute makes the controller ask again, so only differences are written, and only when
 /// no transition would be aborted by it.

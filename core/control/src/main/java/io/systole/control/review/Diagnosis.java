@@ -15,7 +15,7 @@ public record Diagnosis(
     }
 
     public enum Kind {
-        /// Nothing was wrong with it, and nobody had asked for it.
+        /// It was healthy, and its stop was not requested.
         HEALTHY,
         /// An operation of its own had failed, other than a migration.
         FAILED,

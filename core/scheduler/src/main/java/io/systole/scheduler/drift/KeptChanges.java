@@ -101,7 +101,7 @@ public final class KeptChanges {
         };
     }
 
-    /// The host would find that guest running, and nobody would look after the former one.
+    /// The host would find that guest running, and the former one would run on unwatched.
     private boolean namesGuestOfAnother(Primitive resource, Node node) {
         var own = guest(resource, node);
         return own.isPresent()

@@ -98,7 +98,7 @@ final class HistoryReader {
         return leftBehind;
     }
 
-    /// @return the entries without the alarm, and without the questions that it has left pending
+    /// @return the entries without the alarm, and without monitors whose failed first run has left them pending
     private List<HistoryEntry> setAside(
             Alarm alarm, NodeConditionBuilder node, List<HistoryEntry> entries) {
         builder.alarms.add(alarm);
