@@ -1,5 +1,6 @@
 package io.systole.random.walk;
 
+import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -47,6 +48,7 @@ class WalkTest {
 
         var open = KnownBreaches.of(HOME, "walks");
         assertEquals(List.of(), open.unlisted(broken), "promises broken");
+assertTrue(done >= most, "only " + done + " transitions were carried out");
     }
 
     /// Rare walks in each of which a fault was once found. They last as long as the walk draws its events alike.
@@ -69,7 +71,7 @@ class WalkTest {
                 save(seed, wrong);
             }
             return wrong.transition();
-        } catch (RuntimeException unexpected) {
+        } catch (RuntimeException | AssertionError | StackOverflowError unexpected) {
             if (broken.add(unexpected.toString()))
                 System.out.println("seed " + seed + ": " + unexpected);
             return 0;
