@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.systole.pacemaker.wire.Answer;
 import io.systole.pacemaker.wire.Layout;
 import io.systole.pacemaker.wire.Message;
+import io.systole.pacemaker.wire.MessageText;
 import io.systole.pacemaker.wire.Question;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -35,7 +36,8 @@ final class WarmUp {
     void round() {
         try {
             byte[] text = question(--remaining).getBytes(UTF_8);
-            var reading = Question.read(new Message(0, Layout.UNTIL_3_0_0, 0, text));
+            var reading =
+                    Question.read(new Message(0, Layout.UNTIL_3_0_0, 0, MessageText.plain(text)));
             if (!(reading instanceof Question.Reading.Asked(var question)))
                 throw new IllegalStateException("the example is no question: " + reading);
             var _ = new Answer(question, planning.apply(question), "").toXml();

@@ -61,7 +61,7 @@ final class Asker implements AutoCloseable {
                             .orElseThrow(() -> new AssertionError("no answer after " + PATIENCE));
             answer = reader.read(part);
         }
-        return read(new String(answer.get().text(), UTF_8));
+        return read(new String(answer.get().text().whole(), UTF_8));
     }
 
     void send(String text, int buffer) {

@@ -138,24 +138,33 @@ public record ClusterView(
             return missing.isEmpty() ? new HostState.Active() : new HostState.Refilling(missing);
         }
         if (!Drain.isOn(document, host)) return new HostState.Active();
-        
+
         if (!isSettled) return new HostState.Draining(List.copyOf(active));
         List<PrimitiveState> there =
                 snapshot.observe().primitives().stream()
                         .filter(it -> it.nodes().contains(host))
                         .toList();
         var remaining = new ArrayList<HostState.Remaining>();
-for (String resource : active) remaining.add(remaining(resource, host, there));
-if (active.isEmpty())
-  for (PrimitiveState state : there) if (state.failed() && !state.managed()) remaining.add(unrecovered(state.id(), host));
-return remaining.isEmpty() ? new HostState.Empty() : new HostState.Blocked(remaining, nextTry);
-}
+        for (String resource : active) remaining.add(remaining(resource, host, there));
+        if (active.isEmpty())
+            for (PrimitiveState state : there)
+                if (state.failed() && !state.managed())
+                    remaining.add(unrecovered(state.id(), host));
+        return remaining.isEmpty()
+                ? new HostState.Empty()
+                : new HostState.Blocked(remaining, nextTry);
+    }
 
-/// It is dead, but counts as running until its host leaves: only then would its dependents be stopped.
-private static HostState.Remaining unrecovered(String resource, NodeName host) {
- String because = "it has failed there, and the cluster may not recover it";
- return new HostState.Remaining(resource, because, "systole cleanup %s %s".formatted(resource, host), List.of(), because);
-}
+    /// It is dead, but counts as running until its host leaves: only then would its dependents be stopped.
+    private static HostState.Remaining unrecovered(String resource, NodeName host) {
+        String because = "it has failed there, and the cluster may not recover it";
+        return new HostState.Remaining(
+                resource,
+                because,
+                "systole cleanup %s %s".formatted(resource, host),
+                List.of(),
+                because);
+    }
 
     private HostState.Remaining remaining(
             String resource, NodeName host, List<PrimitiveState> there) {

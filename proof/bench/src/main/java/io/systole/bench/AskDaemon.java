@@ -56,7 +56,8 @@ public final class AskDaemon {
         daemon.send(question);
         byte[] answer = daemon.event(TIMEOUT).orElseThrow();
         long nanos = System.nanoTime() - start;
-        String text = new String(new MessageReader().read(answer).orElseThrow().text(), UTF_8);
+        String text =
+                new String(new MessageReader().read(answer).orElseThrow().text().whole(), UTF_8);
         if (!text.contains("<transition_graph") || text.contains("/pe-error"))
             throw new IllegalStateException(
                     "the daemon has not decided: "

@@ -9,6 +9,7 @@ import io.systole.pacemaker.wire.Message;
 import io.systole.pacemaker.wire.MessageReader;
 import io.systole.pacemaker.wire.MessageWriter;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -22,11 +23,13 @@ public final class TransportTiming {
             throws IOException, MalformedMessageException, InterruptedException {
         byte[] frame = Files.readAllBytes(Path.of(arguments[0]));
         Message message = new MessageReader().read(frame).orElseThrow();
-        String text = new String(message.text(), UTF_8);
+        String text = new String(message.text().whole(), UTF_8);
         long start = System.nanoTime();
         var _ = MessageWriter.request(message.layout(), 1, text, AskDaemon.BUFFER_SIZE);
         long packed = System.nanoTime();
-        var _ = new MessageReader().read(frame);
+        try (var in = message.text().open()) {
+            in.transferTo(OutputStream.nullOutputStream());
+        }
         long unpacked = System.nanoTime();
         System.out.printf(
                 "  a question of %.1f MB: packing %.0f ms, transport %.1f ms, unpacking %.0f ms%n",

@@ -1,11 +1,11 @@
 package io.systole.cli.dev;
 
-import io.systole.cib.document.Element;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.systole.cib.document.Element;
 import io.systole.control.Drain;
 import io.systole.control.HostState;
 import io.systole.control.Migration;
@@ -126,23 +126,38 @@ class DevClusterTest {
     }
 
     @Test
-void aHostIsNotEmptyWhileAFailedMachineThatIsBlockedCountsAsRunningThere() {
- dev.change(document -> document.changingChild("configuration", it -> it.changingChild("op_defaults", defaults -> defaults.adding(Element.of("meta_attributes", "id", "careful").adding(Element.pair("block", "on-fail", "block"))))));
- settle();
- dev.cluster().crash("domU1");
- settle();
+    void aHostIsNotEmptyWhileAFailedMachineThatIsBlockedCountsAsRunningThere() {
+        dev.change(document ->
+                document.changingChild(
+                        "configuration",
+                        it ->
+                                it.changingChild(
+                                        "op_defaults",
+                                        defaults ->
+                                                defaults.adding(
+                                                        Element.of(
+                                                                        "meta_attributes",
+                                                                        "id",
+                                                                        "careful")
+                                                                .adding(
+                                                                        Element.pair(
+                                                                                "block", "on-fail",
+                                                                                "block"))))));
+        settle();
+        dev.cluster().crash("domU1");
+        settle();
 
- drain(XEN1);
- settle();
+        drain(XEN1);
+        settle();
 
- var blocked = assertInstanceOf(HostState.Blocked.class, dev.view().host(XEN1));
- assertEquals("systole cleanup domU1 xen1", blocked.remaining().getFirst().remedy());
- dev.cluster().cleanUp("domU1");
- settle();
- assertInstanceOf(HostState.Empty.class, dev.view().host(XEN1));
-}
+        var blocked = assertInstanceOf(HostState.Blocked.class, dev.view().host(XEN1));
+        assertEquals("systole cleanup domU1 xen1", blocked.remaining().getFirst().remedy());
+        dev.cluster().cleanUp("domU1");
+        settle();
+        assertInstanceOf(HostState.Empty.class, dev.view().host(XEN1));
+    }
 
-@Test
+    @Test
     void aMigrationThatHangsIsGivenUpAndTriedAgain() {
         dev.faults().add("domU2", Task.MIGRATE_TO, Optional.empty(), new Fault.Hangs());
         drain(XEN2);

@@ -42,8 +42,10 @@ final class ResourceOrder {
     private int comparePreferences(Resource a, Resource b) {
         int byCurrentNode = scoreOfCurrentNode(b).compareTo(scoreOfCurrentNode(a));
         if (byCurrentNode != 0) return byCurrentNode;
+        NodeScores ofB = preferencesOf(b);
+        NodeScores ofA = preferencesOf(a);
         for (Node node : bestNodes) {
-            int byNode = preferencesOf(b).of(node).compareTo(preferencesOf(a).of(node));
+            int byNode = ofB.of(node).compareTo(ofA.of(node));
             if (byNode != 0) return byNode;
         }
         return 0;

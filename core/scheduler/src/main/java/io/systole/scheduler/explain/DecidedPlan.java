@@ -41,6 +41,7 @@ final class DecidedPlan {
     final List<Primitive> busy = new ArrayList<>();
 
     private final Map<String, ResourceChange> changes = new HashMap<>();
+    private final Map<Primitive, Outcome> outcomes = new HashMap<>();
     private final List<ImpactAnalysis> rounds;
     private final Map<ImpactAnalysis, DecidedPlan> earlier = new HashMap<>();
     private final Map<String, String> masked = new HashMap<>();
@@ -125,6 +126,10 @@ final class DecidedPlan {
     }
 
     Outcome outcome(Primitive primitive) {
+        return outcomes.computeIfAbsent(primitive, this::findOutcome);
+    }
+
+    private Outcome findOutcome(Primitive primitive) {
         var activity = situation.of(primitive);
         var after = new LinkedHashSet<>(activity.active());
         after.removeAll(analysis.fenced());

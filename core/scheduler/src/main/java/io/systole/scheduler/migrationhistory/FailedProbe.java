@@ -22,6 +22,7 @@ public final class FailedProbe {
     /// @param isReachable whether a node can be probed, so that its history counts
     public static boolean isOnlyEvidence(
             String host, String resource, StatusIndex status, Predicate<String> isReachable) {
+        if (status.isUneventful(resource)) return false;
         var entries = status.entries(host, resource);
         return isFailedProbeOrStop(latest(entries))
                 && (entries.stream().noneMatch(FailedProbe::impliesStart) || hasLeftBefore(entries))

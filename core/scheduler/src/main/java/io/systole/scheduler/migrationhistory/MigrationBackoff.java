@@ -31,6 +31,7 @@ public final class MigrationBackoff {
     ///
     /// @param name the resource's name in the histories
     public List<AvoidedTarget> of(Primitive resource, String name) {
+        if (status.isUneventful(name)) return List.of();
         var options = MigrationOptions.of(resource);
         var failed = new ArrayList<AvoidedTarget>();
         var all = attempts(name);

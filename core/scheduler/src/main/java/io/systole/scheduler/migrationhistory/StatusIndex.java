@@ -4,6 +4,9 @@ import io.systole.cib.status.HistoryEntry;
 import io.systole.cib.status.NodeState;
 import io.systole.cib.status.ResourceHistory;
 import io.systole.cib.status.Status;
+import io.systole.model.ExecutionStatus;
+import io.systole.model.ExitCode;
+import io.systole.model.StepNumber;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -18,21 +21,34 @@ public final class StatusIndex {
     private final Map<String, Map<String, List<HistoryEntry>>> entries = new HashMap<>();
 
     private final Set<String> migrated = new HashSet<>();
+    private final Set<String> troubled = new HashSet<>();
 
     public StatusIndex(Status status) {
         for (NodeState state : status.nodes()) {
-            for (ResourceHistory history : state.resources()) noteMigration(history);
+            for (ResourceHistory history : state.resources()) note(history);
             state.name()
                     .ifPresent(name ->
                             states.computeIfAbsent(name, _ -> new ArrayList<>(1)).add(state));
         }
     }
 
-    private void noteMigration(ResourceHistory history) {
+    private void note(ResourceHistory history) {
         for (HistoryEntry entry : history.entries()) {
-            boolean migration = entry.task().isMigration();
-            if (migration) migrated.add(history.id());
+            if (entry.task().isMigration()) migrated.add(history.id());
+            else if (!isAsExpected(entry)) troubled.add(history.id());
         }
+    }
+
+    private static boolean isAsExpected(HistoryEntry entry) {
+        return entry.status() == ExecutionStatus.DONE.code()
+                && (entry.exitCode() == ExitCode.OK
+                        || (entry.exitCode() == ExitCode.NOT_RUNNING && entry.isProbe()))
+                && !(entry.note() instanceof StepNumber.Note.MigrationFailures);
+    }
+
+    /// Neither a migration nor a failure is recorded. That holds for most resources, and spares a look at each node.
+    boolean isUneventful(String resource) {
+        return !migrated.contains(resource) && !troubled.contains(resource);
     }
 
     /// Whether any node has recorded a live migration of the resource with exactly this name.

@@ -1,6 +1,7 @@
 package io.systole.scheduler.placement;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 
@@ -12,25 +13,26 @@ public final class MergeSort {
     private MergeSort() {}
 
     public static <T> List<T> sorted(List<? extends T> list, Comparator<? super T> order) {
-        return new ArrayList<>(sorted(list, 0, list.size(), order));
+        @SuppressWarnings("unchecked") // the array never leaves this class
+        T[] all = (T[]) list.toArray();
+        sort(all.clone(), all, 0, all.length, order);
+        return new ArrayList<>(Arrays.asList(all));
     }
 
-    private static <T> List<T> sorted(
-            List<? extends T> list, int from, int to, Comparator<? super T> order) {
-        if (from == to) return List.of();
-        if (to - from == 1) return List.of(list.get(from));
+    /// Both arrays have the same elements in this range at first.
+    private static <T> void sort(
+            T[] halves, T[] merged, int from, int to, Comparator<? super T> order) {
+        if (to - from < 2) return;
         int middle = from + (to - from) / 2;
-        List<T> left = sorted(list, from, middle, order);
-        List<T> right = sorted(list, middle, to, order);
-        var merged = new ArrayList<T>(to - from);
-        int i = 0;
-        int j = 0;
-        while (i < left.size() && j < right.size()) {
-            merged.add(
-                    order.compare(left.get(i), right.get(j)) <= 0 ? left.get(i++) : right.get(j++));
+        sort(/* halves= */ merged, /* merged= */ halves, from, middle, order);
+        sort(/* halves= */ merged, /* merged= */ halves, middle, to, order);
+        int left = from;
+        int right = middle;
+        for (int at = from; at < to; at++) {
+            boolean isLeft =
+                    right == to
+                            || (left < middle && order.compare(halves[left], halves[right]) <= 0);
+            merged[at] = isLeft ? halves[left++] : halves[right++];
         }
-        while (i < left.size()) merged.add(left.get(i++));
-        while (j < right.size()) merged.add(right.get(j++));
-        return merged;
     }
 }

@@ -1,10 +1,9 @@
 package io.systole.pacemaker.wire;
 
-/// A whole text from another process, put together and unpacked.
+/// A whole text from another process, put together.
 ///
 /// @param number which a receipt repeats
-/// @param text   XML in UTF-8, without the zero byte at its end
-public record Message(int number, Layout layout, int flags, byte[] text) {
+public record Message(int number, Layout layout, int flags, MessageText text) {
     public boolean wantsReceipt() {
         return Flags.has(flags, Flags.WANTS_RECEIPT);
     }

@@ -3,9 +3,7 @@ package io.systole.pacemaker.wire;
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
 import io.systole.model.Limits;
-import io.systole.pacemaker.libbz2.Bzip2;
 import java.io.ByteArrayOutputStream;
-import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 
@@ -46,10 +44,13 @@ public final class MessageReader {
         int flags = header.getInt(Layout.OLD_FLAGS);
         int length = header.getInt(Layout.TEXT_LENGTH);
         int packed = header.getInt(Layout.PACKED_LENGTH);
-        byte[] text = textOf(bytes, packed > 0 ? packed : length);
-        if (packed > 0) text = unpacked(text, length);
-        return new Message(
-                header.getInt(Layout.NUMBER), Layout.UNTIL_3_0_0, flags, withoutZero(text));
+        byte[] sent = textOf(bytes, packed > 0 ? packed : length);
+        if (packed > 0 && (length < 0 || length > limits.bytes())) throw tooLarge();
+        var text =
+                packed > 0
+                        ? MessageText.packed(sent, Math.max(0, length - 1))
+                        : MessageText.plain(withoutZero(sent));
+        return new Message(header.getInt(Layout.NUMBER), Layout.UNTIL_3_0_0, flags, text);
     }
 
     private Optional<Message> readPart(byte[] bytes, ByteBuffer header)
@@ -59,7 +60,8 @@ public final class MessageReader {
         byte[] text = withoutZero(textOf(bytes, header.getInt(Layout.TEXT_LENGTH)));
         if (!Flags.has(flags, Flags.PART)) {
             forgetParts();
-            return Optional.of(new Message(number, Layout.FROM_3_0_1, flags, text));
+            return Optional.of(
+                    new Message(number, Layout.FROM_3_0_1, flags, MessageText.plain(text)));
         }
         int part = Short.toUnsignedInt(header.getShort(Layout.PART));
         if (part == 0) {
@@ -83,7 +85,7 @@ public final class MessageReader {
         if (!Flags.has(flags, Flags.LAST_PART)) return Optional.empty();
         byte[] whole = parts.toByteArray();
         forgetParts();
-        return Optional.of(new Message(number, Layout.FROM_3_0_1, flags, whole));
+        return Optional.of(new Message(number, Layout.FROM_3_0_1, flags, MessageText.plain(whole)));
     }
 
     private MalformedMessageException tooLarge() {
@@ -104,21 +106,6 @@ public final class MessageReader {
         byte[] text = new byte[length];
         System.arraycopy(bytes, Layout.HEADER, text, 0, length);
         return text;
-    }
-
-    private byte[] unpacked(byte[] packed, int length) throws MalformedMessageException {
-        if (length < 0 || length > limits.bytes()) throw tooLarge();
-        try (var in = Bzip2.unpacking(packed)) {
-            // Without the zero byte at its end, to spare a copy.
-            byte[] text = new byte[Math.max(0, length - 1)];
-            if (in.readNBytes(text, 0, text.length) < text.length
-                    || in.read() > 0
-                    || in.read() >= 0)
-                throw new IOException("it has another length than its message says");
-            return text;
-        } catch (IOException broken) {
-            throw new MalformedMessageException("a text can't be unpacked: " + broken.getMessage());
-        }
     }
 
     private static byte[] withoutZero(byte[] text) {

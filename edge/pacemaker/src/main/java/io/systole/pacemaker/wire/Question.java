@@ -4,6 +4,7 @@ import io.systole.cib.document.Element;
 import io.systole.cib.xml.XmlTreeReader;
 import io.systole.model.Limits;
 import java.io.ByteArrayInputStream;
+import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
@@ -46,8 +47,11 @@ public record Question(
     }
 
     private static Optional<Element> envelope(Message message) {
-        return XmlTreeReader.head(new ByteArrayInputStream(message.text()))
-                .filter(Question::isForUs);
+        try (var in = message.text().open()) {
+            return XmlTreeReader.head(in).filter(Question::isForUs);
+        } catch (IOException damaged) {
+            return Optional.empty();
+        }
     }
 
     private static boolean isForUs(Element root) {
@@ -58,24 +62,33 @@ public record Question(
 
     public static Reading read(Message message) {
         var limits = Limits.ofDocuments(Runtime.getRuntime().maxMemory());
-        if (message.text().length > limits.bytes())
+        if (message.text().length() > limits.bytes())
             return unparsed(message, "it is " + limits.excess());
-        return switch (XmlTreeReader.parse(
-                new ByteArrayInputStream(message.text()), "the question", limits)) {
-            case XmlTreeReader.Parsed.Broken(var problem) -> unparsed(message, problem.what());
-            case XmlTreeReader.Parsed.Tree(var root) -> read(root);
-        };
+        try (var in = message.text().openAhead()) {
+            return switch (XmlTreeReader.parse(in, "the question", limits)) {
+                case XmlTreeReader.Parsed.Broken(var problem) -> unparsed(message, problem.what());
+                case XmlTreeReader.Parsed.Tree(var root) -> read(root);
+            };
+        } catch (IOException unclosed) {
+            return new Reading.Unreadable(unclosed.toString());
+        }
     }
 
     private static Reading unparsed(Message message, String why) {
         var envelope = envelope(message);
-        String bytes = new String(message.text(), StandardCharsets.ISO_8859_1);
+        byte[] text;
+        try {
+            text = message.text().whole();
+        } catch (MalformedMessageException damaged) {
+            return new Reading.Unreadable(String.valueOf(damaged.getMessage()));
+        }
+        String bytes = new String(text, StandardCharsets.ISO_8859_1);
         int from = bytes.indexOf("<cib ");
         int to = bytes.lastIndexOf("</crm_xml>");
         if (envelope.isEmpty() || from < 0 || to < from) return new Reading.Unreadable(why);
         return new Reading.Unparsed(
                 of(envelope.get(), Element.of("cib")),
-                new ByteArrayInputStream(message.text(), from, to - from),
+                new ByteArrayInputStream(text, from, to - from),
                 why);
     }
 

@@ -39,7 +39,7 @@ final class FakeCibManager implements AutoCloseable {
     private void received(IpcConnection connection, byte[] bytes) {
         try {
             Message message = new MessageReader().read(bytes).orElseThrow();
-            String text = new String(message.text(), UTF_8);
+            String text = new String(message.text().whole(), UTF_8);
             heard.add(text);
             // As Pacemaker does with what it can't read.
             if (message.layout() != layout) return;

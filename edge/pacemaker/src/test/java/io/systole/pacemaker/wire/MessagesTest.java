@@ -3,9 +3,11 @@ package io.systole.pacemaker.wire;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.systole.cib.document.Element;
 import io.systole.model.Limits;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -15,6 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -41,7 +44,7 @@ class MessagesTest {
     void aTextArrivesAsItWasSent(Layout layout) throws Exception {
         for (String text : new String[] {"<a/>", longText()}) {
             var message = readAll(MessageWriter.event(layout, 7, text, BUFFER)).orElseThrow();
-            assertEquals(text, new String(message.text(), UTF_8));
+            assertEquals(text, new String(message.text().whole(), UTF_8));
             assertEquals(7, message.number());
             assertEquals(layout, message.layout());
         }
@@ -84,8 +87,8 @@ class MessagesTest {
     }
 
     @Test
-    void aPackedTextThatIsDamagedCutOrOfAnotherLengthIsRefused() {
-        byte[] whole = MessageWriter.event(Layout.UNTIL_3_0_0, 1, longText(), BUFFER).getFirst();
+    void aPackedTextThatIsDamagedCutOrOfAnotherLengthIsRefused() throws Exception {
+        byte[] whole = packedQuestion(longText());
         List<Consumer<ByteBuffer>> faults =
                 List.of(
                         it -> it.putInt(50, ~it.getInt(50)),
@@ -95,8 +98,33 @@ class MessagesTest {
         for (var fault : faults) {
             byte[] frame = whole.clone();
             fault.accept(header(frame));
-            assertThrows(MalformedMessageException.class, () -> new MessageReader().read(frame));
+            Message message = new MessageReader().read(frame).orElseThrow();
+            assertThrows(MalformedMessageException.class, message.text()::whole);
+            assertInstanceOf(Question.Reading.Unreadable.class, Question.read(message));
         }
+    }
+
+    @Test
+    void aPackedQuestionOfManyMegabytesIsReadWholeAndInOrder() throws Exception {
+        var ids = IntStream.range(0, 200_000).mapToObj(Integer::toString).toList();
+        var message =
+                new MessageReader()
+                        .read(
+                                packedQuestion(
+                                        "<cib><a id='"
+                                                + String.join("'/><a id='", ids)
+                                                + "'/></cib>"))
+                        .orElseThrow();
+
+        assertTrue(Question.isAsked(message));
+        var asked = assertInstanceOf(Question.Reading.Asked.class, Question.read(message));
+        assertEquals(
+                ids, asked.question().document().children().stream().map(Element::id).toList());
+    }
+
+    private static byte[] packedQuestion(String document) {
+        String text = "<q crm_task='pe_calc'><crm_xml>" + document + "</crm_xml></q>";
+        return MessageWriter.request(Layout.UNTIL_3_0_0, 1, text, BUFFER).getFirst();
     }
 
     private static ByteBuffer header(byte[] frame) {
@@ -111,7 +139,7 @@ class MessagesTest {
         assertThrows(MalformedMessageException.class, () -> reader.read(parts.get(2)));
         Optional<Message> read = Optional.empty();
         for (byte[] part : parts) read = reader.read(part);
-        assertArrayEquals(longText().getBytes(UTF_8), read.orElseThrow().text());
+        assertArrayEquals(longText().getBytes(UTF_8), read.orElseThrow().text().whole());
     }
 
     @Test
@@ -127,7 +155,7 @@ class MessagesTest {
                 frame[random.nextInt(Math.min(frame.length, 60))] = (byte) random.nextInt();
             byte[] cut = Arrays.copyOf(frame, random.nextInt(frame.length + 1));
             try {
-                new MessageReader().read(cut);
+                new MessageReader().read(cut).ifPresent(Question::read);
             } catch (MalformedMessageException refused) {
                 assertTrue(refused.toString().length() > 10);
             } catch (RuntimeException failure) {

@@ -1,8 +1,8 @@
 package io.systole.random.walk;
 
-import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.random.continuity.KnownBreaches;
 import io.systole.random.walk.Walk.AgentFaults;
@@ -48,7 +48,7 @@ class WalkTest {
 
         var open = KnownBreaches.of(HOME, "walks");
         assertEquals(List.of(), open.unlisted(broken), "promises broken");
-assertTrue(done >= most, "only " + done + " transitions were carried out");
+        assertTrue(done >= most, "only " + done + " transitions were carried out");
     }
 
     /// Rare walks in each of which a fault was once found. They last as long as the walk draws its events alike.

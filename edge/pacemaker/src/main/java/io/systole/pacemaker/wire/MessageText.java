@@ -1,0 +1,85 @@
+package io.systole.pacemaker.wire;
+
+import io.systole.pacemaker.libbz2.Bzip2;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+
+/// XML in UTF-8, without the zero byte at its end. What has come packed stays so until it is read: a question may be
+/// outdated by then, and unpacked it is thirty times as large.
+public final class MessageText {
+    private final byte[] bytes;
+    private final int length;
+    private final boolean isPacked;
+
+    private MessageText(byte[] bytes, int length, boolean isPacked) {
+        this.bytes = bytes;
+        this.length = length;
+        this.isPacked = isPacked;
+    }
+
+    public static MessageText plain(byte[] bytes) {
+        return new MessageText(bytes, bytes.length, false);
+    }
+
+    /// @param length of the text, as its message says
+    static MessageText packed(byte[] bytes, int length) {
+        return new MessageText(bytes, length, true);
+    }
+
+    int length() {
+        return length;
+    }
+
+    public byte[] whole() throws MalformedMessageException {
+        if (!isPacked) return bytes;
+        try (var in = open()) {
+            return in.readAllBytes();
+        } catch (IOException broken) {
+            throw new MalformedMessageException("a text can't be unpacked: " + broken.getMessage());
+        }
+    }
+
+    public InputStream open() throws IOException {
+        return isPacked
+                ? new Unpacked(Bzip2.unpacking(bytes), length)
+                : new ByteArrayInputStream(bytes);
+    }
+
+    /// For reading all of it: another core unpacks meanwhile.
+    InputStream openAhead() {
+        return isPacked ? new ReadAhead(this::open) : new ByteArrayInputStream(bytes);
+    }
+
+    /// Ends before the zero byte, and only if length and checksum are right.
+    private static final class Unpacked extends InputStream {
+        private final InputStream in;
+        private int remaining;
+
+        Unpacked(InputStream in, int length) {
+            this.in = in;
+            this.remaining = length;
+        }
+
+        @Override
+        public int read() throws IOException {
+            byte[] one = new byte[1];
+            return read(one) < 0 ? -1 : Byte.toUnsignedInt(one[0]);
+        }
+
+        @Override
+        public int read(byte[] into, int from, int most) throws IOException {
+            if (remaining == 0) return -1;
+            int count = in.read(into, from, Math.min(most, remaining));
+            if (count < 0 || (count == remaining && (in.read() > 0 || in.read() >= 0)))
+                throw new IOException("it has another length than its message says");
+            remaining -= count;
+            return count;
+        }
+
+        @Override
+        public void close() throws IOException {
+            in.close();
+        }
+    }
+}
