@@ -68,8 +68,9 @@ final class Agents {
         return Optional.of(new Fault.Hangs());
     }
 
-    void begin(AgentCall call) {
-        if (call.is(Task.MIGRATE_TO))
+    /// Only a guest that is there can be sent.
+    void begin(AgentCall call, NodeName host) {
+        if (call.is(Task.MIGRATE_TO) && running.isThere(call.resource(), host))
             call.partner()
                     .filter(isUp)
                     .ifPresent(target -> running.addPausedCopy(call.resource(), target));

@@ -150,7 +150,7 @@ public final class Host {
                 fault.orElse(null) instanceof Fault.Hangs || length.compareTo(call.timeout()) > 0;
         var running = new Call(call, began, began.plus(length));
         calls.add(running);
-        agents.begin(call);
+        agents.begin(call, name());
         stopMonitors(call);
         int boot = boots;
         int caller = callers;

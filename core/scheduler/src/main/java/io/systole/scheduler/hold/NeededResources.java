@@ -9,6 +9,7 @@ import io.systole.model.Task;
 import io.systole.scheduler.constraint.Ordering;
 import io.systole.scheduler.inventory.Bundle;
 import io.systole.scheduler.inventory.Clone;
+import io.systole.scheduler.inventory.Group;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.inventory.Resource;
@@ -154,7 +155,7 @@ final class NeededResources {
             var up = partsUp(first.resource(), promoted);
             if (up.stream().anyMatch(it -> goesDown(it, promoted))) {
                 if (up.stream().allMatch(review.running()::isWell)) leaving.add(first.resource());
-            } else if (!up.isEmpty()) lacking--;
+            } else if (!up.isEmpty() && !lacksMember(first.resource(), up)) lacking--;
         }
         long moving =
                 leaving.stream()
@@ -164,6 +165,10 @@ final class NeededResources {
         return lacking <= 0 || moving > lacking
                 ? List.of()
                 : leaving.stream().sorted(comparing(this::isOnLeavingNode)).limit(lacking).toList();
+    }
+
+    private static boolean lacksMember(Resource resource, List<Primitive> up) {
+        return resource instanceof Group group && !up.containsAll(group.members());
     }
 
     /// A hold there does not last.

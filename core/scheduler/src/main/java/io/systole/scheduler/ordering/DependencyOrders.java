@@ -219,7 +219,7 @@ final class DependencyOrders {
     }
 
     /// A VM that runs without the first resource keeps running if that stays down, and is not restarted when it comes
-    /// up. Nor is a resource restarted because an instance starts on its node while the instances it has used so far
+    /// up. Nor is a resource restarted because an instance starts on its node, or is blocked there, while other instances
     /// stay up.
     private boolean isDispensable(Event supplier, Primitive server, Primitive runs, Node to) {
         if (!canGoOn(runs)) return false;
@@ -231,7 +231,7 @@ final class DependencyOrders {
                 && serving.isUp(server, supplier.task())
                 && canGoOn(server)) return true;
         return ofClone
-                && !situation.of(server).active().contains(to)
+                && (!isOn(server, to) || situation.of(server).blocked())
                 && serving.staysUp(supplier.resource(), supplier.task());
     }
 

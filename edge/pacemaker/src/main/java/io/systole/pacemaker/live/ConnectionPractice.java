@@ -41,7 +41,12 @@ public final class ConnectionPractice {
         Thread serving = Thread.ofPlatform().daemon().start(server::run);
         try (var client = new IpcClient(server.name(), BUFFER_SIZE)) {
             MessageWriter.question(Layout.UNTIL_3_0_0, 1, "<packed/>", 0).forEach(client::send);
-            var _ = new MessageReader().read(client.response(PATIENCE).orElseThrow());
+            var _ =
+                    new MessageReader()
+                            .read(client.response(PATIENCE).orElseThrow())
+                            .orElseThrow()
+                            .text()
+                            .whole();
         } finally {
             server.stop();
             serving.join();

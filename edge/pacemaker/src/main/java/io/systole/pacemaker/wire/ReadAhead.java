@@ -33,7 +33,7 @@ final class ReadAhead extends InputStream {
             int count;
             do {
                 ByteBuffer piece = free.take();
-                count = in.readNBytes(piece.array(), 0, PIECE);
+                count = in.readNBytes(piece.array(), piece.arrayOffset(), PIECE);
                 filled.add(piece.clear().limit(count));
             } while (count == PIECE);
         } catch (Throwable thrown) {

@@ -69,7 +69,7 @@ class WalkTest {
             if (broken.add(wrong.kind())) {
                 System.out.println(wrong.getMessage());
                 save(seed, wrong);
-            }
+            } else System.out.println("seed " + seed + ", again: " + wrong.kind());
             return wrong.transition();
         } catch (RuntimeException | AssertionError | StackOverflowError unexpected) {
             if (broken.add(unexpected.toString()))
