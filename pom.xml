@@ -304,7 +304,7 @@
           <version>3.5.4</version>
           <configuration>
             <trimStackTrace>true</trimStackTrace>
-            <argLine>${tests.compiler} -XX:+UseSerialGC -Xmn200m --enable-native-access=ALL-UNNAMED</argLine>
+            <argLine>${tests.compiler} -XX:+UseSerialGC -Xmn200m -XX:MetaspaceSize=256m --enable-native-access=ALL-UNNAMED</argLine>
             <properties>
               <configurationParameters>
                 junit.jupiter.execution.parallel.enabled=${tests.parallel}
