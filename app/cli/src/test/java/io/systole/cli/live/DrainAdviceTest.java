@@ -116,6 +116,41 @@ class DrainAdviceTest extends TextbookCommands {
     }
 
     @Test
+    void undrainNamesWhatCanComeBackOnlyWhenACloneHasSetItsAttribute() {
+        expect("drain kvm3", 0);
+        var rule =
+                Element.of("rule", "id", "unconnected", "score", "-INFINITY")
+                        .adding(
+                                Element.of(
+                                        "expression",
+                                        "id",
+                                        "no-ping",
+                                        "attribute",
+                                        "pingd",
+                                        "operation",
+                                        "not_defined"))
+                        .adding(
+                                Element.of(
+                                        "expression",
+                                        "id",
+                                        "on-kvm3",
+                                        "attribute",
+                                        "#uname",
+                                        "operation",
+                                        "eq",
+                                        "value",
+                                        "kvm3"));
+
+        var location = Element.of("rsc_location", "id", "connected", "rsc", "mail").adding(rule);
+        change(document ->
+                document.changingChild(
+                        "configuration",
+                        it -> it.changingChild("constraints", all -> all.adding(location))));
+
+        expect("undrain kvm3 --plan", 10, "mail comes back live if kvm3 can take it");
+    }
+
+    @Test
     void aMaintenanceRunInterruptsNothingOnlyToBringItBack() {
         expect("maintenance run kvm2 --yes --work true", 0);
         assertEquals(1, cluster.running().measured("vip", cluster.now()).stops());

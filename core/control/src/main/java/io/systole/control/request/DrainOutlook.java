@@ -53,17 +53,23 @@ final class DrainOutlook {
         return notes;
     }
 
-    /// About what ran on the hosts, and is not brought back.
+    /// About what ran on the hosts, and is not brought back by the first transition.
     static List<String> leftElsewhere(ChangePlan plan, List<NodeName> hosts) {
         Element document = plan.before().document();
         var notes = new ArrayList<String>();
         for (NodeName host : hosts)
             for (String resource : Drain.ran(document, host)) {
-                if (Migration.isUnderWay(plan.changed(), resource)) continue;
+
                 List<NodeName> places = ActiveOnHost.hosts(document, resource);
                 if (places.isEmpty()
                         || places.contains(host)
                         || plan.leaves(resource, places.getFirst())) continue;
+                if (Migration.isUnderWay(plan.changed(), resource)) {
+                    notes.add(
+                            "%s comes back live if %s can take it once its clones have started."
+                                    .formatted(resource, host));
+                    continue;
+                }
                 boolean isPinned =
                         Wish.of(document, resource, plan.before().now()).stream()
                                 .anyMatch(wish -> wish.kind() == Wish.Kind.PIN);

@@ -2,6 +2,7 @@ package io.systole.pacemaker.handover;
 
 import io.systole.control.checkup.UnfinishedExchange;
 import io.systole.model.Policy;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
@@ -23,7 +24,7 @@ public record SchedulerStatus(
         return hosts.stream().filter(host -> host.host().equals(name)).findFirst();
     }
 
-    /// Hosts that are online, and on which Pacemaker's own scheduler runs.
+    /// Hosts that are online, and on which Pacemaker's own scheduler runs, in the order of their exchange: the DC last.
     public List<String> stockHosts() {
         return names(RunningScheduler.Stock.class);
     }
@@ -36,6 +37,7 @@ public record SchedulerStatus(
     private List<String> names(Class<? extends RunningScheduler> kind) {
         return hosts.stream()
                 .filter(host -> kind.isInstance(host.scheduler()))
+                .sorted(Comparator.comparing(HostScheduler::isDc))
                 .map(HostScheduler::host)
                 .toList();
     }

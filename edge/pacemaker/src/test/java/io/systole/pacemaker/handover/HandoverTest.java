@@ -56,6 +56,7 @@ class HandoverTest {
     @Test
     void theDcComesLast() throws ToolException {
         cluster.dc = "xen1";
+        assertEquals(List.of("xen2", "xen1"), handover.status().stockHosts());
         var refused = assertInstanceOf(Refused.class, handover.useSystole(IF_HARMLESS));
         assertTrue(refused.reason().contains("xen2"), refused.reason());
         assertEquals(List.of(), cluster.changes);
