@@ -79,6 +79,11 @@
     <!-- One line, as the compiler wants it. Named checks are errors or are off; all others stay as Error Prone ships them. -->
     <errorprone.checks>-XepExcludedPaths:.*/(target|wronghouse)/.* -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -Xep:MissingSummary:OFF -Xep:StringSplitter:OFF -Xep:StringConcatToTextBlock:OFF</errorprone.checks>
 
+    <!-- What takes minutes is left to the whole build, -Ppackages: see there. -->
+    <errorprone.warnings>-XepDisableAllWarnings</errorprone.warnings>
+    <systole.thorough>false</systole.thorough>
+    <systole.random.documents>500</systole.random.documents>
+
     <rewrite>false</rewrite>
     <!-- The test classes of a module run side by side, the tests of a class in turn. -->
     <tests.parallel>true</tests.parallel>
@@ -294,7 +299,7 @@
             <parameters>true</parameters>
             <showWarnings>true</showWarnings>
             <compilerArgs>
-              <arg>-Xlint:all,-path,-processing,-serial,-this-escape</arg>
+              <arg>-Xlint:all,-path,-processing,-restricted,-serial,-try,-this-escape</arg>
             </compilerArgs>
           </configuration>
         </plugin>
@@ -318,6 +323,7 @@
               <systole.home>${maven.multiModuleProjectDirectory}</systole.home>
               <!-- -Drewrite=true lets scenario tests write what they got over what they expected. -->
               <systole.rewrite>${rewrite}</systole.rewrite>
+              <systole.thorough>${systole.thorough}</systole.thorough>
             </systemPropertyVariables>
           </configuration>
         </plugin>
@@ -416,7 +422,7 @@
                   <arg>-XDcompilePolicy=simple</arg>
                   <arg>--should-stop=ifError=FLOW</arg>
                   <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-                  <arg>-Xplugin:ErrorProne ${errorprone.checks}</arg>
+                  <arg>-Xplugin:ErrorProne ${errorprone.checks} ${errorprone.warnings}</arg>
                   <!-- On Java 25 the compiler runs inside Maven, with the options of .mvn/jvm.config. Otherwise each compilation
                        has a process with those below: it lives for seconds, and reuses the classes that the first one has loaded. -->
                   <arg>-J-XX:+AutoCreateSharedArchive</arg>
@@ -467,9 +473,14 @@
       </properties>
     </profile>
 
-    <!-- The Debian package and the RPM, in app/packages/target. -->
+    <!-- The whole build: the Debian package and the RPM, in app/packages/target, and all checks that they must pass. -->
     <profile>
       <id>packages</id>
+      <properties>
+        <errorprone.warnings/>
+        <systole.thorough>true</systole.thorough>
+        <systole.random.documents>2500</systole.random.documents>
+      </properties>
       <modules>
         <module>app/packages</module>
       </modules>

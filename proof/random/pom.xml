@@ -16,9 +16,7 @@
   <description>Checks what must hold for any document with random ones.</description>
 
   <properties>
-    <!-- Random documents of each kind, from a fixed seed on: about a minute for both. -Prandom takes ten minutes, from a
-         fresh seed. -->
-    <systole.random.documents>2500</systole.random.documents>
+    <!-- Random documents begin at a fixed seed. -Prandom takes ten minutes, from a fresh one. -->
     <systole.random.seed/>
     <systole.random.minutes/>
     <!-- Steps of the walks, in transitions. -Pwalk takes a million. -->

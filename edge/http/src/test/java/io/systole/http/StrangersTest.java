@@ -1,5 +1,6 @@
 package io.systole.http;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.io.IOException;
@@ -59,7 +60,7 @@ class StrangersTest {
 
     @Test
     void whoIsSignedInLearnsWhatIsWrong() throws Exception {
-        String anna = Base64.getEncoder().encodeToString("anna:secret".getBytes());
+        String anna = Base64.getEncoder().encodeToString("anna:secret".getBytes(UTF_8));
         try (var server = TestServer.withSignIn()) {
             for (var wrong : WRONG.entrySet()) {
                 String request =

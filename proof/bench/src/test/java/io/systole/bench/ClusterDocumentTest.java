@@ -51,8 +51,8 @@ class ClusterDocumentTest {
                     steps.stream()
                             .noneMatch(step ->
                                     isProbe(step)
-                                            || step.operation().equals(Task.START)
-                                                    && step.kind() == Step.Kind.RESOURCE));
+                                            || (step.operation().equals(Task.START)
+                                                    && step.kind() == Step.Kind.RESOURCE)));
         }
     }
 

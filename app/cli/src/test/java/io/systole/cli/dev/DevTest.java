@@ -167,6 +167,7 @@ class DevTest {
     }
 
     /// Two machines that must never meet, and a third host to swap by.
+    @SuppressWarnings("InlineFormatString") // a whole document would hide the test
     private static final String APART =
             """
             <cib validate-with="pacemaker-3.9"><configuration>

@@ -90,6 +90,7 @@ final class Pam {
         }
 
         /// PAM frees what it gets here. Nothing may be thrown: that would end the Java machine.
+        @SuppressWarnings("unused") // PAM calls it
         int answer(int count, MemorySegment questions, MemorySegment answers, MemorySegment data) {
             try {
                 var list = (MemorySegment) CALLOC.invokeExact((long) count, PAIR);

@@ -12,7 +12,6 @@ import io.systole.model.Policy;
 import io.systole.scheduler.PastOperation;
 import io.systole.scheduler.SmallCluster;
 import io.systole.scheduler.drift.Drift.Secrets;
-import io.systole.scheduler.inventory.Primitive;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -146,7 +145,7 @@ class DriftTest {
                         "<primitive id='web' class='ocf' provider='heartbeat' type='apache'/>",
                         start());
         assertEquals(List.of("AgentChanged", "CleanUp"), kinds(drift));
-        assertTrue(drift.agentChanged((Primitive) drift.differences().getFirst().resource()));
+        assertTrue(drift.agentChanged(drift.differences().getFirst().resource()));
     }
 
     @Test

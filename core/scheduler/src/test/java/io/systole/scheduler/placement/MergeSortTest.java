@@ -26,7 +26,7 @@ class MergeSortTest {
         var list = List.of("b1", "a1", "b2", "a2", "a3");
         assertEquals(
                 List.of("a1", "a2", "a3", "b1", "b2"),
-                MergeSort.<String>sorted(list, Comparator.comparing(text -> text.charAt(0))));
+                MergeSort.<String>sorted(list, Comparator.comparingInt(text -> text.charAt(0))));
     }
 
     /// Rock beats scissors beats paper beats rock. Three elements are split into one and two, and the left one is

@@ -12,6 +12,7 @@ import java.util.zip.CRC32C;
 ///
 /// @param version of the document after the change
 /// @param isWhole a whole document, with which packing begins anew; else a patch for the one before
+@SuppressWarnings("ArrayRecordComponent") // frames are never compared
 record Frame(Instant at, Version version, boolean isWhole, byte[] packed) {
     /// Length and checksum, which count neither themselves nor each other.
     private static final int START = 4 + 4;

@@ -15,6 +15,7 @@ import java.time.Instant;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -57,7 +58,7 @@ class RecordedPlansTest {
     }
 
     /// A refused document has no plan.
-    private static void judge(Path file, TreeSet<String> found, Map<Necessity, Integer> needs)
+    private static void judge(Path file, Set<String> found, Map<Necessity, Integer> needs)
             throws IOException {
         String name = file.getFileName().toString().replace(".xml", "");
         if (!(CibReader.read(Files.readString(file), name) instanceof ReadResult.Read(var named)))

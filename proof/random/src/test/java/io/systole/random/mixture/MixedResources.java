@@ -13,7 +13,6 @@ import java.util.stream.Stream;
 /// replicas of a bundle or instances of an ordered clone.
 final class MixedResources {
     private final Choices choices;
-    private final Pairs pairs;
     private final Sets sets;
     private final List<String> topLevel = new ArrayList<>();
     private final List<String> promotable = new ArrayList<>();
@@ -24,7 +23,6 @@ final class MixedResources {
 
     MixedResources(Choices choices, Pairs pairs) {
         this.choices = choices;
-        this.pairs = pairs;
         this.sets = new Sets(choices, pairs);
     }
 
@@ -89,13 +87,13 @@ final class MixedResources {
 
     private Element resource(String id) {
         return switch (choices.below(14)) {
-            case 4, 5 -> named(group("g" + id, id, false));
+            case 4, 5 -> named(group("g" + id, id));
             case 6 -> named(clone("c" + id, primitive(id, "Dummy"), false));
             case 7, 8 -> {
                 promotable.add("p" + id);
                 yield named(clone("p" + id, primitive(id, "Stateful"), true));
             }
-            case 9 -> named(clone("c" + id, group("g" + id, id, true), false));
+            case 9 -> named(clone("c" + id, group("g" + id, id), false));
             case 10 -> {
                 boolean roles = choices.oneIn(2);
                 if (roles) promotable.add("b" + id);
@@ -112,7 +110,7 @@ final class MixedResources {
         return resource;
     }
 
-    private Element group(String id, String member, boolean copied) {
+    private Element group(String id, String member) {
         var group = Element.of("group", "id", id).adding(meta(sets.empty("meta_attributes")));
         int count = 1 + choices.below(3);
         for (int i = 0; i < count; i++)
