@@ -64,6 +64,7 @@ public final class RehearsedCluster implements Cluster {
     private final RunningResources running;
     private final ConfiguredResources resources;
     private final Agents agents;
+    private final AgentAttributes attributes;
     private final Controller controller;
 
     /// Booting hosts, with the number of the attempt: a loss of power cancels it.
@@ -75,7 +76,7 @@ public final class RehearsedCluster implements Cluster {
 
     /// Starts with all hosts off.
     ///
-    /// @param configuration a whole document; its status is dropped
+    /// @param configuration a whole document; its status is dropped, but for [AgentAttributes]
     public RehearsedCluster(Element configuration, Setup setup) {
         document =
                 new LiveDocument(
@@ -83,6 +84,7 @@ public final class RehearsedCluster implements Cluster {
                                 .with("have-quorum", "0"));
         time = new SimulatedTime(setup.start());
         resources = ConfiguredResources.of(configuration);
+        attributes = new AgentAttributes(configuration);
         running = new RunningResources(Set.copyOf(resources.single()));
         agents = new Agents(running, host -> host(host).isUp(), setup.seed());
         for (NodeName name : CibDocument.hosts(document.now()).keySet())
@@ -302,10 +304,20 @@ public final class RehearsedCluster implements Cluster {
     private void join(NodeName name) {
         booting.remove(name);
         host(name).powerOn();
-        document.write(NodeStates.joined(document.now(), document.node(name)));
+        recordJoin(name);
         updateQuorum();
         controller.changed();
         electSoon();
+    }
+
+    private void recordJoin(NodeName name) {
+        var node = document.node(name);
+        Element joined = NodeStates.joined(document.now(), node);
+        for (Element pair : attributes.of(name))
+            joined =
+                    NodeStates.withAttribute(
+                            joined, node, pair.attribute("name", ""), pair.attribute("value", ""));
+        document.write(joined);
     }
 
     /// Requests a clean shutdown; the host is off after it has left the cluster.
@@ -340,7 +352,7 @@ public final class RehearsedCluster implements Cluster {
         boolean wasCoordinator = controller.coordinator().filter(name::equals).isPresent();
         if (wasCoordinator) controller.coordinatorLost();
         else controller.lost(name);
-        document.write(NodeStates.joined(document.now(), document.node(name)));
+        recordJoin(name);
         controller.changed();
         electSoon();
     }

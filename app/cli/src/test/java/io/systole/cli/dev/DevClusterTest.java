@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.cib.document.Element;
+import io.systole.cib.xml.XmlTreeReader;
 import io.systole.control.Drain;
 import io.systole.control.HostState;
 import io.systole.control.Migration;
@@ -15,6 +16,7 @@ import io.systole.model.Task;
 import io.systole.rehearsal.Fault;
 import io.systole.rehearsal.Fault.Done;
 import io.systole.rehearsal.ResourceCounters;
+import java.io.StringReader;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -69,6 +71,35 @@ class DevClusterTest {
     void theMachinesAreStartedWhereTheyBelong() {
         assertEquals(Optional.of(XEN1), host("domU1"));
         assertEquals(Optional.of(XEN2), host("domU2"));
+    }
+
+    @Test
+    void aHostHasTheConnectivityThatTheDocumentShowsAlsoAfterItsBoot() {
+        var parsed =
+                XmlTreeReader.parse(
+                        new StringReader(
+                                """
+                                <cib validate-with="pacemaker-3.9"><configuration>
+                                  <crm_config><cluster_property_set id="o"><nvpair id="f" name="stonith-enabled" value="false"/></cluster_property_set></crm_config>
+                                  <nodes><node id="1" uname="xen1"/><node id="2" uname="xen2"/></nodes>
+                                  <resources><primitive id="web" class="ocf" provider="heartbeat" type="Xen"/></resources>
+                                  <constraints><rsc_location id="l" rsc="web"><rule id="r" score="-INFINITY">
+                                    <expression id="e" attribute="pingd" operation="not_defined"/>
+                                  </rule></rsc_location></constraints>
+                                </configuration><status><node_state id="2" uname="xen2"><transient_attributes id="2">
+                                  <instance_attributes id="a"><nvpair id="p" name="pingd" value="1"/></instance_attributes>
+                                </transient_attributes></node_state></status></cib>
+                                """),
+                        "ping");
+        var pinged = new DevCluster(((XmlTreeReader.Parsed.Tree) parsed).root(), 1);
+        pinged.runTo(pinged.now().plusSeconds(60));
+        assertEquals(Optional.of(XEN2), pinged.cluster().running().host("web"));
+
+        pinged.cluster().losePower(XEN2);
+        pinged.cluster().boot(XEN2);
+        pinged.runTo(pinged.now().plusSeconds(120));
+
+        assertEquals(Optional.of(XEN2), pinged.cluster().running().host("web"));
     }
 
     @Test
