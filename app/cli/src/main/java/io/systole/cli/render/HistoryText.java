@@ -128,7 +128,7 @@ public final class HistoryText {
         Gap last = gaps.getLast();
         String others = gaps.size() == 1 ? "" : ", and %d times before".formatted(gaps.size() - 1);
         return Optional.of(
-                "systoled did not listen here from %s to %s%s: something may be missing. Ask another host: ssh HOST systole history"
+                "systoled did not listen here for some time between %s and %s%s: something may be missing. Ask another host: ssh HOST systole history"
                         .formatted(time(last.from()), time(last.until()), others));
     }
 
