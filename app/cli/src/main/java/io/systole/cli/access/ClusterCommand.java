@@ -4,8 +4,10 @@ import io.systole.cli.command.ExitCodes;
 import io.systole.cli.command.Failure;
 import io.systole.cli.command.Options;
 import io.systole.cli.command.Options.Value;
+import io.systole.control.CibDocument;
 import io.systole.control.request.Names;
 import io.systole.control.request.OperatedCluster;
+import io.systole.control.text.HostStateText;
 import io.systole.model.NodeName;
 import java.io.PrintWriter;
 import java.util.List;
@@ -53,7 +55,10 @@ public abstract class ClusterCommand implements Callable<Integer> {
     }
 
     public final OperatedCluster connect() {
-        return access().connect();
+        var cluster = access().connect();
+        if (!CibDocument.isAnyHostOnline(cluster.document()))
+            err().println("Warning: " + HostStateText.NOT_JOINED + ".");
+        return cluster;
     }
 
     public final PrintWriter out() {

@@ -98,7 +98,11 @@ public final class RequestExecution implements Submission.Requester {
     public Checked plan(Supplier<Checked> planning) {
         Checked checked = planning.get();
         String text = checked.plan().text(checked.request());
-        if (!text.equals(shown)) story.print(text);
+        if (!text.equals(shown))
+            story.print(
+                    shown.isEmpty()
+                            ? text
+                            : "The cluster has changed meanwhile. The new plan:\n" + text);
         story.flush();
         shown = text;
         return checked;

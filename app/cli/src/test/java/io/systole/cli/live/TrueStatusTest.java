@@ -17,6 +17,7 @@ import io.systole.model.Policy;
 import io.systole.model.Task;
 import io.systole.rehearsal.Fault;
 import io.systole.rehearsal.Faults;
+import io.systole.rehearsal.RehearsedCluster;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -37,6 +38,17 @@ class TrueStatusTest extends TextbookCommands {
                 document.changingChild(
                         "configuration",
                         it -> it.changingChild(section, list -> list.adding(part))));
+    }
+
+    @Test
+    void aHostThatHasNotJoinedYetSaysThatItKnowsNothingAndChangesNothing() {
+        cluster = new RehearsedCluster(cluster.document(), RehearsedCluster.Setup.usual(1));
+
+        expect("status", 0, "At risk: this host has not joined the cluster yet");
+        assertNotTold("not running");
+        expect("why db", 0, "has not joined the cluster yet");
+        expect("drain kvm1 --no-wait", 12, "has not joined the cluster yet");
+        expect("stop db --timeout 5s", 75, "Nothing has been changed.");
     }
 
     @Test

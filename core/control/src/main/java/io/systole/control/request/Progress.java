@@ -1,5 +1,7 @@
 package io.systole.control.request;
 
+import io.systole.control.text.HostStateText;
+
 /// The progress of a request.
 public sealed interface Progress {
     /// @param note what delays it; may be empty
@@ -12,4 +14,8 @@ public sealed interface Progress {
 
     /// The hosts are empty, but not all of them may be shut down.
     record MustStayOn(String sentence) implements Progress {}
+
+    static Progress notJoined() {
+        return new UnderWay("Wait a minute: " + HostStateText.NOT_JOINED + ".");
+    }
 }

@@ -1,5 +1,6 @@
 package io.systole.control.request;
 
+import io.systole.control.CibDocument;
 import io.systole.control.ClusterView;
 import io.systole.control.DomainTrouble;
 import io.systole.control.request.OperatedCluster.Event;
@@ -38,7 +39,11 @@ public final class ProgressWatcher {
         lastNews = cluster.now();
         while (true) {
             boolean isChanged = cluster.followUp();
-            Progress progress = goal.apply(cluster.view());
+            ClusterView view = cluster.view();
+            Progress progress =
+                    CibDocument.isAnyHostOnline(view.document())
+                            ? goal.apply(view)
+                            : Progress.notJoined();
             if (progress instanceof Progress.UnderWay(var note)) {
                 if (!note.isEmpty() && !note.equals(lastNote)) cluster.tell(note);
                 lastNote = note;

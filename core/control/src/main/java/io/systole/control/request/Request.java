@@ -47,7 +47,9 @@ public sealed interface Request
 
     /// Whether the cluster is ready for the change.
     default Progress ready(ClusterView view) {
-        return new Progress.Done("");
+        return CibDocument.isAnyHostOnline(view.document())
+                ? new Progress.Done("")
+                : Progress.notJoined();
     }
 
     /// Why the request is refused because of its plan.

@@ -1,5 +1,6 @@
 package io.systole.control.status;
 
+import io.systole.control.CibDocument;
 import io.systole.control.ClusterView;
 import io.systole.control.Drain;
 import io.systole.control.HostState;
@@ -49,6 +50,8 @@ final class ProtectionCheck {
     }
 
     Protection verdict() {
+        if (!CibDocument.isAnyHostOnline(snapshot.document()))
+            return atRisk(HostStateText.NOT_JOINED, "Look again in a minute, or on another host.");
         return noRecovery()
                 .or(this::lostHost)
                 .or(this::schedulerNotice)

@@ -13,6 +13,10 @@ import java.util.stream.Collectors;
 
 /// The state of hosts, in words.
 public final class HostStateText {
+    /// Just after Pacemaker's start the document of a host has no status, whatever runs in the cluster.
+    public static final String NOT_JOINED =
+            "this host has not joined the cluster yet, so it does not know what runs where";
+
     private HostStateText() {}
 
     /// The state of a host and its reason, in a sentence.

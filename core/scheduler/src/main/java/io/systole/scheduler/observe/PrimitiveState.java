@@ -67,7 +67,7 @@ public record PrimitiveState(
                 activity.managed() && !activity.blocked(),
                 activity.migratable() || primitive.metaIsTrue("allow-migrate"),
                 activity.isLocationUncertain(),
-                activity.knownOn().containsAll(online),
+                !online.isEmpty() && activity.knownOn().containsAll(online),
                 activity.keptAfterChange(),
                 List.copyOf(failures),
                 activity.failedTargets().stream()
