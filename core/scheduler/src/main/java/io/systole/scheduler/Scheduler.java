@@ -16,7 +16,6 @@ import io.systole.scheduler.inventory.Inventory;
 import io.systole.scheduler.migration.ChangeChecks;
 import io.systole.scheduler.migration.MigrationHistoryCleanup;
 import io.systole.scheduler.migration.MigrationTimeout;
-import io.systole.scheduler.need.Needs;
 import io.systole.scheduler.observe.Observation;
 import io.systole.scheduler.operation.ActionDetails;
 import io.systole.scheduler.operation.ConfigurationChanges;
@@ -175,8 +174,9 @@ public final class Scheduler {
         var left = new LinkedHashSet<>(candidate.analysis().stuckActions());
         left.addAll(
                 PostponedRecoveries.of(
+                        situation,
+                        constraints,
                         candidate.plan(),
-                        new Needs(constraints),
                         candidate.analysis()::isRedefined));
         if (left.isEmpty()) return candidate;
         return analyse(candidate.assignment(), candidate.plan().without(left));

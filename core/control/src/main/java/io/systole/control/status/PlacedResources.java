@@ -168,7 +168,8 @@ final class PlacedResources {
             case Task.STOP -> past.isStopping(status.id(), hosts) ? State.STOPPING : State.RUNNING;
             default -> {
                 if (status.uncertain()) yield State.MIGRATING;
-                if (!hosts.isEmpty()) yield State.RUNNING;
+                if (!hosts.isEmpty())
+                    yield status.missedAfterChange() ? State.UNKNOWN : State.RUNNING;
                 if (status.disabled()) yield State.DISABLED;
                 yield status.probed() || view.isSettled() ? State.DOWN : State.UNKNOWN;
             }
@@ -176,6 +177,10 @@ final class PlacedResources {
     }
 
     private Optional<String> note(PrimitiveState status, State state) {
+        if (state == State.UNKNOWN
+                && status.missedAfterChange()
+                && !lost.containsAll(status.nodes()))
+            return Optional.of("not found with its changed parameters, and not restarted yet");
         if (state == State.UNKNOWN)
             return Optional.of(
                     status.nodes().isEmpty() ? "the hosts are being asked" : "its host is lost");

@@ -1,12 +1,15 @@
 package io.systole.scheduler.hold;
 
 import io.systole.model.Task;
+import io.systole.scheduler.constraint.Constraints;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
+import io.systole.scheduler.need.Need;
 import io.systole.scheduler.need.Needs;
 import io.systole.scheduler.plan.ActionPlan;
 import io.systole.scheduler.plan.MoveKind;
 import io.systole.scheduler.plan.PlannedAction;
+import io.systole.scheduler.situation.Situation;
 import java.util.LinkedHashSet;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -14,12 +17,20 @@ import java.util.function.Predicate;
 /// A half-done migration is finished before anything is stopped beneath it on the target. What has failed there can't be
 /// held, so its recovery is left to the next transition, in which the resource can leave or stop first. So is the restart
 /// of a dependency whose definition has changed, on any node.
+///
+/// A recovery also waits for a resource that the cluster manages but can't stop now: it is being looked for, or one of its
+/// dependants is blocked.
 public final class PostponedRecoveries {
     private PostponedRecoveries() {}
 
     /// The stops and demotions, with all that waits for them.
     public static Set<PlannedAction> of(
-            ActionPlan plan, Needs needs, Predicate<Primitive> isRedefined) {
+            Situation situation,
+            Constraints constraints,
+            ActionPlan plan,
+            Predicate<Primitive> isRedefined) {
+        var needs = new Needs(constraints);
+        var running = new RunningResources(situation, constraints);
         var postponed = new LinkedHashSet<PlannedAction>();
         for (PlannedAction action : plan.chosen())
             if (action.is(Task.STOP)
@@ -28,6 +39,13 @@ public final class PostponedRecoveries {
                     && move.resumed())
                 for (PlannedAction other : plan.chosen())
                     if (takesAway(other, user, move.to(), needs, isRedefined)) postponed.add(other);
+        for (PlannedAction action : plan.actions())
+            if (action.resource().orElse(null) instanceof Primitive user
+                    && showsThatItStays(action, user, plan, situation))
+                for (PlannedAction other : plan.chosen())
+                    if (isOrderedBeneath(other, user, action.node().orElseThrow(), needs)
+                            && other.primitive().filter(running::mustStop).isEmpty())
+                        postponed.add(other);
         boolean grows = !postponed.isEmpty();
         while (grows)
             grows =
@@ -43,15 +61,43 @@ public final class PostponedRecoveries {
         return postponed;
     }
 
+    private static boolean showsThatItStays(
+            PlannedAction action, Primitive user, ActionPlan plan, Situation situation) {
+        var activity = situation.of(user);
+        boolean stays =
+                action.is(Task.STOP)
+                        ? action.isRequired() && !plan.isRunnable(action)
+                        : action.is(Task.MONITOR)
+                                && action.intervalMillis() == 0
+                                && activity.isLocationUncertain();
+        return stays
+                && activity.managed()
+                && !activity.blocked()
+                && action.node().filter(node -> situation.of(node).isClean()).isPresent();
+    }
+
+    private static boolean isOrderedBeneath(
+            PlannedAction action, Primitive user, Node node, Needs needs) {
+        return takesDown(action)
+                && action.isOn(node)
+                && needs.of(user).stream()
+                        .filter(need -> need.kind() == Need.Kind.ORDERING && !need.whenPromoted())
+                        .filter(need -> need.promoted() || action.is(Task.STOP))
+                        .anyMatch(need -> action.resource().filter(need::includes).isPresent());
+    }
+
+    private static boolean takesDown(PlannedAction action) {
+        return (action.is(Task.STOP) || action.is(Task.DEMOTE)) && !action.isPseudo();
+    }
+
     private static boolean takesAway(
             PlannedAction action,
             Primitive user,
             Node node,
             Needs needs,
             Predicate<Primitive> isRedefined) {
-        return (action.is(Task.STOP) || action.is(Task.DEMOTE))
+        return takesDown(action)
                 && (action.isOn(node) || action.primitive().filter(isRedefined).isPresent())
-                && !action.isPseudo()
                 && needs.of(user).stream()
                         .anyMatch(need -> action.resource().filter(need::includes).isPresent());
     }

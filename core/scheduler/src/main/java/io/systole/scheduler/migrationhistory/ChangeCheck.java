@@ -60,6 +60,19 @@ public final class ChangeCheck {
                 && NodeReport.ofExitCode(entry) == ProbeAnswer.RUNS;
     }
 
+    /// Whether the host's last word is that it can't find the resource with its changed parameters. Only the restart that follows
+    /// shows whether anything still runs.
+    ///
+    /// @param entries of one node, oldest first
+    public static boolean isDenied(List<HistoryEntry> entries) {
+        if (entries.isEmpty()) return false;
+        var last = entries.getLast();
+        return isResult(last)
+                && question(last) != REMINDER
+                && NodeReport.isCompleted(last)
+                && NodeReport.ofExitCode(last) != ProbeAnswer.RUNS;
+    }
+
     /// Whether the resource was sought in vain after a migration, with parameters that may name something else.
     ///
     /// @param entries of one node, oldest first

@@ -23,6 +23,7 @@ import java.util.Optional;
 /// @param uncertain   after a failed migration the hosts are still being asked where it runs
 /// @param probed      each host that is online has told whether it runs there
 /// @param keptAfterChange it went on when its parameters changed, and has not been started since
+/// @param missedAfterChange its host can't find it with its changed parameters
 public record PrimitiveState(
         String id,
         List<NodeName> nodes,
@@ -34,6 +35,7 @@ public record PrimitiveState(
         boolean uncertain,
         boolean probed,
         boolean keptAfterChange,
+        boolean missedAfterChange,
         List<Failure> failures,
         List<FailedMigration> failedMigrations) {
 
@@ -69,6 +71,7 @@ public record PrimitiveState(
                 activity.isLocationUncertain(),
                 !online.isEmpty() && activity.knownOn().containsAll(online),
                 activity.keptAfterChange(),
+                activity.missedAfterChange(),
                 List.copyOf(failures),
                 activity.failedTargets().stream()
                         .map(it ->

@@ -269,6 +269,7 @@ final class DependencyOrders {
         }
         var minimum = mirroredMinimum(pair);
         if (minimum != null && keptDuringMove.isKept(minimum, runs)) return;
+        if (supplier.task().equals(Task.DEMOTE)) precedeRecoveries(dependant, supplier.resource());
         ServedBy servedBy = minimum == null ? servedBy(supplier, runs) : servedBy(minimum, runs);
         var leaving =
                 serving.now(supplier.resource(), supplier.task(), situation.of(runs).active());
@@ -318,6 +319,14 @@ final class DependencyOrders {
                             : withYield(
                                     OrderFlags.of(OrderFlag.PLAIN, OrderFlag.LEAVES_FIRST), pair));
         }
+    }
+
+    /// An instance whose probe has failed may be promoted, although no demotion is planned for it.
+    private void precedeRecoveries(Event dependant, Resource supplier) {
+        for (Primitive server :
+                serving.now(supplier, Task.STOP, situation.of(dependant.resource()).active()))
+            if (situation.of(server).failed() && !serving.isUp(server, Task.DEMOTE))
+                order(dependant, new Event(server, Task.STOP), OrderFlag.PLAIN, OrderFlag.YIELDS);
     }
 
     /// An optional order is dropped where it can't be kept.

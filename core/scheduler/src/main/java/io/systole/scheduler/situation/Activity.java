@@ -35,6 +35,7 @@ import java.util.Set;
 /// @param failedTargets  targets to which live migration has failed, and until when each is avoided
 /// @param uncheckedOn    the node where it seems to have arrived live without a check since
 /// @param keptAfterChange it went on when its parameters changed, and has not been started since
+/// @param missedAfterChange its host can't find it with its changed parameters
 public record Activity(
         Role role,
         Role requestedRole,
@@ -57,7 +58,8 @@ public record Activity(
         Optional<RequiredNode> requiredNode,
         List<AvoidedTarget> failedTargets,
         Optional<Node> uncheckedOn,
-        boolean keptAfterChange) {
+        boolean keptAfterChange,
+        boolean missedAfterChange) {
 
     public record PartialMigration(Node source, Node target) {}
 

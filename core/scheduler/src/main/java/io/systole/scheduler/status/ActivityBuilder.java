@@ -39,6 +39,7 @@ final class ActivityBuilder {
     boolean failureIgnored;
     boolean migratable;
     boolean keptAfterChange;
+    boolean missedAfterChange;
 
     /// Its `lrm_resource` names the resource that contained it.
     boolean removedWithLauncher;
@@ -119,7 +120,8 @@ final class ActivityBuilder {
                 requiredNode,
                 failedTargets,
                 uncheckedOn,
-                keptAfterChange);
+                keptAfterChange,
+                missedAfterChange);
     }
 
     /// A group or clone has the highest role of its children, a bundle has none.

@@ -93,6 +93,7 @@ final class HistoryReader {
             misses.add(new Miss(resource, node, entries.getLast()));
         if (activity.role.above(Role.STOPPED) && !entries.isEmpty())
             activity.keptAfterChange |= ChangeCheck.isKept(entries.getLast());
+        activity.missedAfterChange |= ChangeCheck.isDenied(entries);
         activity.limitNextRole();
         if (before.above(activity.role)) activity.role = before;
         return leftBehind;

@@ -56,7 +56,7 @@ class WalkTest {
     @ValueSource(
             longs = {
                 23, 127, 139, 472, 753, 967, 1445, 2242, 2626, 2837, 2955, 3641, 2803, 5254, 6032,
-                6370, 6871, 8658, 11178, 14766, 15664, 17271
+                6370, 6871, 8658, 11178, 14128, 14766, 15664, 17271
             })
     void aRareWalkKeepsAllPromises(long seed) {
         assertDoesNotThrow(() -> new Walk(seed, faultsOf(seed)).run(TRANSITIONS_PER_WALK));
