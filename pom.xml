@@ -83,6 +83,7 @@
     <errorprone.warnings>-XepDisableAllWarnings</errorprone.warnings>
     <systole.thorough>false</systole.thorough>
     <systole.random.documents>500</systole.random.documents>
+    <systole.walk.transitions>1000</systole.walk.transitions>
 
     <rewrite>false</rewrite>
     <!-- The test classes of a module run side by side, the tests of a class in turn. -->
@@ -480,6 +481,7 @@
         <errorprone.warnings/>
         <systole.thorough>true</systole.thorough>
         <systole.random.documents>2500</systole.random.documents>
+        <systole.walk.transitions>4000</systole.walk.transitions>
       </properties>
       <modules>
         <module>app/packages</module>

@@ -19,8 +19,6 @@
     <!-- Random documents begin at a fixed seed. -Prandom takes ten minutes, from a fresh one. -->
     <systole.random.seed/>
     <systole.random.minutes/>
-    <!-- Steps of the walks, in transitions. -Pwalk takes a million. -->
-    <systole.walk.transitions>4000</systole.walk.transitions>
     <systole.walk.seed>1</systole.walk.seed>
     <systole.walk.threads>1</systole.walk.threads>
     <!-- How long mixtures are compared with crm_simulate: not at all by default. -Pmixtures sets it (-Dminutes). -->
