@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.systole.cib.document.Element;
 import io.systole.cli.dev.Documents;
 import io.systole.cli.dev.Example;
+import io.systole.control.CibDocument;
 import io.systole.control.history.CibUpdate;
 import io.systole.control.history.Entry;
 import io.systole.http.ApiServer;
@@ -89,7 +90,7 @@ class HistoryOfTroubleTest extends RehearsedCommands {
         assertTrue(line("images stopped on kvm3").endsWith("kvm3 is drained"), out);
         assertTrue(line("images started on kvm3").endsWith("kvm3 is back in service"), out);
         assertTrue(
-                out.lines().noneMatch(it -> it.endsWith(" s)")),
+                out.lines().noneMatch(it -> it.contains("not on record")),
                 () -> "each has a reason:\n" + out);
 
         type("config history" + source);
@@ -99,6 +100,32 @@ class HistoryOfTroubleTest extends RehearsedCommands {
         type("config history --all" + source);
         assertTold("systole-drain");
         assertTold("cli-prefer");
+    }
+
+    @Test
+    void aHostWhosePacemakerStartsAnewIsNotToldAsLost() throws IOException {
+        var own = Element.of("node_state", "id", "1", "uname", "kvm1");
+        note(CibDocument.withStatus(cluster.document(), Element.of("status").adding(own)));
+        note(cluster.document());
+
+        assertEquals(0, type("history" + journal()));
+
+        assertFalse(out.contains("lost"), out);
+    }
+
+    @Test
+    void noCauseIsMadeUpForAMoveWhoseRequestWasMissed() throws IOException {
+        cluster.change(cluster.document(), withoutHomes(cluster.document()));
+        assertEquals(0, type("migrate db"), out + err);
+        entries.removeIf(it ->
+                it.update()
+                        .document()
+                        .everything()
+                        .anyMatch(rule -> rule.id().startsWith("cli-prefer")));
+
+        type("history db" + journal());
+
+        assertTrue(line("db migrated").endsWith("the cause is not on record here"), out);
     }
 
     @Test

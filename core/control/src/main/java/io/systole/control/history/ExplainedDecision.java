@@ -71,10 +71,13 @@ public record ExplainedDecision(
                                                 .filter(why::concerns)
                                                 .isPresent())
                         .limit(1)
+                        // After a gap the last known document may lead to no move at all.
+                        .filter(why -> why.outcome().change().isPresent())
                         .flatMap(why -> OperatorWords.of(decision.before()).motives(why).stream());
         Stream<String> occasion = decision.occasion(movement).stream();
         if (movement.isAfterLoss()) return occasion.toList();
-        return Stream.of(ofRequest, occasion, ofScheduler).flatMap(it -> it).distinct().toList();
+        var all = Stream.of(ofRequest, occasion, ofScheduler).flatMap(it -> it).distinct().toList();
+        return all.isEmpty() ? List.of("the cause is not on record here") : all;
     }
 
     /// @param because sentences, each the reason of the one before

@@ -75,12 +75,21 @@ final class Membership {
         if (CibDocument.isOnline(document, host)) return State.ONLINE;
         if (CibDocument.hasLeft(document, host) || was == State.OFF) return State.OFF;
         // Where only the controller has ended, all resources go on.
-        if (CibDocument.isMember(document, host)) return was == null ? State.OFF : was;
+        if (CibDocument.isMember(document, host) || isOfStartingPacemaker(document))
+            return was == null ? State.OFF : was;
         boolean wasLeaving =
                 was == State.ONLINE
                         && CibDocument.isShuttingDown(lastOnline.getOrDefault(host, document), host)
                         && ranOn(host).isEmpty();
         return wasLeaving ? State.OFF : State.LOST;
+    }
+
+    /// Such a document knows nothing yet, not even of its own host.
+    private static boolean isOfStartingPacemaker(Element document) {
+        return !CibDocument.isAnyHostOnline(document)
+                && document.children("status")
+                        .flatMap(Element::everything)
+                        .noneMatch(it -> it.is("lrm"));
     }
 
     /// A fenced host is still called online for a moment, and so is one that has not joined yet.
