@@ -126,7 +126,7 @@ public final class HistoryText {
     public Optional<String> tellGaps(List<Gap> gaps) {
         if (gaps.isEmpty()) return Optional.empty();
         Gap last = gaps.getLast();
-        String others = gaps.size() == 1 ? "" : ", and %d times before".formatted(gaps.size() - 1);
+        String others = gaps.size() == 1 ? "" : ", and also earlier";
         return Optional.of(
                 "systoled did not listen here for some time between %s and %s%s: something may be missing. Ask another host: ssh HOST systole history"
                         .formatted(time(last.from()), time(last.until()), others));
