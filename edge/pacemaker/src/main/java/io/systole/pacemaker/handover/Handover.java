@@ -17,6 +17,7 @@ import io.systole.pacemaker.tools.SchedulerSwitch.Program;
 import io.systole.pacemaker.tools.ToolException;
 import io.systole.pacemaker.tools.ToolException.Reason;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -183,6 +184,7 @@ public final class Handover {
         List<String> others =
                 before.get().hosts().stream()
                         .filter(host -> host.isSystole() && !host.host().equals(here))
+                        .sorted(Comparator.comparing(HostScheduler::isDc))
                         .map(HostScheduler::host)
                         .toList();
         return new Done(
