@@ -16,6 +16,7 @@
   <description>Tests on real Pacemaker clusters with real guests: hosts lose power, network and daemons, and no guest may be interrupted.</description>
 
   <properties>
+    <java.executable>java</java.executable>
     <!-- The scheduler under test: a folder below the project's, or an absolute one. `stock`: Pacemaker's own, for comparison. -->
     <systole.scheduler.folder>app/schedulerd/${build.folder}/scheduler</systole.scheduler.folder>
     <!-- TormentTest: without a time it plays one round, with a fixed seed; otherwise a missing seed means a new one each time. -->
@@ -65,7 +66,7 @@
             <id>cluster</id>
             <phase>none</phase>
             <configuration>
-              <executable>java</executable>
+              <executable>${java.executable}</executable>
               <classpathScope>test</classpathScope>
               <inheritIo>true</inheritIo>
               <arguments>
@@ -83,6 +84,16 @@
   </build>
 
   <profiles>
+    <!-- Maven chooses no toolchain then, and the `java` of the PATH may be an older one. -->
+    <profile>
+      <id>maven-on-25</id>
+      <activation>
+        <jdk>[25,26)</jdk>
+      </activation>
+      <properties>
+        <java.executable>${java.home}/bin/java</java.executable>
+      </properties>
+    </profile>
     <!-- The packages are built before these tests, which install them. -->
     <profile>
       <id>packages</id>
