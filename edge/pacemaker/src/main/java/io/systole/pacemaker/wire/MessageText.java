@@ -6,7 +6,7 @@ import java.io.IOException;
 import java.io.InputStream;
 
 /// XML in UTF-8, without the zero byte at its end. What has come packed stays so until it is read: a question may be
-/// outdated by then, and unpacked it is thirty times as large.
+/// outdated by then, and unpacked it is some twenty times as large.
 public final class MessageText {
     private final byte[] bytes;
     private final int length;
@@ -34,7 +34,11 @@ public final class MessageText {
     public byte[] whole() throws MalformedMessageException {
         if (!isPacked) return bytes;
         try (var in = open()) {
-            return in.readAllBytes();
+            // In one array of the right size: the longest texts come here, and a copy might not
+            // fit.
+            byte[] text = new byte[length];
+            var _ = in.readNBytes(text, 0, length);
+            return text;
         } catch (IOException broken) {
             throw new MalformedMessageException("a text can't be unpacked: " + broken.getMessage());
         }
