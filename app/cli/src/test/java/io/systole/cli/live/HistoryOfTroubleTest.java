@@ -90,7 +90,7 @@ class HistoryOfTroubleTest extends RehearsedCommands {
         assertTrue(line("images stopped on kvm3").endsWith("kvm3 is drained"), out);
         assertTrue(line("images started on kvm3").endsWith("kvm3 is back in service"), out);
         assertTrue(
-                out.lines().noneMatch(it -> it.contains("not on record")),
+                out.lines().noneMatch(it -> it.endsWith(" s)") || it.contains("not on record")),
                 () -> "each has a reason:\n" + out);
 
         type("config history" + source);

@@ -59,7 +59,6 @@ final class DrainOutlook {
         var notes = new ArrayList<String>();
         for (NodeName host : hosts)
             for (String resource : Drain.ran(document, host)) {
-
                 List<NodeName> places = ActiveOnHost.hosts(document, resource);
                 if (places.isEmpty()
                         || places.contains(host)
