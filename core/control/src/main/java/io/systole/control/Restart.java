@@ -81,6 +81,8 @@ public final class Restart {
     /// Lets a resource start that is down, or can't be stopped.
     public static Optional<Element> due(ClusterView view) {
         Element document = view.document();
+        // Before this host has joined, every resource seems stopped.
+        if (!CibDocument.isAnyHostOnline(document)) return Optional.empty();
         boolean isOver = view.isSettled() && view.nextTry().isEmpty();
         return resources(document).stream()
                 .filter(resource ->

@@ -8,10 +8,12 @@ import io.systole.cib.document.Element;
 import io.systole.control.CibDocument;
 import io.systole.control.ClusterView;
 import io.systole.control.Drain;
+import io.systole.control.FollowUp;
 import io.systole.control.Snapshot;
 import io.systole.control.TargetRole;
 import io.systole.control.request.Progress;
 import io.systole.control.request.Request;
+import io.systole.control.request.RestartResource;
 import io.systole.control.status.ClusterStatus;
 import io.systole.model.Policy;
 import io.systole.model.Task;
@@ -49,6 +51,16 @@ class TrueStatusTest extends TextbookCommands {
         expect("why db", 0, "has not joined the cluster yet");
         expect("drain kvm1 --no-wait", 12, "has not joined the cluster yet");
         expect("stop db --timeout 5s", 75, "Nothing has been changed.");
+    }
+
+    @Test
+    void aHostThatHasNotJoinedYetDoesNotTakeARestartForDone() {
+        Element restarting = new RestartResource("mail").in(cluster.document(), cluster.now());
+        Element withoutStatus = CibDocument.withStatus(restarting, Element.of("status"));
+
+        var view = ClusterView.of(withoutStatus, cluster.now(), Policy.CONTINUITY);
+
+        assertEquals(Optional.empty(), FollowUp.due(view));
     }
 
     @Test
