@@ -77,7 +77,7 @@
     <google-java-format.version>2.0.0</google-java-format.version>
 
     <!-- One line, as the compiler wants it. Named checks are errors or are off; all others stay as Error Prone ships them. -->
-    <errorprone.checks>-XepExcludedPaths:.*/(target|wronghouse)/.* -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -Xep:MissingSummary:OFF -Xep:StringSplitter:OFF -Xep:StringConcatToTextBlock:OFF</errorprone.checks>
+    <errorprone.checks>-XepExcludedPaths:.*/target/.* -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -Xep:MissingSummary:OFF -Xep:StringSplitter:OFF -Xep:StringConcatToTextBlock:OFF</errorprone.checks>
 
     <!-- What takes minutes is left to the whole build, -Ppackages: see there. -->
     <errorprone.warnings>-XepDisableAllWarnings</errorprone.warnings>
@@ -88,6 +88,8 @@
     <rewrite>false</rewrite>
     <!-- The test classes of a module run side by side, the tests of a class in turn. -->
     <tests.parallel>true</tests.parallel>
+    <!-- How many test classes run at once. It is also the pool's limit: otherwise JUnit adds a thread for each one that waits. -->
+    <tests.threads>3</tests.threads>
     <!-- Tests run for seconds: optimising their code costs more than it gains. -->
     <tests.compiler>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=200m</tests.compiler>
   </properties>
@@ -316,7 +318,8 @@
                 junit.jupiter.execution.parallel.enabled=${tests.parallel}
                 junit.jupiter.execution.parallel.mode.classes.default=concurrent
                 junit.jupiter.execution.parallel.config.strategy=fixed
-                junit.jupiter.execution.parallel.config.fixed.parallelism=3
+                junit.jupiter.execution.parallel.config.fixed.parallelism=${tests.threads}
+                junit.jupiter.execution.parallel.config.fixed.max-pool-size=${tests.threads}
               </configurationParameters>
             </properties>
             <systemPropertyVariables>
@@ -368,6 +371,9 @@
           <version>3.11.0</version>
           <configuration>
             <java>
+              <includes>
+                <include>src/**/*.java</include>
+              </includes>
               <googleJavaFormat>
                 <version>${google-java-format.version}</version>
                 <style>AOSP</style>
@@ -485,6 +491,8 @@
       </properties>
       <modules>
         <module>app/packages</module>
+        <!-- Last, because it reports on all others. -->
+        <module>proof/summary</module>
       </modules>
     </profile>
 

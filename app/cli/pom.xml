@@ -16,8 +16,7 @@
   <description>The command line: one file per command.</description>
 
   <properties>
-    <!-- Tests replace the standard streams: so two processes instead of threads. -->
-    <forkCount>2</forkCount>
+    <!-- Tests replace the standard streams: so no threads. -->
     <tests.parallel>false</tests.parallel>
   </properties>
 
@@ -134,4 +133,17 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <!-- To share the tests among processes, Surefire loads their classes in Maven's own JVM. An older one can't. -->
+    <profile>
+      <id>two-test-processes</id>
+      <activation>
+        <jdk>[25,)</jdk>
+      </activation>
+      <properties>
+        <forkCount>2</forkCount>
+      </properties>
+    </profile>
+  </profiles>
 </project>

@@ -17,6 +17,8 @@
 
   <properties>
     <java.executable>java</java.executable>
+    <!-- Each class has its own cluster, which waits most of the time. With more, two cores can't keep the agents' timeouts. -->
+    <tests.threads>4</tests.threads>
     <!-- The scheduler under test: a folder below the project's, or an absolute one. `stock`: Pacemaker's own, for comparison. -->
     <systole.scheduler.folder>app/schedulerd/${build.folder}/scheduler</systole.scheduler.folder>
     <!-- TormentTest: without a time it plays one round, with a fixed seed; otherwise a missing seed means a new one each time. -->

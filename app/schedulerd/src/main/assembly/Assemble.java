@@ -1,6 +1,7 @@
 import static java.nio.file.StandardCopyOption.COPY_ATTRIBUTES;
 import static java.nio.file.StandardCopyOption.REPLACE_EXISTING;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,6 +15,7 @@ import java.util.stream.Stream;
 /// and the cache for a quick start. Run by the build as a source file, with the JDK that compiles everything else.
 ///
 ///     java Assemble.java SOURCES TARGET THIS_FILE
+@SuppressWarnings("DefaultPackage") // a script: no other class uses it
 final class Assemble {
     /// What the jars use of the JDK: `jdeps --print-module-deps` tells. Logging is for the command line, and jdk.net and, for the names
     /// in certificates, java.naming for `systoled`: in the package they run on the same runtime.
@@ -82,14 +84,22 @@ final class Assemble {
         }
     }
 
+    /// jlink needs it to strip the native libraries, too.
+    private static boolean hasObjcopy() {
+        return Stream.of(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator))
+                .anyMatch(folder -> Files.isExecutable(Path.of(folder, "objcopy")));
+    }
+
     private static void link(Path runtime) {
         var options =
                 List.of(
-                        "--add-modules", MODULES,
-                        "--strip-debug",
+                        "--add-modules",
+                        MODULES,
+                        hasObjcopy() ? "--strip-debug" : "--strip-java-debug-attributes",
                         "--no-header-files",
                         "--no-man-pages",
-                        "--output", runtime.toString());
+                        "--output",
+                        runtime.toString());
         int code =
                 ToolProvider.findFirst("jlink")
                         .orElseThrow(() -> new IllegalStateException("this JDK has no jlink"))

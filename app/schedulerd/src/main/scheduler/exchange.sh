@@ -59,8 +59,9 @@ set_option() { # NAME VALUE, which is empty to delete it
     timeout 30 crm_attribute --type crm_config --name "$@" >/dev/null
 }
 
-# Prints a part of this host's status, which may be empty; fails if it is not known.
-status_part() { ask cibadmin --query --xpath "//node_state[@uname='$here']/$1" || [ $? = 105 ]; }
+# Prints a part of the CIB, or of this host's status, which may be empty; fails if it is not known.
+cib_part() { ask cibadmin --query --xpath "$1" || [ $? = 105 ]; }
+status_part() { cib_part "//node_state[@uname='$here']/$1"; }
 
 # Prints NAME"VALUE for each transient attribute of this host in the CIB. Systole's own come and go by themselves.
 attributes() {
@@ -97,6 +98,14 @@ remote_connections() {
     status_part "/lrm_resource[@provider='pacemaker' and @type='remote']/lrm_rsc_op[@rc-code='0' and not($ended/@call-id >= @call-id)]"
 }
 
+# Prints something if SBD runs without a disk, as io.systole.cib.config.Sbd judges it. SBD then resets a host whose controller is
+# gone for some seconds, also in maintenance mode.
+diskless_sbd() {
+    disk="@class='stonith' and (@type='fence_sbd' or @type='external/sbd')"
+    is_true="contains(' true yes y on 1 ', concat(' ', translate(@value, 'TRUEYSON', 'trueyson'), ' '))"
+    cib_part "//crm_config//nvpair[@name='have-watchdog' and $is_true and not(//primitive[($disk) or @template=//template[$disk]/@id])]"
+}
+
 end_scheduler() { # ID
     kill "$1" 2>/dev/null || true
     wait_until 10 is_gone "$1" || kill -KILL "$1" 2>/dev/null || true
@@ -131,11 +140,14 @@ postpone() { # PUT REASON
 }
 
 exchange_on_dc() { # PUT
-    if ! connections=$(remote_connections) || ! before=$(option maintenance-mode); then
+    if ! connections=$(remote_connections) || ! sbd=$(diskless_sbd) || ! before=$(option maintenance-mode); then
         fail 1 "The cluster's document can't be read, or sets maintenance-mode more than once. Nothing has been changed."
     fi
     if [ -n "$connections" ]; then
         postpone "$1" "This host is the DC and holds connections to remote or guest nodes, which would end with its scheduler."
+    fi
+    if [ -n "$sbd" ]; then
+        postpone "$1" "This host is the DC, and SBD has no disk: it could reset this host if its scheduler ended."
     fi
     trap '' HUP INT TERM PIPE # the mode must not stay
     if set_option systole-exchange "$here${before:+ $before}" && set_option maintenance-mode TRUE &&

@@ -1,4 +1,4 @@
-import {fromState, machinesOn, migrating, permission, withEvent, withProgress} from '/model/cluster.js';
+import {cutOff, fromState, machinesOn, migrating, permission, withEvent, withProgress} from '/model/cluster.js';
 import {host, state, vm} from './examples.js';
 import {promise, same} from './promise.js';
 
@@ -31,6 +31,12 @@ promise('a VM that migrates is on both hosts, and its progress is laid over it',
     const after = withProgress(moving, [{resource: 'db', share: 0.5, left: 20}]);
     same([['db'], ['db']], ['xen1', 'xen2'].map((name) => machinesOn(after, name).map((it) => it.id)));
     same([0.5], migrating(after).map((it) => it.migration.share));
+});
+
+promise('a migration that would end after its timeout is cut off', () => {
+    const began = '2026-12-17T09:00:00Z';
+    const rest = (left, limit) => cutOff({began, left, limit}, Date.parse(began) + 70e3);
+    same([50, undefined, undefined], [rest(60, 120), rest(40, 120), rest(60, undefined)]);
 });
 
 promise('an empty host may be shut down only if the server says so', () => {

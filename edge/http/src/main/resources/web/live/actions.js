@@ -87,11 +87,12 @@ export function move(vm, to, how, acceptOutages = false) {
 
 /**
  * @param {string} vm
- * @param {string} action `start`, `stop`, `restart` or `cleanup`
+ * @param {string} action `start`, `stop`, `restart`, `cancel` or `cleanup`
  * @return {!Promise<boolean>}
  */
 export function operate(vm, action) {
-    return change('POST', `resources/${escaped(vm)}/${action}`);
+    const path = `resources/${escaped(vm)}/${action}`;
+    return change('POST', path, undefined, () => change('POST', `${path}?acceptOutages=true`));
 }
 
 /**

@@ -31,7 +31,8 @@ export let Drain;
 export let Host;
 
 /**
- * The live migration that is under way. `rate` is in bytes a second, `left` in seconds.
+ * The live migration that is under way. `rate` is in bytes a second, `left` in seconds. It times out `limit` seconds
+ * after `began`.
  *
  * @typedef {{
  *   from: string,
@@ -39,7 +40,8 @@ export let Host;
  *   began: string,
  *   share: (number|undefined),
  *   rate: (number|undefined),
- *   left: (number|undefined)
+ *   left: (number|undefined),
+ *   limit: (number|undefined)
  * }}
  */
 export let Migration;

@@ -116,6 +116,17 @@ export function withProgress(cluster, reports) {
 }
 
 /**
+ * @param {!api.Migration} migration
+ * @param {number} now
+ * @return {number|undefined} the seconds until its timeout, if that comes before its estimated end
+ */
+export function cutOff({began, left, limit}, now) {
+    if (left === undefined || limit === undefined) return undefined;
+    const rest = Math.max(0, limit - (now - Date.parse(began)) / 1000);
+    return rest < left ? rest : undefined;
+}
+
+/**
  * @param {!Map<string, T>} map
  * @param {string} key
  * @param {T} value

@@ -65,6 +65,7 @@ function anyOf(mayLose, cluster) {
 const MAINTAINED = [
     [['empty', 'off'], 'drained'],
     [['draining'], 'being drained'],
+    [['shutting-down'], 'shutting down'],
     [['blocked'], 'not empty yet'],
     [['refilling'], 'being refilled'],
 ];

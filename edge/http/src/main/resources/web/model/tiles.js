@@ -1,5 +1,5 @@
 import * as api from './api.js';
-import {Cluster, machines, machinesOn, memoryOn} from './cluster.js';
+import {Cluster, cutOff, machines, machinesOn, memoryOn} from './cluster.js';
 import {Change, Supposition} from './whatif.js';
 import {clock, gigabytes, memory, many, rate, when} from './words.js';
 
@@ -75,6 +75,8 @@ const STUCK = {look: 'stuck', note: 'can’t leave yet'};
 function movingTile(migration, host, now) {
     const {to, began, share, left} = migration;
     if (to === host) {
+        const rest = cutOff(migration, now);
+        if (rest !== undefined) return {look: 'arrives', more: 'times out in ', note: clock(rest)};
         return left === undefined
             ? {look: 'arrives', note: 'arriving'}
             : {look: 'arrives', more: 'arrives in ', note: clock(left)};
@@ -163,6 +165,8 @@ function stateWords({name, state, drain}, cluster) {
             return ['move', ran.length ? `${moved} have left` : 'draining'];
         case 'refilling':
             return ['move', ran.length ? `${moved} are back` : 'refilling'];
+        case 'shutting-down':
+            return ['move', 'shutting down'];
         case 'blocked':
             return ['warn', `${many(ran.filter((id) => remaining.includes(id)).length, 'VM')} can’t leave`];
         case 'empty':

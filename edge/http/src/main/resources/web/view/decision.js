@@ -53,7 +53,7 @@ function row({resource, how, from, to, began, took, failure}) {
     const place = from && to && from !== to ? way(from, to) : html`on ${to ?? from}`;
     const planned = how === 'migrated' ? html`live, ${place}` : html`${how}, ${place}`;
     const result = failure
-        ? html`<span class="warn">${how === 'migrated' ? `It ran on on ${from}: ` : ''}${failure}</span>`
+        ? html`<span class="warn">${how === 'migrated' ? `It kept running on ${from}: ` : ''}${failure}</span>`
         : took === undefined ? html`<span class="move">under way</span>`
             : how === 'migrated' ? 'arrived, never interrupted'
                 : how === 'restarted' ? html`<span class="warn">interrupted for ${clock(took)}</span>` : how;

@@ -2,7 +2,7 @@ import {html, nothing, svg} from '../lib/lit-html/lit-html.js';
 import * as api from '../model/api.js';
 import {ask} from '../live/answers.js';
 import {now, page} from '../live/page.js';
-import {Cluster, machines, migrating} from '../model/cluster.js';
+import {Cluster, cutOff, machines, migrating} from '../model/cluster.js';
 import {command as commandLine} from '../model/commands.js';
 import {Needs} from '../model/needs.js';
 import {address, isPanel} from '../model/route.js';
@@ -141,14 +141,19 @@ function maintenanceLink({hosts}) {
  * @return {!Object}
  */
 function moveUnderWay({id, migration}) {
-    const {to, share, rate: speed, left} = /** @type {!api.Migration} */ (migration);
+    const move = /** @type {!api.Migration} */ (migration);
+    const {to, share, rate: speed, left, limit} = move;
+    const rest = cutOff(move, now());
+    const end = rest !== undefined ? `times out in ${clock(rest)}`
+        : left !== undefined ? `${clock(left)} left`
+        : limit !== undefined ? `timeout ${clock(limit)}` : '';
     const said = [
         share === undefined ? '' : `${Math.floor(share * 100)} %`,
         speed === undefined ? '' : `at ${rate(speed)}`,
     ].filter(Boolean).join(' ');
     return html`<li>${id} migrates to ${to}${share === undefined ? nothing
         : html`<span class="bar" ${vars({'--share': share})}></span>`}
-        <span class="when">${said}${left === undefined ? '' : `, ${clock(left)} left`}</span></li>`;
+        <span class="when">${[said, end].filter(Boolean).join(', ')}</span></li>`;
 }
 
 /**

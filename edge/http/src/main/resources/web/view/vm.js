@@ -54,14 +54,15 @@ export function vmPanel(vm, cluster, needs) {
 function lead({state, host, hosts, migration, memory: size, since, home, kind, note}) {
     if (migration)
         return html`<span class="move">Runs on ${migration.from} and migrates to ${migration.to}.</span> Its users notice
-            nothing.`;
+            nothing.${migration.limit === undefined ? '' : ` This attempt times out after ${clock(migration.limit)}.`}`;
     const time = since ? when(Date.parse(since), now()) : '';
     switch (state) {
         case 'running':
             return html`Runs on <b>${kind === 'clone' ? list(hosts) : host}</b>${size ? ` with ${memory(size)}` : ''}${time
                 ? `, since ${time}` : ''}. ${home && home !== host ? `It goes back to ${home}.` : ''} ${note ? sentence(note) : ''}`;
         case 'unknown':
-            return html`<span class="warn">Nothing is heard of it.</span> ${host ? `It may still run on ${host}.` : sentence(note ?? '')}`;
+            return html`<span class="warn">Nothing is heard of it.</span> ${host ? `It may still run on ${host}.` : ''}
+                ${note ? sentence(note) : ''}`;
         case 'disabled':
             return html`Stopped on request.`;
         default:
@@ -111,8 +112,10 @@ function actions(vm, cluster) {
     }
     if (state === 'running') for (const action of ['restart', 'stop'])
         rows.push(line(smallAction(`${action === 'stop' ? 'Stop' : 'Restart'} it…`, () => consider(id, action)), commandLine(action, id)));
+    if (vm.migration)
+        rows.push(line(smallAction('Cancel the migration', () => operate(id, 'cancel')), commandLine('cancel', id)));
     if (state === 'disabled') rows.push(line(smallAction('Start it', () => operate(id, 'start')), commandLine('start', id)));
-    if (state === 'failed' || state === 'down')
+    if (state === 'failed' || state === 'down' || (state === 'unknown' && host && cluster.hosts.get(host)?.state !== 'lost'))
         rows.push(line(smallAction('Forget its failures, and try again', () => operate(id, 'cleanup')), commandLine('cleanup', id)));
     rows.push(line(html`<span class="dim">Read this on a terminal</span>`, commandLine('why', id)));
     return html`<section><h3>What you can do</h3>${asked ? consent(asked) : nothing}

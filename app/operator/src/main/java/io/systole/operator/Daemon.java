@@ -1,5 +1,6 @@
 package io.systole.operator;
 
+import io.systole.control.Snapshot;
 import io.systole.control.history.CibUpdate;
 import io.systole.control.history.LossDelay;
 import io.systole.http.ServedCluster;
@@ -11,7 +12,9 @@ import io.systole.operator.settings.Settings;
 import io.systole.pacemaker.journal.Journal;
 import io.systole.pacemaker.journal.JournalReader;
 import io.systole.pacemaker.live.LiveCluster;
-import io.systole.pacemaker.progress.DepartureReport;
+import io.systole.pacemaker.migration.CheckRunner;
+import io.systole.pacemaker.migration.DepartureReport;
+import io.systole.pacemaker.migration.LocalHypervisor;
 import io.systole.pacemaker.tools.CorosyncTimeouts;
 import io.systole.pacemaker.tools.PacemakerTools;
 import io.systole.pacemaker.tools.Programs;
@@ -73,8 +76,9 @@ final class Daemon {
                     start("history", () -> missed.run(() -> self));
                     drive(cluster, driver);
                 });
-        start("progress", () -> tellProgress(cluster));
+        start("migrations", () -> superviseMigrations(cluster));
         start("xen", () -> watchDomains(cluster));
+        start("checks", () -> runChecks(cluster));
         start("memory", Daemon::giveMemoryBack);
     }
 
@@ -143,12 +147,15 @@ final class Daemon {
         }
     }
 
-    private void tellProgress(LiveCluster cluster) throws InterruptedException {
-        var report = new DepartureReport(Programs.ofThisHost());
-        while (true) {
-            Thread.sleep(Duration.ofSeconds(1));
-            thisHost.name().ifPresent(name -> report.update(cluster.document(), name));
-        }
+    private void superviseMigrations(LiveCluster cluster) throws InterruptedException {
+        var report =
+                new DepartureReport(thisHost.awaitName(), tools, LocalHypervisor.ofThisHost(), log);
+        repeat(
+                "Migrations are not supervised",
+                Duration.ofSeconds(1),
+                () -> {
+                    if (cluster.trouble().isEmpty()) report.update(snapshot(cluster));
+                });
     }
 
     private void watchDomains(LiveCluster cluster) throws InterruptedException {
@@ -157,6 +164,39 @@ final class Daemon {
             Thread.sleep(Duration.ofSeconds(1));
             if (cluster.trouble().isEmpty()) thisHost.name().ifPresent(watch::update);
         }
+    }
+
+    private void runChecks(LiveCluster cluster) throws InterruptedException {
+        var checks = new CheckRunner(thisHost.awaitName(), tools, () -> snapshot(cluster));
+        repeat(
+                "Migrations are not checked beforehand",
+                Duration.ofMillis(1500),
+                () -> {
+                    if (cluster.trouble().isEmpty()) checks.update();
+                    else checks.forget();
+                });
+    }
+
+    /// A document on which the scheduler's code fails must not end the daemon again and again: the history would have a gap.
+    private void repeat(String consequence, Duration pause, Runnable step)
+            throws InterruptedException {
+        var trouble = new Trouble(log);
+        while (true) {
+            try {
+                step.run();
+                trouble.isOver("Migrations are checked and supervised again.");
+            } catch (RuntimeException fault) {
+                trouble.is(
+                        "%s on this host: %s. This is a fault of Systole, please report it. The cluster is not affected."
+                                .formatted(consequence, fault));
+            }
+            Thread.sleep(pause);
+        }
+    }
+
+    private Snapshot snapshot(LiveCluster cluster) {
+        return new Snapshot(
+                cluster.document(), clock.instant(), named -> named.orElse(Policy.PACEMAKER));
     }
 
     private void drive(LiveCluster cluster, RequestDriver driver) throws InterruptedException {

@@ -5,6 +5,7 @@ import io.systole.control.CibDocument;
 import io.systole.model.NodeName;
 import io.systole.pacemaker.tools.PacemakerTools;
 import io.systole.pacemaker.tools.ToolException;
+import java.time.Duration;
 import java.util.Optional;
 
 /// Which of the cluster's hosts this one is. Pacemaker has to run to tell it, so it is asked until it answers.
@@ -21,6 +22,11 @@ final class ThisHost {
                 .filter(coordinator ->
                         name().filter(it -> coordinator.isSame(it.value())).isPresent())
                 .isPresent();
+    }
+
+    NodeName awaitName() throws InterruptedException {
+        while (name().isEmpty()) Thread.sleep(Duration.ofSeconds(1));
+        return name().orElseThrow();
     }
 
     synchronized Optional<NodeName> name() {

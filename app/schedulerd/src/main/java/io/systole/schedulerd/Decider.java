@@ -69,6 +69,7 @@ final class Decider {
     private final Optional<PacemakerVersion> installed;
     private final ConfigurationProblems problems;
     private Optional<String> accepted = Optional.empty();
+    private Optional<String> planWarning = Optional.empty();
     private final ExecutorService worker =
             Executors.newSingleThreadExecutor(task ->
                     Thread.ofPlatform()
@@ -192,6 +193,7 @@ final class Decider {
         Policy policy = Scheduler.policyOf(cib, now).orElse(Policy.PACEMAKER);
         var decision = scheduling.decide(cib, now, policy, transition, question.version());
         logAccepted(words(decision.accepted()));
+        logPlanWarning(decision.schedule().warning());
         var explanation = decision.schedule().explanation();
         var alarms = explanation.observation().alarms();
         var summary = new ArrayList<>(explanation.summary().tell());
@@ -218,6 +220,12 @@ final class Decider {
     /// One stands for all, the same in each plan.
     private static Optional<String> words(List<Breach> breaches) {
         return breaches.stream().map(Breach::words).min(Comparator.naturalOrder());
+    }
+
+    /// Once, as long as it applies to each plan.
+    private void logPlanWarning(Optional<String> warning) {
+        if (!warning.equals(planWarning)) warning.ifPresent(log::warning);
+        planWarning = warning;
     }
 
     private void logAccepted(Optional<String> breach) {

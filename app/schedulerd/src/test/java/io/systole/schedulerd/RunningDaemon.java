@@ -25,7 +25,7 @@ import java.util.Queue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
 
 /// A daemon for each test, with doubles for Pacemaker's tools.
@@ -41,12 +41,12 @@ abstract class RunningDaemon {
     private Optional<SchedulerDaemon> running = Optional.empty();
     private Optional<Thread> serving = Optional.empty();
 
-    @BeforeAll
-    static void libqbIsHere() {
+    @BeforeEach
+    void libqbIsHere() {
         try {
             SymbolLookup.libraryLookup("libqb.so.100", Arena.global());
         } catch (IllegalArgumentException missing) {
-            assumeTrue(false, "left out: libqb is not installed (Debian: apt install libqb100)");
+            assumeTrue(false, "libqb is not installed: apt install libqb100");
         }
     }
 

@@ -24,11 +24,7 @@ class CorpusTest {
                         .resolve("../shared")
                         .resolve(suite)
                         .resolve("xml");
-        boolean atHand = Files.isDirectory(folder);
-        if (!atHand)
-            System.out.println(
-                    "skipped: the documents of '" + suite + "', for there is no " + folder);
-        assumeTrue(atHand, "there is no " + folder);
+        assumeTrue(Files.isDirectory(folder), "there is no " + folder);
         try (Stream<Path> files = Files.list(folder)) {
             return files.sorted().toList();
         }

@@ -1,102 +1,121 @@
 package io.systole.control;
 
 import io.systole.cib.document.Element;
+import io.systole.cib.status.HistoryEntry;
+import io.systole.cib.status.OperationHistories;
+import io.systole.cib.status.RecordedMigration;
 import io.systole.model.ExitCode;
 import io.systole.model.InstanceName;
-import io.systole.model.LenientParser;
 import io.systole.model.NodeName;
+import io.systole.model.Task;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
+import java.util.Map;
+import java.util.Set;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.Stream;
 
 /// The resources that are active on a host, according to the operation histories. Tells whether the host may be
 /// powered off, so a resource in doubt counts as active.
 public final class ActiveOnHost {
-    private static final Comparator<Element> OLDEST_FIRST =
-            Comparator.<Element>comparingLong(entry -> number(entry, "call-id"))
-                    .thenComparingLong(entry -> number(entry, "last-rc-change"));
+    private static final Comparator<HistoryEntry> OLDEST_FIRST =
+            Comparator.comparingLong(HistoryEntry::callId)
+                    .thenComparingLong(HistoryEntry::lastChange);
 
-    private ActiveOnHost() {}
+    private final Map<String, SortedSet<String>> active =
+            new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+    private final Set<String> busyHosts = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+    private final Set<String> busyResources = new TreeSet<>();
+
+    /// For several questions about one document.
+    ActiveOnHost(Element document, OperationHistories histories) {
+
+        for (String host : histories.nodes()) {
+            boolean isOnline = CibDocument.isOnline(document, new NodeName(host));
+            for (var history : histories.on(host).entrySet()) {
+                if (isActive(history.getValue())) add(host, history.getKey());
+                if (isOnline && history.getValue().stream().anyMatch(ActiveOnHost::isPending)) {
+                    busyHosts.add(host);
+                    busyResources.add(InstanceName.base(history.getKey()));
+                }
+            }
+        }
+
+        for (RecordedMigration migration : histories.migrations())
+            if (migration.isPending()) add(migration.target(), migration.resource());
+    }
+
+    static ActiveOnHost in(Element document) {
+        return new ActiveOnHost(document, OperationHistories.of(document));
+    }
+
+    private void add(String host, String resource) {
+        active.computeIfAbsent(host, _ -> new TreeSet<>()).add(resource);
+    }
 
     /// The ids by which executors know the resources, including those that are migrating to the host.
     public static SortedSet<String> on(Element document, NodeName host) {
-        var active = new TreeSet<String>();
-        histories(document, host)
-                .filter(ActiveOnHost::isActive)
-                .forEach(history -> active.add(history.id()));
-        CibDocument.hosts(document).keySet().stream()
-                .filter(other -> !other.equals(host))
-                .flatMap(other -> histories(document, other))
-                .filter(history -> isMigratingTo(history, host))
-                .forEach(history -> active.add(history.id()));
-        return active;
+        return in(document).on(host);
+    }
+
+    SortedSet<String> on(NodeName host) {
+        return Collections.unmodifiableSortedSet(
+                active.getOrDefault(host.value(), new TreeSet<>()));
     }
 
     /// The hosts on which any part of a resource is active.
     public static List<NodeName> hosts(Element document, String resource) {
         List<String> parts = ResourceSettings.primitives(document, resource);
+        ActiveOnHost active = in(document);
         return CibDocument.hosts(document).keySet().stream()
                 .filter(host ->
-                        on(document, host).stream()
+                        active.on(host).stream()
                                 .anyMatch(id -> parts.contains(InstanceName.base(id))))
                 .toList();
     }
 
     /// Whether an operation is pending on any online host.
-    static boolean isAnyOperationPending(Element document) {
-        return CibDocument.hosts(document).keySet().stream()
-                .filter(host -> CibDocument.isOnline(document, host))
-                .flatMap(host -> histories(document, host))
-                .flatMap(history -> history.children("lrm_rsc_op"))
-                .anyMatch(ActiveOnHost::isPending);
+    boolean isAnyOperationPending() {
+        return !busyHosts.isEmpty();
     }
 
-    private static Stream<Element> histories(Element document, NodeName host) {
-        return CibDocument.nodeState(document, host).stream()
-                .flatMap(state -> state.children("lrm"))
-                .flatMap(lrm -> lrm.children("lrm_resources"))
-                .flatMap(list -> list.children("lrm_resource"));
+    boolean isBusy(NodeName host) {
+        return busyHosts.contains(host.value());
+    }
+
+    boolean isBusy(String primitive) {
+        return busyResources.contains(primitive);
     }
 
     /// A recurring monitor does not count: if its first run fails, it stays recorded as pending.
-    static boolean isPending(Element entry) {
-        return number(entry, "op-status") == -1 && number(entry, "interval") <= 0;
+    static boolean isPending(HistoryEntry entry) {
+        return entry.isPending() && !entry.interval().isRecurring();
     }
 
-    private static boolean isActive(Element history) {
-        if (history.children("lrm_rsc_op").anyMatch(ActiveOnHost::isPending)) return true;
-        Optional<Element> last =
-                history.children("lrm_rsc_op").filter(ActiveOnHost::tellsState).max(OLDEST_FIRST);
-        return last.isPresent() && !saysStopped(last.get());
+    private static boolean isActive(List<HistoryEntry> history) {
+        return history.stream().anyMatch(ActiveOnHost::isPending)
+                || history.stream()
+                        .filter(ActiveOnHost::tellsState)
+                        .max(OLDEST_FIRST)
+                        .filter(last -> !saysStopped(last))
+                        .isPresent();
     }
 
-    private static boolean isMigratingTo(Element history, NodeName target) {
-        return history.children("lrm_rsc_op")
-                .anyMatch(entry ->
-                        isPending(entry) && target.isSame(entry.attribute("migrate_target", "")));
-    }
-
-    private static boolean tellsState(Element entry) {
-        return switch (entry.attribute("operation", "")) {
-            case "start", "stop", "promote", "demote", "monitor", "migrate_to", "migrate_from" ->
-                    true;
-            default -> false;
+    private static boolean tellsState(HistoryEntry entry) {
+        return switch (entry.task()) {
+            case Task.START, Task.STOP, Task.PROMOTE, Task.DEMOTE, Task.MONITOR -> true;
+            default -> entry.task().isMigration();
         };
     }
 
-    private static boolean saysStopped(Element entry) {
-        long code = number(entry, "rc-code");
-        return switch (entry.attribute("operation", "")) {
-            case "stop" -> code == ExitCode.OK || code == ExitCode.NOT_RUNNING;
-            case "monitor" -> code == ExitCode.NOT_RUNNING || code == ExitCode.NOT_INSTALLED;
+    private static boolean saysStopped(HistoryEntry entry) {
+        int code = entry.exitCode();
+        return switch (entry.task()) {
+            case Task.STOP -> code == ExitCode.OK || code == ExitCode.NOT_RUNNING;
+            case Task.MONITOR -> code == ExitCode.NOT_RUNNING || code == ExitCode.NOT_INSTALLED;
             default -> false;
         };
-    }
-
-    private static long number(Element entry, String name) {
-        return LenientParser.integer(entry.attribute(name, "")).orElse(0);
     }
 }

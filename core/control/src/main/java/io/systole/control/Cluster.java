@@ -53,7 +53,27 @@ public interface Cluster {
 
     /// To be asked as often as one likes; it may be some seconds old.
     default DaemonReports reports() {
-        return new DaemonReports(votes(), fencings());
+        return new DaemonReports(votes(), fencings(), checks());
+    }
+
+    /// The results of the hosts' latest checks, which may be minutes old.
+    default HostChecks checks() {
+        return HostChecks.NONE;
+    }
+
+    /// Has the hosts check again, and waits up to five seconds for them.
+    default void repeatChecks() throws InterruptedException {}
+
+    /// The host on which this program runs, if it is one of the cluster.
+    default Optional<NodeName> thisHost() {
+        return Optional.empty();
+    }
+
+    /// Begins an orderly reboot.
+    ///
+    /// @return why it could not be done. A host that is going down already may not answer
+    default Optional<String> reboot(NodeName host) {
+        return Optional.of("hosts can't be rebooted from here, so --work must do it");
     }
 
     /// The fence devices that can reach a host. A live cluster leaves out those that the asking host may not use.
@@ -81,6 +101,13 @@ public interface Cluster {
     /// @return why it was refused, if it was
     default Optional<String> cleanUp(String resource, NodeName host) {
         return cleanUp(resource);
+    }
+
+    /// A clean-up whose risk the operator has accepted. Only a server needs to be told that.
+    ///
+    /// @return why it was refused, if it was
+    default Optional<String> cleanUpDespiteRisk(String resource, Optional<NodeName> host) {
+        return host.map(it -> cleanUp(resource, it)).orElseGet(() -> cleanUp(resource));
     }
 
     /// Throws what a change would throw for lack of a right, as far as that is known beforehand.

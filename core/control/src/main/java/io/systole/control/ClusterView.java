@@ -1,7 +1,6 @@
 package io.systole.control;
 
 import io.systole.cib.document.Element;
-import io.systole.cib.xml.CibReader;
 import io.systole.control.quorum.Shutdown;
 import io.systole.model.InstanceName;
 import io.systole.model.LenientParser;
@@ -9,7 +8,8 @@ import io.systole.model.NodeName;
 import io.systole.model.Policy;
 import io.systole.scheduler.LiveScheduler;
 import io.systole.scheduler.Schedule;
-import io.systole.scheduler.Scheduler;
+import io.systole.scheduler.migrationhistory.Doubt;
+import io.systole.scheduler.migrationhistory.MigrationState;
 import io.systole.scheduler.observe.PrimitiveState;
 import io.systole.scheduler.outage.HeldResource;
 import io.systole.simulator.remedy.Advisor;
@@ -22,18 +22,22 @@ import java.util.function.Function;
 
 /// A document, and what the scheduler decides for it.
 ///
+/// A resource or a host may be settled while others are not, so that one long migration does not hold up all requests.
+///
 /// @param isSettled no operation is pending, and the scheduler has nothing to do
 /// @param nextTry   when the scheduler will retry something by itself
 /// @param outdated  when time alone may change the answers
 /// @param stays     resources that should leave their node, but are held there
 /// @param forgone   moves that are not made for a mere preference
+/// @param outlook   what an unsettled cluster has yet to do
 public record ClusterView(
         Snapshot snapshot,
         boolean isSettled,
         Optional<Instant> nextTry,
         Optional<Instant> outdated,
         List<HeldResource> stays,
-        List<Schedule.Forgone> forgone) {
+        List<Schedule.Forgone> forgone,
+        Outlook outlook) {
 
     private static final String FEATURE_SET = "3.19.0";
 
@@ -53,12 +57,13 @@ public record ClusterView(
 
     private static ClusterView of(Snapshot snapshot, Function<Schedule, List<HeldResource>> stays) {
         Element document = snapshot.document();
-        Instant now = snapshot.now();
-        if (!CibDocument.isAnyHostOnline(document) || ActiveOnHost.isAnyOperationPending(document))
-            return unsettled(snapshot);
-        var cib = CibReader.understand(document);
-        Policy policy = snapshot.choice().apply(Scheduler.policyOf(cib, now));
-        var decision = LiveScheduler.decide(cib, now, policy, 1, FEATURE_SET);
+
+        if (!CibDocument.isAnyHostOnline(document)) return unsettled(snapshot);
+        var outlook = new Outlook(snapshot, stays);
+        if (snapshot.active().isAnyOperationPending()) return unsettled(snapshot, outlook);
+        var decision =
+                LiveScheduler.decide(
+                        snapshot.cib(), snapshot.now(), snapshot.policy(), 1, FEATURE_SET);
         Optional<Instant> recheck =
                 decision.graph()
                         .header("recheck-by")
@@ -71,13 +76,18 @@ public record ClusterView(
                 decision.graph().hasWork()
                         ? decision.schedule().stays()
                         : stays.apply(decision.schedule()),
-                decision.schedule().forgone());
+                decision.schedule().forgone(),
+                outlook);
     }
 
     /// Without asking the scheduler.
     public static ClusterView unsettled(Snapshot snapshot) {
+        return unsettled(snapshot, Outlook.UNKNOWN);
+    }
+
+    private static ClusterView unsettled(Snapshot snapshot, Outlook outlook) {
         return new ClusterView(
-                snapshot, false, Optional.empty(), Optional.empty(), List.of(), List.of());
+                snapshot, false, Optional.empty(), Optional.empty(), List.of(), List.of(), outlook);
     }
 
     /// Of a simulated cluster, which keeps the histories of migrations.
@@ -89,7 +99,8 @@ public record ClusterView(
                 schedule.nextRetry(),
                 Optional.empty(),
                 Advisor.stays(schedule),
-                schedule.forgone());
+                schedule.forgone(),
+                Outlook.UNKNOWN);
     }
 
     public Element document() {
@@ -100,12 +111,45 @@ public record ClusterView(
         return snapshot.now();
     }
 
+    /// Nothing is under way or due for any part of the resource.
+    public boolean isSettled(String resource) {
+        if (isSettled) return true;
+        List<String> parts = ResourceSettings.primitives(document(), resource);
+        return parts.stream().noneMatch(snapshot.active()::isBusy)
+                && outlook.work().filter(it -> parts.stream().noneMatch(it::concerns)).isPresent();
+    }
+
+    /// Nothing is under way or due on the host.
+    public boolean isSettled(NodeName host) {
+        return isSettled
+                || (!snapshot.active().isBusy(host)
+                        && outlook.work().filter(it -> !it.concerns(host)).isPresent());
+    }
+
+    /// Whether the scheduler will retry something by itself. To be asked for what is settled.
+    public boolean awaitsRetry() {
+        return nextTryAtRest().isPresent();
+    }
+
+    private Optional<Instant> nextTryAtRest() {
+        return isSettled ? nextTry : outlook.nextTry();
+    }
+
+    /// Whether the document can be changed without harm to what is under way.
+    ///
+    /// Each change ends the transition. Queued migrations would then wait for the longest running one, and Pacemaker's
+    /// rules restart a VM whose migration is half done if they choose another host for it.
+    boolean allowsChange() {
+        return isSettled
+                || (snapshot.policy() == Policy.CONTINUITY
+                        && outlook.work().filter(it -> !it.hasQueuedMigration()).isPresent());
+    }
+
     /// Whether the quorum holds without this host, and without those that may have been told before that they may go.
     public Shutdown shutdown(NodeName host) {
         Element document = document();
         List<NodeName> hosts = snapshot.hosts();
-        boolean isAllStopped =
-                hosts.stream().allMatch(it -> ActiveOnHost.on(document, it).isEmpty());
+        boolean isAllStopped = hosts.stream().allMatch(it -> snapshot.active().on(it).isEmpty());
         if (isAllStopped || !CibDocument.isMember(document, host))
             return new Shutdown.Harmless(false);
         List<NodeName> others =
@@ -131,7 +175,9 @@ public record ClusterView(
         Element document = document();
         if (CibDocument.hasLeft(document, host)) return new HostState.Off();
         if (!CibDocument.isOnline(document, host)) return new HostState.Lost();
-        SortedSet<String> active = ActiveOnHost.on(document, host);
+        SortedSet<String> active = snapshot.active().on(host);
+        if (CibDocument.isShuttingDown(document, host) && !Drain.isOn(document, host))
+            return new HostState.ShuttingDown(Drain.movableOn(document, host));
         if (Drain.isReturning(document, host)) {
             var missing = new ArrayList<>(Drain.ran(document, host));
             missing.removeIf(resource -> TemporaryRule.target(document, resource).isEmpty());
@@ -139,20 +185,67 @@ public record ClusterView(
         }
         if (!Drain.isOn(document, host)) return new HostState.Active();
 
-        if (!isSettled) return new HostState.Draining(List.copyOf(active));
+        if (!isSettled(host)) return new HostState.Draining(List.copyOf(active));
         List<PrimitiveState> there =
                 snapshot.observe().primitives().stream()
                         .filter(it -> it.nodes().contains(host))
                         .toList();
         var remaining = new ArrayList<HostState.Remaining>();
-        for (String resource : active) remaining.add(remaining(resource, host, there));
+        for (PrimitiveState state : snapshot.observe().primitives())
+            if (isInDoubtOn(host, state)) remaining.add(inDoubt(state));
+        for (String resource : active)
+            if (remaining.stream().noneMatch(it -> it.resource().equals(resource)))
+                remaining.add(remaining(resource, host, there));
         if (active.isEmpty())
             for (PrimitiveState state : there)
                 if (state.failed() && !state.managed())
                     remaining.add(unrecovered(state.id(), host));
+        List<String> exhausted =
+                there.stream()
+                        .filter(PrimitiveState::hasUsedUpAttempts)
+                        .map(PrimitiveState::id)
+                        .toList();
         return remaining.isEmpty()
                 ? new HostState.Empty()
-                : new HostState.Blocked(remaining, nextTry);
+                : new HostState.Blocked(remaining, nextTryAtRest(), exhausted);
+    }
+
+    /// The drain of a host is not over while a VM that has left it can't be found on its target.
+    private boolean isInDoubtOn(NodeName host, PrimitiveState state) {
+        MigrationState migration = state.migration();
+        if (!migration.isInDoubt() && state.doubt().isEmpty()) return false;
+        return state.nodes().contains(host)
+                || migration.route().filter(it -> it.target().equals(host)).isPresent()
+                || (migration instanceof MigrationState.Unseen
+                        && Drain.ran(document(), host).stream()
+                                .anyMatch(it ->
+                                        ResourceSettings.primitives(document(), it)
+                                                .contains(state.id())));
+    }
+
+    /// The doubts about the parts of a resource.
+    public List<Doubt> doubts(String resource) {
+        return parts(resource).stream().flatMap(it -> it.doubt().stream()).toList();
+    }
+
+    /// The primitives that a resource consists of.
+    public List<PrimitiveState> parts(String resource) {
+        List<String> parts = ResourceSettings.primitives(document(), resource);
+        return snapshot.observe().primitives().stream()
+                .filter(it -> parts.contains(it.id()))
+                .toList();
+    }
+
+    /// It may run there whatever the host has answered.
+    private static HostState.Remaining inDoubt(PrimitiveState state) {
+        String because = state.doubt().map(Doubt::because).orElseGet(state.migration()::describe);
+        return new HostState.Remaining(
+                state.id(),
+                because,
+                state.doubt().map(Doubt::remedy).orElse(""),
+                List.of(),
+                because,
+                state.doubt());
     }
 
     /// It is dead, but counts as running until its host leaves: only then would its dependents be stopped.
@@ -171,24 +264,35 @@ public record ClusterView(
         String id = InstanceName.base(resource);
         Optional<PrimitiveState> state =
                 there.stream().filter(it -> it.id().equals(id)).findFirst();
+        if (Drain.cancelled(document(), host).contains(id)) {
+            String cancelled = "its migration was cancelled";
+            return new HostState.Remaining(
+                    resource, cancelled, "systole drain " + host, List.of(), cancelled);
+        }
         var failures = state.map(PrimitiveState::failedMigrations).orElse(List.of());
         String because =
                 state.filter(it -> !it.managed()).isPresent()
                         ? "the cluster may not act on it"
                         : "the scheduler leaves it there";
-        return stays.stream()
-                .filter(stay ->
-                        stay.node().equals(host) && InstanceName.base(stay.resource()).equals(id))
-                .map(stay ->
-                        new HostState.Remaining(
-                                resource, stay.because(), stay.remedy(), failures, stay.kind()))
-                .findFirst()
-                .orElseGet(() ->
-                        new HostState.Remaining(
-                                resource,
-                                because,
-                                "`systole why %s` tells more".formatted(id),
-                                failures,
-                                because));
+        return (isSettled ? stays : outlook.stays())
+                .stream()
+                        .filter(stay ->
+                                stay.node().equals(host)
+                                        && InstanceName.base(stay.resource()).equals(id))
+                        .map(stay ->
+                                new HostState.Remaining(
+                                        resource,
+                                        stay.because(),
+                                        stay.remedy(),
+                                        failures,
+                                        stay.kind()))
+                        .findFirst()
+                        .orElseGet(() ->
+                                new HostState.Remaining(
+                                        resource,
+                                        because,
+                                        "`systole why %s` tells more".formatted(id),
+                                        failures,
+                                        because));
     }
 }

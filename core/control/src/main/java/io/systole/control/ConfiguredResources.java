@@ -1,5 +1,6 @@
 package io.systole.control;
 
+import io.systole.cib.Cib;
 import io.systole.cib.config.NameValueBlock;
 import io.systole.cib.config.ResourceDefinition;
 import io.systole.cib.config.ResourceDefinition.BundleDefinition;
@@ -30,7 +31,11 @@ public record ConfiguredResources(
         boolean hasFenceDevice) {
 
     public static ConfiguredResources of(Element document) {
-        var configuration = CibReader.understand(document).configuration();
+        return of(CibReader.understand(document));
+    }
+
+    public static ConfiguredResources of(Cib cib) {
+        var configuration = cib.configuration();
         var collector = new Collector(configuration.resourceDefaults());
         for (ResourceDefinition resource : configuration.resources())
             collector.visit(resource, List.of());

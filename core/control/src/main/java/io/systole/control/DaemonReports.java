@@ -7,22 +7,27 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/// What Corosync and the fencer know, and the document does not tell.
+/// What Corosync, the fencer and the hosts know, and the document does not tell.
 ///
 /// @param fencings the latest first
-public record DaemonReports(Optional<Votes> votes, List<PastFencing> fencings) {
-    public static final DaemonReports NONE = new DaemonReports(Optional.empty(), List.of());
+public record DaemonReports(Optional<Votes> votes, List<PastFencing> fencings, HostChecks checks) {
+    public static final DaemonReports NONE =
+            new DaemonReports(Optional.empty(), List.of(), HostChecks.NONE);
 
     /// Keeps the reports of a cluster that is costly to ask, until a host comes or goes or they are old.
     public static final class Cache {
         private static final Duration AT_REST = Duration.ofSeconds(15);
 
-        /// Fencing may fail at any moment then, which changes no document.
-        private static final Duration WITH_A_LOST_HOST = Duration.ofSeconds(2);
+        /// A fencing may fail, or a host may report its new boot, at any moment. Neither changes the document.
+        private static final Duration WHILE_WAITING = Duration.ofSeconds(2);
 
         private DaemonReports reports = NONE;
         private List<List<Boolean>> membership = List.of();
         private Instant asked = Instant.EPOCH;
+
+        public synchronized void clear() {
+            asked = Instant.EPOCH;
+        }
 
         public synchronized DaemonReports of(Cluster cluster, Instant now) {
             Element document = cluster.document();
@@ -40,10 +45,14 @@ public record DaemonReports(Optional<Votes> votes, List<PastFencing> fencings) {
                             .anyMatch(host ->
                                     !CibDocument.isOnline(document, host)
                                             && !CibDocument.hasLeft(document, host));
+            boolean isAnyRebooting =
+                    hosts.stream()
+                            .anyMatch(
+                                    host -> MaintenanceRun.formerBoot(document, host).isPresent());
             Duration age = Duration.between(asked, now).abs();
             if (!present.equals(membership)
-                    || age.compareTo(isAnyLost ? WITH_A_LOST_HOST : AT_REST) > 0) {
-                reports = new DaemonReports(cluster.votes(), cluster.fencings());
+                    || age.compareTo(isAnyLost || isAnyRebooting ? WHILE_WAITING : AT_REST) > 0) {
+                reports = new DaemonReports(cluster.votes(), cluster.fencings(), cluster.checks());
                 membership = present;
                 asked = now;
             }

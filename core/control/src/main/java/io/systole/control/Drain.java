@@ -3,6 +3,7 @@ package io.systole.control;
 import io.systole.cib.document.Element;
 import io.systole.model.LenientParser;
 import io.systole.model.NodeName;
+import io.systole.scheduler.migrationhistory.CancelledMigrations;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.time.temporal.ChronoUnit;
@@ -10,6 +11,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /// Empties a host and refills it. Everything needed is in the document: the host's attribute `standby`, and
 /// `systole-drain` with the resources that ran there.
@@ -32,7 +34,28 @@ public final class Drain {
     public static Element begin(Element document, NodeName host, Instant now) {
         String note = now.truncatedTo(ChronoUnit.SECONDS) + ranText(movableOn(document, host));
         return CibDocument.withAttribute(
-                CibDocument.withAttribute(document, host, ATTRIBUTE, note), host, "standby", "on");
+                CibDocument.withAttribute(withoutCancelled(document, host), host, ATTRIBUTE, note),
+                host,
+                "standby",
+                "on");
+    }
+
+    /// The VMs whose migration was cancelled during the drain.
+    public static List<String> cancelled(Element document, NodeName host) {
+        return CancelledMigrations.parse(
+                CibDocument.attribute(document, host, CancelledMigrations.ATTRIBUTE).orElse(""));
+    }
+
+    /// The VMs stay on the host until the drain is repeated.
+    public static Element cancel(Element document, NodeName host, List<String> vms) {
+        var all = new LinkedHashSet<>(cancelled(document, host));
+        all.addAll(vms);
+        return CibDocument.withAttribute(
+                document, host, CancelledMigrations.ATTRIBUTE, String.join(",", all));
+    }
+
+    public static Element withoutCancelled(Element document, NodeName host) {
+        return CibDocument.withoutAttribute(document, host, CancelledMigrations.ATTRIBUTE);
     }
 
     /// Stores the reason for the drain, to be shown in the status.
@@ -57,28 +80,28 @@ public final class Drain {
     /// Ends the standby, and moves the resources back that ran there.
     public static Element end(Element document, NodeName host, Instant now) {
         Element changed = CibDocument.withAttribute(document, host, "standby", "off");
-        List<String> there = movableOn(document, host);
+        var active = ActiveOnHost.in(document);
+        var there = new ArrayList<>(movable(document, active.on(host)));
+        // A pending probe or migration makes a resource count as active on its old host, too.
+        for (NodeName other : CibDocument.hosts(document).keySet())
+            if (!other.equals(host)) there.removeAll(movable(document, active.on(other)));
         for (String resource : ran(document, host))
-            if (!there.contains(resource) || isElsewhere(document, resource, host))
+            if (!there.contains(resource))
                 changed = TemporaryRule.added(changed, resource, host, now);
         return changed;
-    }
-
-    /// A pending probe or migration makes a resource count as active on its old host, too.
-    private static boolean isElsewhere(Element document, String resource, NodeName host) {
-        return CibDocument.hosts(document).keySet().stream()
-                .filter(other -> !other.equals(host))
-                .anyMatch(other -> movableOn(document, other).contains(resource));
     }
 
     /// Whether the drain has ended, but resources may still be on their way back.
     static boolean isReturning(Element document, NodeName host) {
         return !isOn(document, host)
-                && CibDocument.attribute(document, host, ATTRIBUTE).isPresent();
+                && (CibDocument.attribute(document, host, ATTRIBUTE).isPresent()
+                        || !cancelled(document, host).isEmpty());
     }
 
     static Element withoutNote(Element document, NodeName host) {
-        return withoutReason(CibDocument.withoutAttribute(document, host, ATTRIBUTE), host);
+        return withoutReason(
+                CibDocument.withoutAttribute(withoutCancelled(document, host), host, ATTRIBUTE),
+                host);
     }
 
     /// When the drain began, if it was noted.
@@ -110,8 +133,11 @@ public final class Drain {
 
     /// The resources on the host that can be moved on their own: primitives and groups, but no clones and no
     /// fence devices.
-    static List<String> movableOn(Element document, NodeName host) {
-        var active = ActiveOnHost.on(document, host);
+    public static List<String> movableOn(Element document, NodeName host) {
+        return movable(document, ActiveOnHost.on(document, host));
+    }
+
+    private static List<String> movable(Element document, Set<String> active) {
         var movable = new LinkedHashSet<String>();
         var resources = new ArrayList<Element>();
         document.child("configuration")

@@ -1,10 +1,12 @@
 package io.systole.control;
 
 import io.systole.cib.document.Element;
-import io.systole.cib.xml.CibReader;
+import io.systole.model.Interval;
 import io.systole.model.LenientParser;
 import io.systole.model.NodeName;
+import io.systole.model.PacemakerVersion;
 import io.systole.scheduler.Scheduler;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -15,6 +17,8 @@ import java.util.stream.Stream;
 
 /// Which fence devices can reach which hosts, by their configuration.
 public final class FenceDevices {
+    private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(60);
+
     private FenceDevices() {}
 
     /// The devices in the configuration, by their ids.
@@ -26,6 +30,7 @@ public final class FenceDevices {
     public static List<String> reaching(Element document, NodeName host) {
         return devices(document).stream()
                 .filter(device -> isConfiguredFor(device, host))
+                .filter(device -> !isWatchdog(device) || hasWatchdog(document))
                 .filter(device -> !TargetRole.isStopped(document, device.id()))
                 .map(Element::id)
                 .toList();
@@ -34,6 +39,7 @@ public final class FenceDevices {
     /// The devices without a list of hosts: only they themselves know which hosts they reach.
     public static List<String> withoutHostList(Element document) {
         return devices(document).stream()
+                .filter(device -> !isWatchdog(device))
                 .filter(device ->
                         parameter(device, "pcmk_host_list").isEmpty()
                                 && parameter(device, "pcmk_host_map").isEmpty())
@@ -43,8 +49,7 @@ public final class FenceDevices {
 
     /// A host from which a device is banned does not use it. Standby does not matter.
     public static BiPredicate<String, NodeName> bans(Snapshot cluster) {
-        var bans =
-                Scheduler.fenceDeviceBans(CibReader.understand(cluster.document()), cluster.now());
+        var bans = Scheduler.fenceDeviceBans(cluster.cib(), cluster.now());
         return (device, host) -> bans.getOrDefault(device, List.of()).contains(host);
     }
 
@@ -76,10 +81,38 @@ public final class FenceDevices {
         return CibDocument.option(document, "have-watchdog")
                         .filter(LenientParser::isTrue)
                         .isPresent()
-                && CibDocument.option(document, "stonith-watchdog-timeout")
-                        .or(() -> CibDocument.option(document, "fencing-watchdog-timeout"))
+                && option(document, "fencing-watchdog-timeout", "stonith-watchdog-timeout")
                         .filter(time -> time.matches(".*[1-9].*"))
                         .isPresent();
+    }
+
+    /// Whether the watchdog fences each host without a device. A `fence_watchdog` device confines it to its own hosts.
+    public static boolean hasImplicitWatchdog(Element document) {
+        return hasWatchdog(document)
+                && devices(document).stream().noneMatch(FenceDevices::isWatchdog);
+    }
+
+    private static boolean isWatchdog(Element device) {
+        return device.attribute("type", "").equals("fence_watchdog");
+    }
+
+    /// The time that the cluster gives a device without a timeout of its own.
+    public static Duration timeout(Element document) {
+        return option(document, "fencing-timeout", "stonith-timeout")
+                .flatMap(Interval::parse)
+                .map(Interval::toDuration)
+                .filter(Duration::isPositive)
+                .orElse(DEFAULT_TIMEOUT);
+    }
+
+    /// The new name counts only if the cluster's Pacemaker knows it.
+    private static Optional<String> option(Element document, String name, String oldName) {
+        var version =
+                CibDocument.option(document, "dc-version")
+                        .flatMap(PacemakerVersion::parse)
+                        .orElse(PacemakerVersion.NEWEST);
+        return CibDocument.option(document, version.nameInsteadOf(name).orElse(name))
+                .or(() -> CibDocument.option(document, oldName));
     }
 
     private static List<Element> devices(Element document) {
@@ -95,6 +128,7 @@ public final class FenceDevices {
                         section(document, "resources").filter(it -> it.id().equals(id)).findFirst())
                 .map(template ->
                         resource.with("class", template.attribute("class", ""))
+                                .with("type", template.attribute("type", ""))
                                 .withChildren(
                                         Stream.concat(
                                                         resource.children().stream(),

@@ -2,6 +2,7 @@ package io.systole.control;
 
 import io.systole.cib.document.Element;
 import io.systole.model.NodeName;
+import java.time.Instant;
 import java.util.Optional;
 
 /// What remains to be changed after an operator's request has been carried out: temporary rules and notes are
@@ -27,17 +28,35 @@ public final class FollowUp {
                 .or(() -> MaintenanceRun.due(view));
     }
 
-    /// Removes a rule that has moved its resource, or has expired.
+    /// Removes a rule that has moved its resource, has failed to, or has expired.
     private static Optional<Element> fulfilledRule(ClusterView view) {
         Element document = view.document();
         for (String resource : TemporaryRule.resources(document)) {
             NodeName target = TemporaryRule.target(document, resource).orElseThrow();
+            // At once, before the backoff ends. The failure has ended the transition anyway.
+            if (hasFailed(view, resource, target))
+                return Optional.of(TemporaryRule.removed(document, resource));
             boolean isThere = Drain.movableOn(document, target).contains(resource);
-            if (view.isSettled()
-                    && (isThere || TemporaryRule.isExpired(document, resource, view.now())))
+            // A host that is being refilled gets no change before all have arrived.
+            if ((isThere || TemporaryRule.isExpired(document, resource, view.now()))
+                    && view.isSettled(resource)
+                    && (!Drain.isReturning(document, target) || view.isSettled(target))
+                    && view.allowsChange())
                 return Optional.of(TemporaryRule.removed(document, resource));
         }
         return Optional.empty();
+    }
+
+    /// A `migrate` has one attempt. The way back after a drain has `migration-attempts`.
+    private static boolean hasFailed(ClusterView view, String resource, NodeName target) {
+        Instant since = TemporaryRule.since(view.document(), resource).orElse(Instant.MAX);
+        boolean isRetried = Drain.isReturning(view.document(), target);
+        return view.parts(resource).stream()
+                .filter(it -> !isRetried || it.hasUsedUpAttempts())
+                .flatMap(it -> it.failedMigrations().stream())
+                .anyMatch(it ->
+                        it.to().equals(target)
+                                && it.at().filter(at -> !at.isBefore(since)).isPresent());
     }
 
     private static Optional<Element> refilledHost(ClusterView view) {

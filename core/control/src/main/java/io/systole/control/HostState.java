@@ -1,5 +1,6 @@
 package io.systole.control;
 
+import io.systole.scheduler.migrationhistory.Doubt;
 import io.systole.scheduler.observe.PrimitiveState;
 import java.time.Instant;
 import java.util.List;
@@ -13,16 +14,38 @@ public sealed interface HostState {
     /// It can run resources again, and these are still on their way back.
     record Refilling(List<String> missing) implements HostState {}
 
+    /// Pacemaker is stopping there without a drain, for example for a reboot.
+    record ShuttingDown(List<String> remaining) implements HostState {}
+
     record Draining(List<String> remaining) implements HostState {}
 
     /// It can't be emptied at present.
     ///
     /// @param nextTry when the scheduler retries by itself
-    record Blocked(List<Remaining> remaining, Optional<Instant> nextTry) implements HostState {
+    /// @param exhausted the VMs among them that have used up their `migration-attempts`
+    record Blocked(List<Remaining> remaining, Optional<Instant> nextTry, List<String> exhausted)
+            implements HostState {
+        /// Whether a command that waits for the host should go on waiting.
+        public boolean isWorthWaitingFor() {
+            return nextTry.isPresent() && exhausted.isEmpty();
+        }
+
         /// Whether a migration has failed that will be tried again.
         public boolean awaitsRetry() {
             return nextTry.isPresent()
                     && remaining.stream().anyMatch(it -> !it.failures().isEmpty());
+        }
+
+        /// Whether nothing but doubts keep the host from being empty.
+        public boolean isInDoubt() {
+            return remaining.stream().allMatch(it -> it.doubt().isPresent());
+        }
+
+        /// Whether a migration may still be copying.
+        public boolean awaitsMigration() {
+            return remaining.stream()
+                    .flatMap(it -> it.doubt().stream())
+                    .anyMatch(Doubt::endsByItself);
         }
 
         /// `web, db`
@@ -38,7 +61,17 @@ public sealed interface HostState {
             String because,
             String remedy,
             List<PrimitiveState.FailedMigration> failures,
-            String kind) {}
+            String kind,
+            Optional<Doubt> doubt) {
+        Remaining(
+                String resource,
+                String because,
+                String remedy,
+                List<PrimitiveState.FailedMigration> failures,
+                String kind) {
+            this(resource, because, remedy, failures, kind, Optional.empty());
+        }
+    }
 
     /// Nothing runs there. Pacemaker must be stopped before the host is powered off, or the other hosts fence
     /// it.

@@ -12,6 +12,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.regex.Matcher;
 import java.util.stream.Stream;
 
 /// Maintenance of several hosts, one after the other: each is emptied, worked on and refilled. An attribute of
@@ -20,6 +21,9 @@ public final class MaintenanceRun {
     /// `2:draining ran=web,db`: the host's position in the run, its state, and the resources that ran there
     /// when the run began. A host outside of the run has position 0.
     private static final String ATTRIBUTE = "systole-run";
+
+    /// Before the boot id of a host that is to reboot: `1:working boot=4f9c ran=web`.
+    private static final String BOOT = "boot=";
 
     /// The progress of the run with one host.
     public enum State {
@@ -77,6 +81,38 @@ public final class MaintenanceRun {
                 host,
                 ATTRIBUTE,
                 note(document, host).replaceFirst("^\\S+", "$0 " + remark));
+    }
+
+    /// The host is refilled by itself once it is back with another boot id than this one.
+    public static Element awaitingBoot(Element document, NodeName host, String presentBoot) {
+        if (of(document).get(host) != State.WORKING) return document;
+        Element plain = working(document, host);
+        return CibDocument.withAttribute(
+                plain,
+                host,
+                ATTRIBUTE,
+                note(plain, host)
+                        .replaceFirst(
+                                "^\\S+", "$0 " + Matcher.quoteReplacement(BOOT + presentBoot)));
+    }
+
+    /// The boot id that the host must lose, unless its work has failed.
+    public static Optional<String> formerBoot(Element document, NodeName host) {
+        if (remarks(document, host).contains(Remark.FAILED)) return Optional.empty();
+        return Stream.of(note(document, host).split(" "))
+                .filter(it -> it.startsWith(BOOT))
+                .findFirst()
+                .map(it -> it.substring(BOOT.length()));
+    }
+
+    /// Whether the host is in the cluster with another boot id than this one.
+    public static boolean hasRebooted(Snapshot cluster, NodeName host, String formerBoot) {
+        return CibDocument.hasJoined(cluster.document(), host)
+                && cluster.reports()
+                        .checks()
+                        .boot(host)
+                        .filter(it -> !it.equals(formerBoot))
+                        .isPresent();
     }
 
     /// The work on the host begins once more.
@@ -202,12 +238,14 @@ public final class MaintenanceRun {
         Element document = view.document();
         Optional<NodeName> current = current(document);
         if (current.isPresent()) return due(view, current.get());
-        if (!view.isSettled()) return Optional.empty();
-        if (of(document).values().stream().allMatch(State::isOver)) return moveAllBack(view);
+
+        if (of(document).values().stream().allMatch(State::isOver))
+            return view.isSettled() ? moveAllBack(view) : Optional.empty();
         return of(document).entrySet().stream()
                 .filter(host -> host.getValue() == State.WAITING)
                 .map(Map.Entry::getKey)
                 .findFirst()
+                .filter(host -> view.isSettled(host) && view.allowsChange())
                 .map(host -> with(Drain.begin(document, host, view.now()), host, State.DRAINING));
     }
 
@@ -240,10 +278,19 @@ public final class MaintenanceRun {
             case DRAINING ->
                     view.host(host) instanceof HostState.Empty
                                     && !(view.shutdown(host) instanceof Shutdown.CostsQuorum)
+                                    && view.allowsChange()
                             ? Optional.of(with(document, host, State.WORKING))
                             : Optional.empty();
+            case WORKING ->
+                    formerBoot(document, host)
+                            .filter(it -> hasRebooted(view.snapshot(), host, it))
+                            .map(_ ->
+                                    LiveReturn.only(
+                                            view.snapshot(), worked(document, host, view.now())));
             case RETURNING ->
-                    view.isSettled() && view.host(host) instanceof HostState.Active
+                    view.host(host) instanceof HostState.Active
+                                    && view.isSettled(host)
+                                    && view.allowsChange()
                             ? Optional.of(with(document, host, State.DONE))
                             : Optional.empty();
             case null, default -> Optional.empty();

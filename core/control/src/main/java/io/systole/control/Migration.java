@@ -3,6 +3,7 @@ package io.systole.control;
 import io.systole.cib.document.Element;
 import io.systole.model.NodeName;
 import java.time.Instant;
+import java.util.Optional;
 
 /// An operator's request to move a resource to a host once. Nothing is left of it in the configuration
 /// afterwards.
@@ -20,6 +21,13 @@ public final class Migration {
 
     public static boolean isThere(Element document, String resource, NodeName host) {
         return Drain.movableOn(document, host).contains(resource);
+    }
+
+    /// Whether a request moves the primitive, or its group, to that host.
+    public static boolean isRequested(Element document, String primitive, NodeName host) {
+        return TemporaryRule.resources(document).stream()
+                .filter(it -> TemporaryRule.target(document, it).equals(Optional.of(host)))
+                .anyMatch(it -> ResourceSettings.primitives(document, it).contains(primitive));
     }
 
     /// Whether the request is still in the configuration.

@@ -83,12 +83,14 @@ public final class Restart {
         Element document = view.document();
         // Before this host has joined, every resource seems stopped.
         if (!CibDocument.isAnyHostOnline(document)) return Optional.empty();
-        boolean isOver = view.isSettled() && view.nextTry().isEmpty();
+
         return resources(document).stream()
                 .filter(resource ->
-                        isOver
-                                || isExpired(document, resource, view.now())
-                                || ActiveOnHost.hosts(document, resource).isEmpty())
+                        isExpired(document, resource, view.now())
+                                || ActiveOnHost.hosts(document, resource).isEmpty()
+                                || (view.isSettled(resource)
+                                        && !view.awaitsRetry()
+                                        && view.allowsChange()))
                 .findFirst()
                 .map(resource -> end(document, resource));
     }

@@ -1,7 +1,9 @@
 package io.systole.control;
 
 import io.systole.cib.Cib;
+import io.systole.cib.config.Sbd;
 import io.systole.cib.document.Element;
+import io.systole.cib.status.OperationHistories;
 import io.systole.cib.xml.CibReader;
 import io.systole.control.quorum.QuorumLoss;
 import io.systole.control.quorum.Votes;
@@ -20,26 +22,68 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
-/// A cluster's document at a moment, and the scheduler's answers about it.
-///
-/// @param choice takes the policy that the document names, and returns the one to use
-public record Snapshot(
-        Element document,
-        Instant now,
-        Function<Optional<Policy>, Policy> choice,
-        DaemonReports reports) {
+/// A cluster's document at a moment, and the scheduler's answers about it. The document is read once, on first use.
+public final class Snapshot {
 
-    private static final int ROUNDS = 6;
+    static final int ROUNDS = 6;
+
+    private final Element document;
+    private final Instant now;
+    private final Function<Optional<Policy>, Policy> choice;
+    private final DaemonReports reports;
+    private @Nullable Cib cib;
+    private @Nullable Policy policy;
+    private @Nullable Observation observation;
+    private @Nullable ActiveOnHost active;
+
+    /// @param choice takes the policy that the document names, and returns the one to use
+    public Snapshot(
+            Element document,
+            Instant now,
+            Function<Optional<Policy>, Policy> choice,
+            DaemonReports reports) {
+        this.document = document;
+        this.now = now;
+        this.choice = choice;
+        this.reports = reports;
+    }
 
     /// Of a document alone.
     public Snapshot(Element document, Instant now, Function<Optional<Policy>, Policy> choice) {
         this(document, now, choice, DaemonReports.NONE);
     }
 
+    public Element document() {
+        return document;
+    }
+
+    public Instant now() {
+        return now;
+    }
+
+    public Function<Optional<Policy>, Policy> choice() {
+        return choice;
+    }
+
+    public DaemonReports reports() {
+        return reports;
+    }
+
+    public synchronized Cib cib() {
+        if (cib == null) cib = CibReader.understand(document);
+        return cib;
+    }
+
     /// The same cluster with another document.
     public Snapshot with(Element changed) {
         return new Snapshot(changed, now, choice, reports);
+    }
+
+    /// The same cluster with newer reports.
+    public Snapshot with(DaemonReports newer) {
+        return new Snapshot(document, now, choice, newer);
     }
 
     /// Without those of hosts that are gone by this document.
@@ -73,13 +117,20 @@ public record Snapshot(
     }
 
     public QuorumLoss quorumLoss() {
-        return QuorumLoss.named(CibDocument.option(document, "no-quorum-policy").orElse(""));
+        if (Sbd.of(document) == Sbd.WATCHDOG_ONLY) return QuorumLoss.RESET;
+        return QuorumLoss.named(observe().option("no-quorum-policy").orElse(""));
     }
 
     /// The state as the scheduler sees it.
-    public Observation observe() {
-        var cib = CibReader.understand(document);
-        return Scheduler.observe(cib, now, policy(cib));
+    public synchronized Observation observe() {
+        if (observation == null) observation = Scheduler.observe(cib(), now, policy());
+        return observation;
+    }
+
+    synchronized ActiveOnHost active() {
+        if (active == null)
+            active = new ActiveOnHost(document, new OperationHistories(cib().status()));
+        return active;
     }
 
     public List<NodeName> hosts() {
@@ -91,26 +142,23 @@ public record Snapshot(
         return observe().resources();
     }
 
-    public Policy policy() {
-        return policy(CibReader.understand(document));
-    }
-
-    private Policy policy(Cib cib) {
-        if (SchedulerNotice.in(document).stream().anyMatch(SchedulerNotice::isStockDeciding))
-            return Policy.PACEMAKER;
-        return choice.apply(Scheduler.policyOf(cib, now));
+    public synchronized Policy policy() {
+        if (policy == null)
+            policy =
+                    SchedulerNotice.in(document).stream().anyMatch(SchedulerNotice::isStockDeciding)
+                            ? Policy.PACEMAKER
+                            : choice.apply(Scheduler.policyOf(cib(), now));
+        return policy;
     }
 
     public Schedule schedule() {
-        var cib = CibReader.understand(document);
-        return Scheduler.scheduleLive(cib, now, policy(cib));
+        return Scheduler.scheduleLive(cib(), now, policy());
     }
 
     /// What would be decided if the host were lost.
     public Schedule scheduleWithout(NodeName host) {
-        var cib = CibReader.understand(document);
         return Simulation.schedule(
-                cib, List.of(new Modification.NodeFail(host.value())), policy(cib), now);
+                cib(), List.of(new Modification.NodeFail(host.value())), policy(), now);
     }
 
     /// As if these hosts were lost.
@@ -131,15 +179,14 @@ public record Snapshot(
 
     private SimulationReport simulated(
             Depth depth, List<Modification> modifications, List<String> failures) {
-        var cib = CibReader.understand(document);
         return Simulation.play(
                 new SimulationRequest(
-                        cib,
+                        cib(),
                         depth,
                         new EffectiveTime.OfDocument(),
                         modifications,
                         failures,
-                        policy(cib),
+                        policy(),
                         now));
     }
 }

@@ -65,6 +65,15 @@ final class TemporaryRule {
                 .noneMatch(now::isBefore);
     }
 
+    /// When the rule was made.
+    static Optional<Instant> since(Element document, String resource) {
+        return constraints(document).stream()
+                .filter(rule -> rule.id().equals(PREFIX + resource))
+                .flatMap(rule -> LocationRule.end(rule).stream())
+                .findFirst()
+                .map(end -> end.minus(LIFETIME));
+    }
+
     /// The resources that have such a rule.
     static List<String> resources(Element document) {
         return constraints(document).stream()

@@ -50,7 +50,10 @@ final class Documents {
     static Element arriving() {
         String ends = " migrate_source=\"xen1\" migrate_target=\"xen2\"/>";
         String departure = entry("web", "migrate_to", "migrate_to_0", 2, 0).replace("/>", ends);
-        String arrival = entry("web", "migrate_from", "last_0", -1, 193).replace("/>", ends);
+        String arrival =
+                entry("web", "migrate_from", "migrate_from_0", -1, 193)
+                        .replace("1767599999", "1767600003")
+                        .replace("/>", ends);
         return parse(
                 TEXT.formatted(
                         node(

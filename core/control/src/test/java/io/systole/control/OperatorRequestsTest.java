@@ -6,7 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.cib.document.Element;
-import io.systole.control.history.EventMessages;
+import io.systole.control.history.ClusterEvent;
+import io.systole.control.history.ClusterEvents;
 import io.systole.model.NodeName;
 import io.systole.model.Policy;
 import java.time.Instant;
@@ -31,8 +32,10 @@ class OperatorRequestsTest {
         assertEquals(List.of("shop"), Drain.ran(drained, XEN2), "the group, not its member");
         assertEquals(
                 List.of("xen2 is being drained."),
-                new EventMessages(Documents.settled(), Instant.EPOCH)
-                        .after(drained, Instant.EPOCH));
+                new ClusterEvents(Documents.settled(), Instant.EPOCH)
+                        .after(drained, Instant.EPOCH).stream()
+                                .map(ClusterEvent::message)
+                                .toList());
     }
 
     @Test
@@ -148,7 +151,9 @@ class OperatorRequestsTest {
     void theBeginningOfAMigrationIsReported() {
         assertEquals(
                 List.of("web migrates from xen1 to xen2."),
-                new EventMessages(Documents.settled(), Instant.EPOCH)
-                        .after(Documents.migrating(), Instant.EPOCH));
+                new ClusterEvents(Documents.settled(), Instant.EPOCH)
+                        .after(Documents.migrating(), Instant.EPOCH).stream()
+                                .map(ClusterEvent::message)
+                                .toList());
     }
 }

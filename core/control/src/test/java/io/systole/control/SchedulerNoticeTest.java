@@ -7,6 +7,7 @@ import io.systole.cib.document.Element;
 import io.systole.control.checkup.Checkup;
 import io.systole.control.checkup.Examined;
 import io.systole.control.status.ClusterStatus;
+import io.systole.model.NodeName;
 import io.systole.model.Policy;
 import java.time.Instant;
 import java.util.List;
@@ -66,5 +67,31 @@ class SchedulerNoticeTest {
     @Test
     void whatAFormerDcHasLeftIsNotTold() {
         assertEquals(List.of(), SchedulerNotice.in(notedOnFirstHost("unreadable", "2")));
+    }
+
+    @Test
+    void whilePacemakersSchedulerDecidesNothingIsReportedAsHeld() {
+        var xen1 = new NodeName("xen1");
+        Element fixed =
+                CibDocument.changingSection(
+                        notedOnFirstHost("failing", "1"),
+                        "constraints",
+                        list ->
+                                list.adding(
+                                        Element.of(
+                                                "rsc_location",
+                                                "id",
+                                                "not-2",
+                                                "rsc",
+                                                "web",
+                                                "node",
+                                                "xen2",
+                                                "score",
+                                                "-INFINITY")));
+
+        var now = Instant.parse("2026-01-05T09:00:00Z");
+        var view = ClusterView.of(Drain.begin(fixed, xen1, now), now, Policy.CONTINUITY);
+
+        assertEquals(new HostState.Draining(List.of("web")), view.host(xen1), "it will be stopped");
     }
 }

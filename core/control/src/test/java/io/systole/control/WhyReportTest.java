@@ -127,7 +127,8 @@ class WhyReportTest {
                                 fenced,
                                 NOW,
                                 _ -> Policy.CONTINUITY,
-                                new DaemonReports(Optional.empty(), List.of(failed)))
+                                new DaemonReports(
+                                        Optional.empty(), List.of(failed), HostChecks.NONE))
                         .withLost(List.of(XEN1));
         var why = WhyReport.of(lost, "web").getFirst();
         assertTrue(

@@ -43,6 +43,14 @@ public record AgentName(String standard, String provider, String type) {
                 .map(parameters::get);
     }
 
+    /// Whether each monitor writes the definition of the running guest to the file that the parameters name.
+    public boolean overwritesDefinition(Map<String, String> parameters) {
+        return isMachine()
+                && Stream.of("save_config_on_stop", "sync_config_on_stop")
+                        .anyMatch(name ->
+                                LenientParser.isTrue(parameters.getOrDefault(name, "false")));
+    }
+
     /// Only OCF agents, and for compatibility fence agents, support clone instances that differ from each
     /// other.
     public boolean supportsUniqueClones() {

@@ -54,6 +54,11 @@ public record PacemakerVersion(Version release, boolean concurrentFencingBuiltIn
         return !release.below(V2_1_5);
     }
 
+    /// Earlier, a migration is recorded as the last operation, where the next probe replaces it.
+    public boolean recordsMigrationsSeparately() {
+        return !release.below(V2_1_5);
+    }
+
     public boolean hashesOldEscapes() {
         return release.below(V2_1_8);
     }

@@ -20,6 +20,11 @@ public enum Policy {
         return Optional.empty();
     }
 
+    /// `continuity` has every behavior, `pacemaker` has none.
+    public boolean has(Behavior behavior) {
+        return this == CONTINUITY;
+    }
+
     @Override
     public String toString() {
         return word;

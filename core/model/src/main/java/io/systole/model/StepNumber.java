@@ -74,9 +74,9 @@ public record StepNumber(int number, Note note) {
 
     /// The note in the number of a recurring operation.
     public static Note noteInRecurring(long written) {
-        return noteIn(written) instanceof Note.MigrationFailures(int code)
-                ? Note.SecondOpinion.of(code)
-                : Note.NONE;
+        Note note = noteIn(written);
+        if (note instanceof Note.MigrationFailures(int code)) return Note.SecondOpinion.of(code);
+        return note instanceof Note.ChangeCheck ? note : Note.NONE;
     }
 
     /// The number as it is written. From a million on, a number has no room for a note.

@@ -15,6 +15,14 @@ public sealed interface TaskName permits Task, OtherTask {
         return this == Task.MIGRATE_TO || this == Task.MIGRATE_FROM;
     }
 
+    /// Whether it changes where or in which role a resource runs, as a monitor does not.
+    default boolean changesState() {
+        return switch (this) {
+            case Task.START, Task.STOP, Task.PROMOTE, Task.DEMOTE -> true;
+            default -> isMigration();
+        };
+    }
+
     /// The event that all instances of a group or clone have completed the task: `running` for `start`. A task
     /// without such an event returns itself.
     default TaskName completion() {

@@ -1,6 +1,7 @@
 package io.systole.scheduler;
 
 import io.systole.cib.Cib;
+import io.systole.model.Behavior;
 import io.systole.model.Policy;
 import io.systole.scheduler.check.Breach;
 import io.systole.scheduler.check.CheckedGraph;
@@ -29,21 +30,15 @@ public final class LiveScheduler {
             Cib cib, Instant now, Policy policy, int transition, String featureSet) {
         Schedule schedule = Scheduler.scheduleLive(cib, now, policy);
         CheckedGraph checked =
-                switch (policy) {
-                    case PACEMAKER -> new CheckedGraph(schedule.graph(), List.of(), List.of());
-                    case CONTINUITY ->
-                            schedule.checkedGraph().endingSoonAfterQuestions(schedule.situation());
-                };
+                policy.has(Behavior.CHECK_PLAN)
+                        ? schedule.checkedGraph().endingSoonAfterQuestions(schedule.situation())
+                        : new CheckedGraph(schedule.graph(), List.of(), List.of());
         TransitionGraph graph =
-                switch (policy) {
-                    case PACEMAKER -> checked.graph();
-                    case CONTINUITY ->
-                            ControllerGraph.withFencingFirst(
-                                    schedule.graph().hasWork()
-                                            ? checked.graph()
-                                            : cleanUp(schedule),
-                                    now);
-                };
+                policy.has(Behavior.CHECK_PLAN)
+                        ? ControllerGraph.withFencingFirst(
+                                schedule.graph().hasWork() ? checked.graph() : cleanUp(schedule),
+                                now)
+                        : checked.graph();
         return new Decision(
                 schedule,
                 ControllerGraph.of(graph, transition, featureSet),

@@ -12,10 +12,20 @@ import java.util.function.Function;
 /// Plans repeatedly under `continuity`: each round holds the resources that the last plan would interrupt without
 /// consent.
 ///
-/// Each round only adds holds, so the loop ends; holds include what follows from them, so it takes few rounds. The
-/// result is the last plan, unless some of its steps could never begin and an earlier plan has a smaller penalty.
+/// The rounds end when one adds no hold, or at [#MAX_ROUNDS]. Holds include what follows from them, so it usually takes
+/// few. Four corrections follow:
+///
+/// 1. If steps of the last plan could never begin, an earlier plan with a smaller penalty replaces it.
+/// 2. Holds that would keep a host from shutting down are released, and the rounds go on.
+/// 3. If there are none, VMs may migrate to make room for one that is down.
+/// 4. If the holds have only added interruptions during a shutdown, the first plan is taken.
 final class ReplanningLoop {
-    private static final int MAX_ROUNDS = 12;
+    static final int MAX_ROUNDS = 12;
+
+    /// @param isCutShort the last round still found something to hold
+    record Result(CandidatePlan plan, boolean isCutShort) {}
+
+    private record Rounds(List<CandidatePlan> plans, boolean isCutShort) {}
 
     private final HoldPlanner holdPlanner;
     private final Function<Holds, CandidatePlan> planning;
@@ -26,27 +36,44 @@ final class ReplanningLoop {
         this.planning = planning;
     }
 
-    CandidatePlan settle() {
-        var rounds = new ArrayList<CandidatePlan>();
-        Holds holds = holdPlanner.standingHolds();
-        rounds.add(planning.apply(holds));
-        while (rounds.size() < MAX_ROUNDS) {
-            CandidatePlan last = rounds.getLast();
-            Holds more = holdPlanner.extendHolds(last.analysis(), last.assignment());
-            if (more.equals(holds)) break;
+    Result settle() {
+        Rounds rounds = rounds(holdPlanner.standingHolds());
+        CandidatePlan settled = best(rounds.plans());
+        Holds released = holdPlanner.releaseForShutdown(settled.analysis());
+        CandidatePlan corrected =
+                released.equals(settled.assignment().holds())
+                        ? withRoomForStopped(settled)
+                        : best(rounds(released).plans());
+        return new Result(
+                withoutVainHolds(corrected, rounds.plans().getFirst()), rounds.isCutShort());
+    }
+
+    private Rounds rounds(Holds first) {
+        var plans = new ArrayList<CandidatePlan>();
+        Holds holds = first;
+        while (true) {
+            plans.add(planning.apply(holds));
+            Holds more = holdPlanner.extendHolds(plans.getLast().analysis());
+            boolean isSettled = more.equals(holds);
+            if (isSettled || plans.size() == MAX_ROUNDS) return new Rounds(plans, !isSettled);
             holds = more;
-            rounds.add(planning.apply(holds));
         }
-        CandidatePlan settled = best(rounds);
-        Holds released = holdPlanner.releaseForShutdown(settled.analysis(), settled.assignment());
-        return released.equals(settled.assignment().holds())
-                ? withRoomForStopped(settled)
-                : planning.apply(released);
+    }
+
+    /// Holds can't keep a host from shutting down, so they may spare nothing, and take the room of a VM that could leave live.
+    private CandidatePlan withoutVainHolds(CandidatePlan held, CandidatePlan first) {
+        var analysis = first.analysis();
+        boolean isBetter =
+                analysis.interruptions().size() < held.analysis().interruptions().size()
+                        && analysis.interruptions().stream()
+                                .allMatch(it -> held.analysis().interrupts(it.resource()))
+                        && holdPlanner.isSafeForShutdown(analysis);
+        return isBetter ? first : held;
     }
 
     /// Room is made only if all of it works at once, and nothing else suffers.
     private CandidatePlan withRoomForStopped(CandidatePlan settled) {
-        Holds holds = holdPlanner.withRoomForStopped(settled.analysis(), settled.assignment());
+        Holds holds = holdPlanner.withRoomForStopped(settled.analysis());
         if (holds.equals(settled.assignment().holds())) return settled;
         CandidatePlan tried = planning.apply(holds);
         var analysis = tried.analysis();
@@ -61,7 +88,7 @@ final class ReplanningLoop {
                         && analysis.interruptions().stream()
                                 .allMatch(it -> settled.analysis().interrupts(it.resource()))
                         && analysis.stuckActions().isEmpty()
-                        && holdPlanner.extendHolds(analysis, tried.assignment()).equals(holds);
+                        && holdPlanner.extendHolds(analysis).equals(holds);
         return works ? tried : settled;
     }
 
@@ -73,7 +100,7 @@ final class ReplanningLoop {
         for (CandidatePlan round : rounds.reversed()) {
             var penalty = holdPlanner.penaltyOf(round.analysis());
             if (penalty.compareTo(lowest) >= 0) continue;
-            if (!holdPlanner.keepsNeeds(round.analysis(), round.assignment())) continue;
+            if (!holdPlanner.keepsNeeds(round.analysis())) continue;
             best = round;
             lowest = penalty;
         }

@@ -9,6 +9,7 @@ import io.systole.scheduler.check.PlanCheck;
 import io.systole.scheduler.constraint.Constraints;
 import io.systole.scheduler.explain.Explanation;
 import io.systole.scheduler.graph.GraphPictureWriter;
+import io.systole.scheduler.graph.GraphWriter;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.outage.HeldResource;
 import io.systole.scheduler.outage.ImpactReport;
@@ -44,6 +45,7 @@ public final class Schedule {
     private final Situation situation;
     private final Constraints constraints;
     private final CandidatePlan candidate;
+    private final boolean isCutShort;
     private final Supplier<TransitionGraph> graphSupplier;
     private final Explanation explanation;
     private @Nullable TransitionGraph graph;
@@ -53,12 +55,14 @@ public final class Schedule {
             Situation situation,
             Constraints constraints,
             CandidatePlan candidate,
+            boolean isCutShort,
             Supplier<TransitionGraph> graphSupplier,
             Explanation explanation) {
         this.input = input;
         this.situation = situation;
         this.constraints = constraints;
         this.candidate = candidate;
+        this.isCutShort = isCutShort;
         this.graphSupplier = graphSupplier;
         this.explanation = explanation;
     }
@@ -74,9 +78,22 @@ public final class Schedule {
         return PlanCheck.breaches(situation, constraints, graph());
     }
 
+    /// Present if planning has ended at its limit of rounds, with interruptions or unready targets still unresolved.
+    public Optional<String> warning() {
+        return isCutShort
+                ? Optional.of(
+                        "The plan may interrupt resources or leave moves out, because planning ended at its limit of %d rounds. Please report it with this CIB."
+                                .formatted(ReplanningLoop.MAX_ROUNDS))
+                : Optional.empty();
+    }
+
     /// The graph without the steps that may do harm.
     CheckedGraph checkedGraph() {
-        return CheckedGraph.of(situation, constraints, graph());
+        var checked = CheckedGraph.of(situation, constraints, graph());
+        if (checked.prevented().isEmpty()) return checked;
+        // An optional order must not take a migration out together with the step that it waits for.
+        var plain = GraphWriter.write(candidate.analysis().plan(), situation, assignment());
+        return CheckedGraph.of(situation, constraints, plain);
     }
 
     /// The graph as a diagram, with the actions that were left out of it.

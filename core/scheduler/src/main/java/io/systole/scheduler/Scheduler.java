@@ -1,6 +1,7 @@
 package io.systole.scheduler;
 
 import io.systole.cib.Cib;
+import io.systole.model.Behavior;
 import io.systole.model.NodeName;
 import io.systole.model.Policy;
 import io.systole.scheduler.assignment.Assigner;
@@ -29,6 +30,8 @@ import io.systole.scheduler.ordering.ActionSelection;
 import io.systole.scheduler.ordering.ConstraintOrders;
 import io.systole.scheduler.ordering.MigrationPriority;
 import io.systole.scheduler.ordering.PlanSettler;
+import io.systole.scheduler.ordering.PromotableStopsLast;
+import io.systole.scheduler.ordering.RecoveriesFirst;
 import io.systole.scheduler.ordering.SummaryNodes;
 import io.systole.scheduler.outage.ImpactAnalysis;
 import io.systole.scheduler.placement.Assignment;
@@ -37,6 +40,7 @@ import io.systole.scheduler.plan.ActionPlan;
 import io.systole.scheduler.plan.PlanDraft;
 import io.systole.scheduler.planning.Planning;
 import io.systole.scheduler.preference.Preferences;
+import io.systole.scheduler.probe.Discovery;
 import io.systole.scheduler.probe.Probes;
 import io.systole.scheduler.recurring.SecondOpinions;
 import io.systole.scheduler.remote.RemoteNodeOrders;
@@ -104,20 +108,22 @@ public final class Scheduler {
 
     /// `pacemaker` plans once. `continuity` plans again until nothing is interrupted without consent.
     private Schedule decide() {
-        var settled =
-                switch (input.policy()) {
-                    case PACEMAKER -> plan(Holds.NONE);
-                    case CONTINUITY ->
-                            new ReplanningLoop(situation, constraints, this::planAndRemember)
-                                    .settle();
-                };
+        var result =
+                input.policy().has(Behavior.HOLD_WITHOUT_CONSENT)
+                        ? new ReplanningLoop(situation, constraints, this::planAndRemember).settle()
+                        : new ReplanningLoop.Result(plan(Holds.NONE), false);
+        var settled = result.plan();
         var candidate =
-                input.policy() == Policy.CONTINUITY ? withoutStuckActions(settled) : settled;
+                withOptionalOrders(
+                        input.policy().has(Behavior.RESOLVE_STUCK_ACTIONS)
+                                ? withoutStuckActions(settled)
+                                : settled);
         return new Schedule(
                 input,
                 situation,
                 constraints,
                 candidate,
+                result.isCutShort(),
                 () -> GraphWriter.write(candidate.plan(), situation, candidate.assignment()),
                 new Explanation(
                         drift, candidate.analysis(), rounds, settled.analysis()::stuckActions));
@@ -143,9 +149,9 @@ public final class Scheduler {
         SummaryNodes.fillIn(planning);
         SecondOpinions.plan(planning);
         var chosen = ActionSelection.choose(planning);
-        MigrationTimeout.under(inventory.policy()).setOnCleanUps(chosen);
+        MigrationTimeout.setOnCleanUps(chosen, inventory.policy());
         ChangeChecks.mark(chosen, planning.situation(), planning.drift());
-        if (inventory.policy() == Policy.CONTINUITY)
+        if (inventory.policy().has(Behavior.MIGRATE_BY_PRIORITY))
             chosen = MigrationPriority.sort(chosen, constraints);
         return analyse(planning.assignment(), planning.draft().freeze(chosen));
     }
@@ -182,6 +188,18 @@ public final class Scheduler {
         return analyse(candidate.assignment(), candidate.plan().without(left));
     }
 
+    /// Adds orders that only save time. They come last, so that they change neither the actions nor the impact.
+    private CandidatePlan withOptionalOrders(CandidatePlan candidate) {
+        ActionPlan plan = candidate.plan();
+        if (input.policy().has(Behavior.RECOVER_BEFORE_MIGRATING))
+            plan = RecoveriesFirst.order(plan, situation);
+        // A lost ticket may be the cause of a demotion, which then must not wait.
+        if (input.policy().has(Behavior.STOP_PROMOTABLE_LAST)
+                && constraints.ticketEffects().isEmpty())
+            plan = PromotableStopsLast.order(plan, situation, candidate.analysis()::hasOwnCause);
+        return new CandidatePlan(candidate.assignment(), plan, candidate.analysis());
+    }
+
     private CandidatePlan analyse(Assignment assignment, ActionPlan plan) {
         return new CandidatePlan(
                 assignment,
@@ -192,7 +210,8 @@ public final class Scheduler {
     /// Deletes the histories of migrations that are over. Only for a cluster in which nothing else is to be done.
     static TransitionGraph cleanUp(Situation situation, Assignment assignment) {
         var draft = draft(situation, assignment);
-        var deletions = MigrationHistoryCleanup.planDeletions(draft, situation);
+        var deletions =
+                MigrationHistoryCleanup.planDeletions(draft, new Discovery(situation, assignment));
         return GraphWriter.write(draft.freeze(deletions), situation, assignment);
     }
 

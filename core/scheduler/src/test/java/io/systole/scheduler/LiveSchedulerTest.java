@@ -29,6 +29,7 @@ class LiveSchedulerTest {
     private static final class Cluster {
         private final Map<String, Map<String, PastOperation>> histories = new TreeMap<>();
         private String standby = "on";
+        private String probes = "true";
         private String[] meta = {"allow-migrate", "true"};
         private int calls;
 
@@ -66,6 +67,7 @@ class LiveSchedulerTest {
             var cluster =
                     new SmallCluster(histories.keySet().toArray(String[]::new))
                             .attribute("xen1", "standby", standby)
+                            .option("enable-startup-probes", probes)
                             .resource(vm("web", meta));
             histories.forEach((host, history) ->
                     cluster.history(host, "web", history.values().toArray(PastOperation[]::new)));
@@ -160,6 +162,19 @@ class LiveSchedulerTest {
                         .reports("xen2", "migrate_from", 0, NOW - 999, 6, "xen1", "xen2")
                         .reports("xen1", "monitor", 7, NOW - 900, 7);
         assertEquals(List.of("delete on xen1", "delete on xen2"), steps(cluster.decide()));
+    }
+
+    @Test
+    void noHistoryIsDeletedWhereNoProbeWouldFollow() {
+        var cluster =
+                new Cluster("xen1", "xen2", "xen3")
+                        .reports("xen1", "migrate_to", 0, NOW - 1000, 5, "xen1", "xen2")
+                        .reports("xen2", "migrate_from", 1, NOW - 999, 6, "xen1", "xen2")
+                        .reports("xen2", "monitor", 0, NOW - 900, 7)
+                        .reports("xen1", "stop", 0, NOW - 890, 8);
+        assertEquals(List.of("delete on xen1", "delete on xen2"), steps(cluster.decide()));
+        cluster.probes = "false";
+        assertEquals(List.of(), steps(cluster.decide()));
     }
 
     /// The target's controller has failed since, and its histories are lost. Pacemaker's own scheduler would restart

@@ -5,8 +5,6 @@ import io.systole.cib.status.TransitionKey;
 import io.systole.model.LenientParser;
 import io.systole.model.OperationKey;
 import io.systole.model.Score;
-import io.systole.model.StepNumber;
-import io.systole.model.StepNumber.Note;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -58,13 +56,14 @@ final class NodeRecord {
     }
 
     void record(List<String> names, RecordedOperation operation, int expected, AgentResult result) {
-        record(names, operation, Note.NONE, expected, result);
+        record(names, operation, 0, expected, result);
     }
 
+    /// @param note what the notes for later plans add to the number of the step
     void record(
             List<String> names,
             RecordedOperation operation,
-            Note note,
+            int note,
             int expected,
             AgentResult result) {
         record(
@@ -91,7 +90,7 @@ final class NodeRecord {
     private void write(
             MutableElement history,
             RecordedOperation operation,
-            Note note,
+            int note,
             int expected,
             AgentResult result) {
         long call = 1;
@@ -99,7 +98,7 @@ final class NodeRecord {
             long known = LenientParser.integer(entry.attribute("call-id").orElse("0")).orElse(0);
             call = Math.max(call, known + 1);
         }
-        long step = note.equals(Note.NONE) ? call : new StepNumber(1, note).written();
+        long step = note == 0 ? call : note + 1;
         var transition = new TransitionKey(step, -1, expected, NO_TRANSITION);
         for (Element entry : operation.entries(node, transition, call, result))
             entry.attributes().forEach(history.obtain("lrm_rsc_op", entry.id())::set);

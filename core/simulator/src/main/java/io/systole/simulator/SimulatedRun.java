@@ -2,7 +2,6 @@ package io.systole.simulator;
 
 import io.systole.model.OperationKey;
 import io.systole.model.Policy;
-import io.systole.model.StepNumber.Note;
 import io.systole.model.Task;
 import io.systole.model.TaskName;
 import io.systole.scheduler.observe.Observation;
@@ -149,16 +148,12 @@ final class SimulatedRun {
             if (!step.asksAgain()) node.countFailure(failed, isFatal(step), now, this::log);
         });
         var recorded = RecordedOperation.of(step);
-        var check = step.meta("migration_check");
-        if (check.isPresent())
-            recorded = recorded.inEntry("migration-check").with("migration-check", check);
-        recorded =
-                recorded.with("change-check", step.meta("change_check"))
-                        .with("change-kept", step.meta("change_kept"));
+        if (step.meta("migration_check").isPresent())
+            recorded = recorded.inEntry("migration-check");
         node.record(
                 List.of(shown, resource.id()),
                 recorded,
-                step.secondOpinion().map(Note.class::cast).orElse(Note.NONE),
+                step.notedId() - step.id(),
                 step.expectedExitCode(),
                 result(step, failure));
         return failure.isEmpty();

@@ -2,6 +2,8 @@ package io.systole.transition;
 
 import io.systole.model.LenientParser;
 import io.systole.model.ParameterDigest;
+import io.systole.model.StepNumber;
+import io.systole.model.StepNumber.Note;
 import io.systole.model.StepNumber.Note.SecondOpinion;
 import io.systole.model.Task;
 import io.systole.model.TaskName;
@@ -109,6 +111,24 @@ public record Step(
 
     public boolean asksAgain() {
         return secondOpinion().filter(note -> note.question() > 0).isPresent();
+    }
+
+    /// The step's number with the notes for later plans, which the scheduler has left in its meta-attributes.
+    public int notedId() {
+        Note note =
+                number("migration_failures")
+                        .<Note>map(Note.MigrationFailures::new)
+                        .or(() -> number("migration_check").map(Note.ArrivalCheck::new))
+                        .or(() -> number("change_check").map(Note.ChangeCheck::new))
+                        .or(() -> number("repeated_probe").map(_ -> new Note.RepeatedProbe()))
+                        .or(this::secondOpinion)
+                        .orElse(Note.NONE);
+        var number = new StepNumber(id, note);
+        return (meta("change_kept").isPresent() ? number.kept() : number).written();
+    }
+
+    private Optional<Integer> number(String name) {
+        return meta(name).map(text -> LenientParser.atLeast(text, 0));
     }
 
     /// Present in a monitor that is started because of an alarm.

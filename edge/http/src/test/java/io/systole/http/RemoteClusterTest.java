@@ -1,10 +1,13 @@
 package io.systole.http;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.cib.document.Element;
+import io.systole.cib.xml.CibReader;
+import io.systole.cib.xml.ReadResult;
 import io.systole.control.CibDocument;
 import io.systole.control.DomainTrouble;
 import io.systole.control.secret.Disclosure;
@@ -15,6 +18,8 @@ import io.systole.http.client.RemoteServer.Credentials;
 import io.systole.model.NodeName;
 import io.systole.model.Policy;
 import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -111,6 +116,30 @@ class RemoteClusterTest {
                             () -> RemoteCluster.connect(server(server, "emil", _ -> true)));
             assertEquals(RemoteException.Reason.NOT_ALLOWED, refused.reason());
             assertTrue(refused.toString().contains("hide a part of it from emil"));
+        }
+    }
+
+    @Test
+    void aCleanUpOfAVmInDoubtNeedsConsent() throws Exception {
+        Path file =
+                Path.of(
+                        System.getProperty("systole.home"),
+                        "app/cli/src/test/resources/reported/xml-missing-on-target.xml");
+        Element inDoubt =
+                ((ReadResult.Read) CibReader.read(Files.readString(file), "cib.xml")).cib().root();
+        try (var server = TestServer.open();
+                var remote = RemoteCluster.connect(server(server, "anna", _ -> false))) {
+            var heard = new LinkedBlockingQueue<Element>();
+            remote.watch(heard::add);
+            server.cluster.update(
+                    _ -> CibDocument.withOption(inDoubt, "scheduling-policy", "continuity"));
+            assertNotNull(heard.poll(30, TimeUnit.SECONDS));
+
+            String refusal = remote.cleanUp("web").orElseThrow();
+            assertTrue(refusal.contains("can start web twice"), refusal);
+            assertEquals(List.of(), server.cluster.deeds);
+            assertEquals(Optional.empty(), remote.cleanUpDespiteRisk("web", Optional.empty()));
+            assertEquals(List.of("clean up web"), server.cluster.deeds);
         }
     }
 

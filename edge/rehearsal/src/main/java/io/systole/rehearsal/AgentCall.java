@@ -8,20 +8,25 @@ import io.systole.model.TaskName;
 import io.systole.transition.Step;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// One call of a resource agent.
 ///
 /// @param resource the id in the histories: instances of an anonymous clone share one
 /// @param guest    what the parameters of a VM name; empty for other resources
+/// @param valid    whether the agent accepts the parameters
 /// @param level    the check level of a monitor
+/// @param options  the `migrate_options` of a VM
 /// @param partner  the target of `migrate_to`, the source of `migrate_from`
 public record AgentCall(
         String resource,
         String guest,
+        boolean valid,
         TaskName action,
         boolean recurs,
         int level,
         Optional<NodeName> partner,
+        String options,
         Duration timeout) {
     private static final int DEFAULT_TIMEOUT = 20_000;
 
@@ -33,14 +38,22 @@ public record AgentCall(
         return new AgentCall(
                 resource.id(),
                 agent.guest(step.attributes()).orElse(""),
+                isValid(step),
                 step.operation(),
                 step.intervalMillis() > 0,
                 LenientParser.atLeast(step.attributes().getOrDefault("OCF_CHECK_LEVEL", "0"), 0),
                 step.meta(partner).map(NodeName::new),
+                step.attributes().getOrDefault("migrate_options", ""),
                 Duration.ofMillis(
                         step.meta("timeout")
                                 .map(text -> LenientParser.atLeast(text, 1))
                                 .orElse(DEFAULT_TIMEOUT)));
+    }
+
+    /// `VirtualDomain` takes no units in these.
+    private static boolean isValid(Step step) {
+        return Stream.of("migration_speed", "migration_downtime")
+                .allMatch(name -> step.attributes().getOrDefault(name, "0").matches("[0-9]+"));
     }
 
     public boolean is(Task task) {

@@ -1,5 +1,7 @@
 package io.systole.rehearsal;
 
+import io.systole.control.MigrationProblem;
+import io.systole.control.migration.CheckResult;
 import io.systole.model.ExitCode;
 import io.systole.model.NodeName;
 import io.systole.model.Role;
@@ -8,6 +10,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -18,6 +21,7 @@ import java.util.function.Predicate;
 final class Agents {
     private static final int SHORTEST_MIGRATION = 20_000;
     private static final int LONGEST_MIGRATION = 40_000;
+    private static final Duration GRACE = Duration.ofSeconds(5);
 
     private final RunningResources running;
     private final Predicate<NodeName> isUp;
@@ -29,16 +33,38 @@ final class Agents {
     /// How many of the next monitors hang, by resource.
     private final Map<String, Integer> hanging = new HashMap<>();
 
-    Agents(RunningResources running, Predicate<NodeName> isUp, long seed) {
+    /// The hosts on which the definition of a VM is missing.
+    private final Set<Definition> missing = new HashSet<>();
+
+    private final Set<Definition> missingDisks = new HashSet<>();
+
+    /// What the hypervisor has printed in the last migration, by resource.
+    private final Map<String, String> errors = new HashMap<>();
+
+    private record Definition(String resource, NodeName host) {}
+
+    private final OrphanedMigrations orphans;
+
+    Agents(
+            RunningResources running,
+            OrphanedMigrations orphans,
+            Predicate<NodeName> isUp,
+            long seed) {
+        this.orphans = orphans;
         this.running = running;
         this.isUp = isUp;
         this.seed = seed;
     }
 
     Duration duration(AgentCall call, NodeName host) {
+        // A paused guest does not shut down, so it is destroyed shortly before the timeout.
+        if (call.is(Task.STOP)
+                && isPaused(call.resource(), host)
+                && call.timeout().compareTo(GRACE) > 0) return call.timeout().minus(GRACE);
         return Duration.ofMillis(
                 switch (call.action()) {
-                    case Task.MIGRATE_TO -> migrationMillis(call.resource());
+                    case Task.MIGRATE_TO ->
+                            missingDisk(call).isPresent() ? 300 : migrationMillis(call.resource());
                     case Task.START -> 3_000;
                     case Task.STOP -> running.isThere(call.resource(), host) ? 2_000 : 500;
                     case Task.MIGRATE_FROM, Task.PROMOTE, Task.DEMOTE -> 1_000;
@@ -50,6 +76,59 @@ final class Agents {
     private int migrationMillis(String resource) {
         return new SplittableRandom(seed * 31 + resource.hashCode())
                 .nextInt(SHORTEST_MIGRATION, LONGEST_MIGRATION);
+    }
+
+    private boolean isPaused(String resource, NodeName host) {
+        return running.isThere(resource, host) && !running.runs(resource, host);
+    }
+
+    void removeDefinition(String resource, NodeName host) {
+        missing.add(new Definition(resource, host));
+    }
+
+    void restoreDefinition(String resource, NodeName host) {
+        missing.remove(new Definition(resource, host));
+    }
+
+    void removeDisk(String resource, NodeName host) {
+        missingDisks.add(new Definition(resource, host));
+    }
+
+    void restoreDisk(String resource, NodeName host) {
+        missingDisks.remove(new Definition(resource, host));
+    }
+
+    /// What the pre-flight checks of the host would find.
+    List<CheckResult> check(String resource, NodeName host) {
+        var place = new Definition(resource, host);
+        if (missing.contains(place))
+            return List.of(
+                    new CheckResult.Lacks(
+                            resource,
+                            MigrationProblem.Kind.DEFINITION_MISSING,
+                            "/etc/vms/" + resource));
+        return missingDisks.contains(place)
+                ? List.of(
+                        new CheckResult.Lacks(
+                                resource, MigrationProblem.Kind.FILE_MISSING, disk(resource)))
+                : List.of();
+    }
+
+    /// The error of a migration whose target lacks the disk.
+    Optional<String> missingDisk(AgentCall call) {
+        return call.partner()
+                .filter(target -> missingDisks.contains(new Definition(call.resource(), target)))
+                .map(_ ->
+                        "Cannot access storage file '%s': No such file or directory"
+                                .formatted(disk(call.resource())));
+    }
+
+    Optional<String> lastError(String resource) {
+        return Optional.ofNullable(errors.get(resource));
+    }
+
+    private static String disk(String resource) {
+        return "/srv/vms/" + resource + ".img";
     }
 
     void sicken(String resource) {
@@ -70,6 +149,8 @@ final class Agents {
 
     /// Only a guest that is there can be sent.
     void begin(AgentCall call, NodeName host) {
+        if (call.is(Task.MIGRATE_TO))
+            errors.compute(call.resource(), (_, _) -> missingDisk(call).orElse(null));
         if (call.is(Task.MIGRATE_TO) && running.isThere(call.resource(), host))
             call.partner()
                     .filter(isUp)
@@ -79,6 +160,9 @@ final class Agents {
     /// Does the work and returns the exit code.
     int perform(AgentCall call, NodeName host, Instant now) {
         String resource = call.resource();
+        if (missing.contains(new Definition(resource, host)))
+            return reject(call, ExitCode.NOT_INSTALLED, ExitCode.NOT_INSTALLED);
+        if (!call.valid()) return reject(call, ExitCode.ERROR, ExitCode.NOT_CONFIGURED);
         if (!call.is(Task.START) && running.runsOtherThan(call.guest(), resource, host))
             return missGuest(call);
         return switch (call.action()) {
@@ -89,6 +173,7 @@ final class Agents {
             }
             case Task.STOP -> {
                 running.stop(resource, host, now);
+                orphans.notice();
                 yield ExitCode.OK;
             }
             case Task.MONITOR -> monitor(call, host);
@@ -97,6 +182,16 @@ final class Agents {
             case Task.MIGRATE_TO -> migrate(call, host);
             case Task.MIGRATE_FROM -> running.runs(resource, host) ? ExitCode.OK : ExitCode.ERROR;
             default -> ExitCode.OK;
+        };
+    }
+
+    /// Without its XML or with invalid parameters `VirtualDomain` does not look for the guest. A probe and a stop hide that.
+    private int reject(AgentCall call, int ofMonitor, int ofOthers) {
+        undo(call);
+        return switch (call.action()) {
+            case Task.STOP -> ExitCode.OK;
+            case Task.MONITOR -> call.recurs() ? ofMonitor : ExitCode.NOT_RUNNING;
+            default -> ofOthers;
         };
     }
 
@@ -122,6 +217,20 @@ final class Agents {
                 running.crash(call.resource(), host, now);
             }
         }
+    }
+
+    /// The agent is killed at its timeout.
+    ///
+    /// @param due when it would have ended
+    void kill(AgentCall call, NodeName host, Instant due) {
+        boolean goesOn =
+                call.is(Task.MIGRATE_TO)
+                        && (call.options().contains("--p2p")
+                                || call.options().contains("--postcopy"));
+        if (goesOn) {
+            orphans.adopt(call, host, due);
+            orphans.notice();
+        } else undo(call);
     }
 
     /// Removes the paused copy that an unfinished migration leaves.
@@ -150,6 +259,7 @@ final class Agents {
         NodeName target = call.partner().orElseThrow();
         if (running.runs(resource, host)
                 && isUp.test(target)
+                && missingDisk(call).isEmpty()
                 && running.isThere(resource, target)) {
             running.migrate(resource, host, target);
             return ExitCode.OK;

@@ -15,6 +15,9 @@ public sealed interface Fault {
     /// The agent takes longer.
     record Slow(Duration delay) implements Fault {}
 
+    /// The guest changes its memory so fast that its migration ends only if a pause of this length is allowed.
+    record Busy(Duration pause) implements Fault {}
+
     enum Done {
         NOTHING,
         EVERYTHING,

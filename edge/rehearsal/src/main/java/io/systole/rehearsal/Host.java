@@ -1,5 +1,6 @@
 package io.systole.rehearsal;
 
+import io.systole.control.MigrationProgress;
 import io.systole.model.ExecutionStatus;
 import io.systole.model.ExitCode;
 import io.systole.model.NodeName;
@@ -8,11 +9,14 @@ import io.systole.simulator.AgentResult;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /// A host: its power, the agents that work on it, and its recurring monitors.
 public final class Host {
@@ -24,7 +28,17 @@ public final class Host {
             long whole = Math.max(1, Duration.between(began, due).toMillis());
             return Math.clamp(Duration.between(began, now).toMillis() * 100 / whole, 0, 100);
         }
+
+        MigrationProgress progress(Instant now) {
+            return new MigrationProgress(
+                    percent(now) / 100.0,
+                    OptionalLong.empty(),
+                    OptionalLong.of(Math.max(0, Duration.between(now, due).toSeconds())));
+        }
     }
+
+    /// @param end ends the call now, with the given result
+    private record Running(Optional<Fault> fault, Consumer<Supplier<AgentResult>> end) {}
 
     /// A recurring monitor: it reports only when its result changes.
     private static final class Monitor {
@@ -51,6 +65,7 @@ public final class Host {
     private final Agents agents;
     private final Faults faults;
     private final List<Call> calls = new ArrayList<>();
+    private final Map<Call, Running> endings = new HashMap<>();
     private final List<Runnable> queue = new ArrayList<>();
     private final Map<String, Monitor> monitors = new LinkedHashMap<>();
     private final StopParameters stopParameters = new StopParameters();
@@ -97,6 +112,7 @@ public final class Host {
         stopParameters.forgetAll();
         calls.forEach(call -> agents.undo(call.call()));
         calls.clear();
+        endings.clear();
         queue.clear();
         monitors.clear();
     }
@@ -147,27 +163,65 @@ public final class Host {
         Duration length = agents.duration(call, name);
         if (fault.orElse(null) instanceof Fault.Slow(var delay)) length = length.plus(delay);
         boolean isKilled =
-                fault.orElse(null) instanceof Fault.Hangs || length.compareTo(call.timeout()) > 0;
+                fault.orElse(null) instanceof Fault.Hangs
+                        || fault.orElse(null) instanceof Fault.Busy
+                        || length.compareTo(call.timeout()) > 0;
         var running = new Call(call, began, began.plus(length));
         calls.add(running);
         agents.begin(call, name());
         stopMonitors(call);
         int boot = boots;
         int caller = callers;
-        time.after(
-                isKilled ? call.timeout() : length,
-                () -> {
+        Consumer<Supplier<AgentResult>> end =
+                outcome -> {
                     if (boots != boot || !calls.remove(running)) return;
-                    AgentResult result = isKilled ? killed(running) : ended(running, fault);
+                    endings.remove(running);
+                    AgentResult result = outcome.get();
                     if (callers == caller) whenEnded.accept(result);
                     var waiting = List.copyOf(queue);
                     queue.clear();
                     waiting.forEach(Runnable::run);
-                });
+                };
+        endings.put(running, new Running(fault, end));
+        time.after(
+                isKilled ? call.timeout() : length,
+                () -> end.accept(() -> isKilled ? killed(running) : ended(running, fault)));
+    }
+
+    Optional<Call> departure(String resource) {
+        return calls.stream()
+                .filter(it ->
+                        it.call().is(Task.MIGRATE_TO) && it.call().resource().equals(resource))
+                .findFirst();
+    }
+
+    Optional<Fault> fault(Call running) {
+        return Optional.ofNullable(endings.get(running)).flatMap(Running::fault);
+    }
+
+    /// The agent fails at once, as after `virsh domjobabort`. Without effect if it has ended.
+    void abort(Call running) {
+        Optional.ofNullable(endings.get(running))
+                .ifPresent(it -> it.end().accept(() -> aborted(running)));
+    }
+
+    /// The agent ends at once, as if there were no fault. Without effect if it has ended.
+    void finish(Call running) {
+        Optional.ofNullable(endings.get(running))
+                .ifPresent(it -> it.end().accept(() -> ended(running, Optional.empty())));
+    }
+
+    int boots() {
+        return boots;
+    }
+
+    private AgentResult aborted(Call running) {
+        agents.fail(running.call(), Fault.Done.NOTHING, name, time.now());
+        return result(running, ExecutionStatus.DONE, ExitCode.ERROR, "aborted");
     }
 
     private AgentResult killed(Call running) {
-        agents.undo(running.call());
+        agents.kill(running.call(), name, running.due());
         return result(running, ExecutionStatus.TIMED_OUT, ExitCode.ERROR, "");
     }
 
@@ -214,7 +268,7 @@ public final class Host {
     }
 
     /// Whether a monitor will notice a change of the resource.
-    boolean watches(String resource) {
+    public boolean watches(String resource) {
         return monitors.values().stream()
                 .anyMatch(monitor -> monitor.call.resource().equals(resource));
     }

@@ -89,8 +89,9 @@ final class NodeStates {
                         .flatMap(status -> status.children("node_state"))
                         .filter(state -> state.id().equals(node.id()))
                         .flatMap(state -> state.children("lrm"))
-                        .flatMap(Element::everything)
-                        .filter(entry -> entry.is("lrm_rsc_op"))
+                        .flatMap(lrm -> lrm.children().stream())
+                        .flatMap(list -> list.children().stream())
+                        .flatMap(history -> history.children().stream())
                         .mapToLong(entry ->
                                 LenientParser.integer(entry.attribute("call-id", "0")).orElse(0))
                         .max()

@@ -1,12 +1,17 @@
 package io.systole.rehearsal;
 
 import io.systole.cib.document.Element;
+import io.systole.cib.status.MigrationReport;
+import io.systole.cib.status.OperationHistories;
+import io.systole.cib.status.RecordedMigration;
 import io.systole.control.CibDocument;
 import io.systole.control.Cluster;
 import io.systole.control.ConfiguredResources;
 import io.systole.control.FenceAction;
+import io.systole.control.HostChecks;
 import io.systole.control.MigrationProgress;
 import io.systole.control.PastFencing;
+import io.systole.control.migration.AbortReason;
 import io.systole.control.quorum.Votes;
 import io.systole.model.ExitCode;
 import io.systole.model.NodeName;
@@ -15,12 +20,12 @@ import io.systole.model.Task;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -63,6 +68,7 @@ public final class RehearsedCluster implements Cluster {
     private final SequencedMap<NodeName, Host> hosts = new LinkedHashMap<>();
     private final RunningResources running;
     private final ConfiguredResources resources;
+    private final OrphanedMigrations orphans;
     private final Agents agents;
     private final AgentAttributes attributes;
     private final Controller controller;
@@ -71,6 +77,8 @@ public final class RehearsedCluster implements Cluster {
     private final Map<NodeName, Integer> booting = new LinkedHashMap<>();
 
     private final List<PastFencing> fencings = new ArrayList<>();
+    private final Set<NodeName> rebooting = new HashSet<>();
+    private Optional<SimulatedDaemons> daemons = Optional.empty();
     private boolean isFencingBroken;
     private int boots;
 
@@ -86,7 +94,12 @@ public final class RehearsedCluster implements Cluster {
         resources = ConfiguredResources.of(configuration);
         attributes = new AgentAttributes(configuration);
         running = new RunningResources(Set.copyOf(resources.single()));
-        agents = new Agents(running, host -> host(host).isUp(), setup.seed());
+        orphans =
+                new OrphanedMigrations(
+                        running,
+                        time,
+                        (resource, host) -> noticeSoon(host, resource, Optional.empty()));
+        agents = new Agents(running, orphans, host -> host(host).isUp(), setup.seed());
         for (NodeName name : CibDocument.hosts(document.now()).keySet())
             hosts.put(name, new Host(name, time, agents, setup.faults()));
         var operations = new HostOperations(this::host, document, time, resources);
@@ -125,6 +138,21 @@ public final class RehearsedCluster implements Cluster {
         document.watch(newListener);
     }
 
+    /// From now on migrations are checked and supervised, as by `systoled`.
+    public void startDaemons() {
+        var started = new SimulatedDaemons(hosts(), time, agents, this::document, this::report);
+        daemons = Optional.of(started);
+        watch(_ -> started.wake());
+        started.wake();
+    }
+
+    private void report(NodeName host, String reports) {
+        document.write(
+                NodeStates.withAttribute(
+                        document.now(), document.node(host), MigrationReport.ATTRIBUTE, reports));
+        controller.changed();
+    }
+
     public List<Host> hosts() {
         return List.copyOf(hosts.values());
     }
@@ -155,6 +183,7 @@ public final class RehearsedCluster implements Cluster {
     /// No transition is running, and the cluster has noticed every change.
     public boolean isIdle() {
         return controller.isIdle()
+                && !orphans.exist()
                 && hosts.values().stream().noneMatch(Host::hasNews)
                 && hosts.values().stream().allMatch(this::isKnown);
     }
@@ -243,14 +272,13 @@ public final class RehearsedCluster implements Cluster {
         for (Host host : hosts.values())
             for (Host.Call call : host.calls())
                 if (call.call().action().equals(Task.MIGRATE_TO))
-                    progress.put(call.call().resource(), progress(call));
+                    progress.put(call.call().resource(), call.progress(now()));
         return progress;
     }
 
-    private MigrationProgress progress(Host.Call call) {
-        long left = Math.max(0, Duration.between(now(), call.due()).toSeconds());
-        return new MigrationProgress(
-                call.percent(now()) / 100.0, OptionalLong.empty(), OptionalLong.of(left));
+    @Override
+    public HostChecks checks() {
+        return daemons.map(it -> it.checks(resources.machines())).orElse(HostChecks.NONE);
     }
 
     // ---- Power and membership.
@@ -272,6 +300,7 @@ public final class RehearsedCluster implements Cluster {
         if (!host.isUp()) return;
         host.powerOff();
         running.losePower(name, time.now());
+        orphans.notice();
         boolean wasCoordinator = controller.coordinator().filter(name::equals).isPresent();
         if (wasCoordinator) controller.coordinatorLost();
         time.after(TOKEN_TIMEOUT, () -> noticeLoss(name));
@@ -329,14 +358,26 @@ public final class RehearsedCluster implements Cluster {
         controller.changed();
     }
 
+    @Override
+    public Optional<String> reboot(NodeName host) {
+        rebooting.add(host);
+        shutDown(host);
+        return Optional.empty();
+    }
+
     void leave(NodeName name, Runnable whenDone) {
         time.after(
                 LEAVING,
                 () -> {
-                    if (!host(name).isUp()) return;
+                    if (!host(name).isUp()) {
+                        whenDone.run();
+                        return;
+                    }
                     host(name).powerOff();
                     running.losePower(name, time.now());
+                    orphans.notice();
                     document.write(NodeStates.left(document.now(), document.node(name)));
+                    if (rebooting.remove(name)) boot(name);
                     updateQuorum();
                     if (controller.coordinator().filter(name::equals).isPresent()) {
                         controller.coordinatorLost();
@@ -426,6 +467,7 @@ public final class RehearsedCluster implements Cluster {
         return running.host(resource)
                 .map(name -> {
                     running.crash(resource, name, time.now());
+                    orphans.notice();
                     boolean isWatched = host(name).watches(resource);
                     if (isWatched) noticeSoon(name, resource, Optional.empty());
                     return new Crash(name, isWatched);
@@ -433,6 +475,39 @@ public final class RehearsedCluster implements Cluster {
     }
 
     public record Crash(NodeName host, boolean isNoticed) {}
+
+    /// The XML of the VM is missing on this host: a guest can arrive there, but the agent does not see it.
+    public void removeDefinition(String resource, NodeName host) {
+        agents.removeDefinition(resource, host);
+    }
+
+    public void restoreDefinition(String resource, NodeName host) {
+        agents.restoreDefinition(resource, host);
+    }
+
+    /// Reports the running migration as aborted, as `systoled` does first.
+    ///
+    /// @param hasEffect false if it comes in the final pause
+    public void abortMigration(String resource, boolean hasEffect) {
+        for (RecordedMigration it : OperationHistories.of(document()).migrations(resource)) {
+            if (!it.isDeparture() || !it.isPending()) continue;
+            Host source = host(new NodeName(it.host()));
+            report(
+                    source.name(),
+                    MigrationReport.format(
+                            List.of(new AbortReason.Cancelled().report(it.transitionKey()))));
+            if (hasEffect) source.departure(resource).ifPresent(source::abort);
+        }
+    }
+
+    /// A migration to this host fails at once.
+    public void removeDisk(String resource, NodeName host) {
+        agents.removeDisk(resource, host);
+    }
+
+    public void restoreDisk(String resource, NodeName host) {
+        agents.restoreDisk(resource, host);
+    }
 
     /// Lets the next monitor report a failure although the resource runs.
     public void misreport(String resource) {

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.systole.cib.document.Element;
 import io.systole.cib.xml.CibReader;
 import io.systole.cib.xml.ReadResult;
 import io.systole.control.Drain;
@@ -196,5 +197,105 @@ class KeptChangeTest {
         begin(Event.OTHER_GUEST);
         pass(60);
         assertEquals(1, counted("db").twice());
+    }
+
+    private void set(String parameter, String value) {
+        cluster.change(
+                cluster.document(),
+                ResourceSettings.withParameter(cluster.document(), "db", parameter, value));
+    }
+
+    @ParameterizedTest
+    @EnumSource(
+            names = {"NOTHING", "MIGRATION", "FAILED_MIGRATION", "FALSE_ALARM", "HARMLESS_CHANGE"})
+    void aTypoStopsNothingUntilItIsCorrected(Event event) {
+        play(event);
+        set("migration_downtime", "500ms");
+        pass(900);
+        if (event == Event.FALSE_ALARM) cluster.hangMonitor("db", 1);
+        else begin(event);
+        pass(900);
+        set("migration_downtime", "0.5");
+        pass(900);
+        assertEquals(0, counted("db").stops() + counted("web").stops());
+        set("migration_downtime", "500");
+        play(Event.NOTHING);
+        assertFalse(
+                cluster.document()
+                        .everything()
+                        .anyMatch(it ->
+                                it.id().contains("monitor_30001")
+                                        || it.attribute("operation_key", "")
+                                                .contains("monitor_30001")));
+        int migrations = counted("db").migrations();
+        play(Event.MIGRATION);
+        assertEquals(migrations + 1, counted("db").migrations());
+        play(Event.RECOVERY);
+    }
+
+    @Test
+    void aDrainWaitsForTheCorrectionOfATypo() {
+        set("migration_downtime", "500ms");
+        begin(Event.MIGRATION);
+        pass(900);
+        assertEquals(0, counted("db").migrations());
+        set("migration_downtime", "500");
+        play(Event.NOTHING);
+        assertEquals(0, counted("db").stops());
+        assertEquals(1, counted("db").migrations());
+    }
+
+    @Test
+    void aMonitorThatIsAddedWithATypoStopsNothing() {
+        cluster.change(
+                cluster.document(),
+                ResourceSettings.withParameter(
+                        read(XML.replace("interval='10s'", "interval='20s'")),
+                        "db",
+                        "migration_downtime",
+                        "500ms"));
+        pass(900);
+        assertEquals(0, counted("db").stops());
+        set("migration_downtime", "500");
+        play(Event.NOTHING);
+        play(Event.RECOVERY);
+    }
+
+    @Test
+    void aVmThatDiesDuringATypoStartsAfterTheCorrection() {
+        set("migration_downtime", "500ms");
+        pass(60);
+        begin(Event.RECOVERY);
+        pass(900);
+        set("migration_downtime", "500");
+        pass(900);
+        assertEquals(1, cluster.running().hosts("db").size());
+        assertEquals(0, counted("db").twice());
+    }
+
+    @Test
+    void aVmWithATypoCanBeStopped() {
+        set("migration_downtime", "500ms");
+        pass(60);
+        cluster.change(
+                cluster.document(),
+                ResourceSettings.with(cluster.document(), "db", "target-role", "Stopped"));
+        pass(60);
+        assertEquals(List.of(), cluster.running().hosts("db"));
+    }
+
+    /// The current CIB with the configuration of this one.
+    private Element read(String xml) {
+        var resources =
+                ((ReadResult.Read) CibReader.read(xml, "cib.xml"))
+                        .cib()
+                        .root()
+                        .child("configuration")
+                        .orElseThrow();
+        return cluster.document()
+                .withChildren(
+                        cluster.document().children().stream()
+                                .map(it -> it.is("configuration") ? resources : it)
+                                .toList());
     }
 }

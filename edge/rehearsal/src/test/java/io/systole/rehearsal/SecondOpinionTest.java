@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.systole.cib.xml.CibReader;
 import io.systole.cib.xml.ReadResult;
 import io.systole.control.ActiveOnHost;
+import io.systole.control.CibDocument;
 import io.systole.control.ClusterView;
 import io.systole.control.Drain;
 import io.systole.control.ResourceSettings;
@@ -19,6 +20,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// `db` runs on n2, and `web`, which depends on it, on n3. The DC is n1.
 class SecondOpinionTest {
@@ -223,5 +226,56 @@ class SecondOpinionTest {
                 Drain.begin(cluster.document(), new NodeName("n3"), cluster.now()));
         pass(cluster, 35);
         assertEquals(List.of("db", "web"), started());
+    }
+
+    private static String deepMonitor(String timing) {
+        return "<op id='deep' name='monitor' interval='1h' %s><instance_attributes id='i'><nvpair id='l' name='OCF_CHECK_LEVEL' value='10'/></instance_attributes></op>"
+                .formatted(timing);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"start-delay='30s'", "interval-origin='2020-01-01 00:00:40Z'"})
+    void aDelayedMonitorIsLeftAloneWhenAnotherRaisesAnAlarm(String timing) {
+        var cluster = cluster("VirtualDomain", MONITOR + deepMonitor(timing), "priority", "1");
+        pass(cluster, 3700);
+        calls.clear();
+        falseAlarms(cluster, 1, 900);
+        assertEquals(List.of(), started());
+        assertEquals(List.of(), calls.stream().filter(it -> it.level() > 0).toList());
+    }
+
+    @Test
+    void aMonitorThatRaisedAFalseAlarmReturnsToItsOrigin() {
+        var cluster =
+                cluster(
+                        "VirtualDomain",
+                        deepMonitor("interval-origin='2020-01-01 00:00:40Z'"),
+                        "priority",
+                        "1");
+        pass(cluster, 3700);
+        cluster.falseAlarm("db");
+        calls.clear();
+        pass(cluster, 5 * 3600);
+        assertEquals(List.of(), started());
+        var monitor =
+                cluster.document()
+                        .everything()
+                        .filter(it -> it.id().equals("db_monitor_3600000"))
+                        .findFirst()
+                        .orElseThrow();
+        long second = Long.parseLong(monitor.attribute("last-rc-change", "")) % 3600;
+        assertTrue(Math.abs(second - 40) <= 1, "at second " + second);
+    }
+
+    @Test
+    void aMonitorWhoseFailureWouldResetTheHostIsNotRepeated() {
+        var cluster =
+                cluster("VirtualDomain", MONITOR + deepMonitor("on-fail='fence'"), "priority", "1");
+        cluster.change(
+                cluster.document(),
+                CibDocument.withOption(cluster.document(), "have-watchdog", "true"));
+        falseAlarms(cluster, 1, 900);
+        assertEquals(List.of(), started());
+        assertEquals(List.of(), calls.stream().filter(it -> it.level() > 0).toList());
     }
 }

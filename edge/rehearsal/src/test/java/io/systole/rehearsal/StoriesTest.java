@@ -6,7 +6,7 @@ import io.systole.cib.document.Element;
 import io.systole.cib.xml.XmlTreeReader;
 import io.systole.control.ClusterView;
 import io.systole.control.FollowUp;
-import io.systole.control.Migration;
+import io.systole.control.Wish;
 import io.systole.model.NodeName;
 import io.systole.model.Policy;
 import io.systole.model.Task;
@@ -91,9 +91,8 @@ class StoriesTest {
     }
 
     private static void move(RehearsedCluster cluster, String target) {
-        Element document = cluster.document();
-        cluster.change(
-                document, Migration.begin(document, "vm1", new NodeName(target), cluster.now()));
+        var pin = new Wish(Wish.Kind.PIN, new NodeName(target), Optional.empty());
+        cluster.change(cluster.document(), pin.in(cluster.document(), "vm1"));
     }
 
     private Optional<Fault> fault(AgentCall call) {

@@ -2,6 +2,8 @@ package io.systole.hosts;
 
 import static io.systole.hosts.cluster.Await.until;
 import static io.systole.hosts.cluster.ConfigurationPart.guest;
+import static io.systole.hosts.cluster.Software.GUESTS;
+import static io.systole.hosts.cluster.Software.SYSTEMD;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.hosts.cluster.ClusterSetup;
@@ -12,7 +14,7 @@ import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
 /// A VM migrates while a host is off. Back again, the host tells when and why, as if it had been there.
-@RealHosts
+@RealHosts({GUESTS, SYSTEMD})
 class AbsentHostTest {
     @Test
     void aHostThatWasOffTellsWhyAVmHasMigratedMeanwhile() throws Exception {

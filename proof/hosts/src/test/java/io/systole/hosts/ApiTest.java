@@ -3,6 +3,9 @@ package io.systole.hosts;
 import static io.systole.hosts.cluster.Await.until;
 import static io.systole.hosts.cluster.ConfigurationPart.guest;
 import static io.systole.hosts.cluster.ConfigurationPart.order;
+import static io.systole.hosts.cluster.Software.CURL;
+import static io.systole.hosts.cluster.Software.GUESTS;
+import static io.systole.hosts.cluster.Software.SYSTEMD;
 import static java.util.Objects.requireNonNull;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -24,7 +27,7 @@ import org.junit.jupiter.api.Test;
 
 /// The daemons of three hosts serve the API: to root by a socket, and over TLS to members of haclient. By the cluster's ACLs Anna may
 /// change it, and Carl only see it. Dora may see all but passwords, Emil has no role, and Finn loses his.
-@RealHosts
+@RealHosts({GUESTS, SYSTEMD, CURL})
 class ApiTest {
     private static final String ANNA = "anna:sesame";
     private static final String CARL = "carl:sesame";

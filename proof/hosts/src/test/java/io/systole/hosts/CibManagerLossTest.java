@@ -9,7 +9,7 @@ import io.systole.hosts.operator.Operator;
 import org.junit.jupiter.api.Test;
 
 /// The daemon that holds the document dies, and the operator's copy finds its way back to it.
-@RealHosts
+@RealHosts({})
 class CibManagerLossTest {
 
     @Test

@@ -1,5 +1,7 @@
 package io.systole.hosts;
 
+import static io.systole.hosts.cluster.Software.GUESTS;
+import static io.systole.hosts.cluster.Software.LIBVIRT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -20,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /// Writes the README's table of faults: `mvn -Dquick -pl proof/hosts test -Dtest=FaultTableTest -Drewrite`.
-@RealHosts
+@RealHosts({GUESTS, LIBVIRT})
 @EnabledIfSystemProperty(named = "systole.rewrite", matches = "true")
 class FaultTableTest {
     private static final String BEGIN = "<!-- FaultTableTest writes from here -->\n";

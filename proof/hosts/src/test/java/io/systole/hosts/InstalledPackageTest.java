@@ -1,10 +1,16 @@
 package io.systole.hosts;
 
 import static io.systole.hosts.cluster.Await.until;
+import static io.systole.hosts.cluster.Software.DPKG;
+import static io.systole.hosts.cluster.Software.GIT;
+import static io.systole.hosts.cluster.Software.PROCESSOR_EMULATOR;
+import static io.systole.hosts.cluster.Software.RPM;
+import static io.systole.hosts.cluster.Software.SYSTEMD;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.systole.hosts.cluster.Needs;
 import io.systole.hosts.cluster.Packages;
 import io.systole.hosts.cluster.RealHosts;
 import io.systole.hosts.machine.Host;
@@ -17,7 +23,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 /// The Debian package on a host whose Pacemaker does not run.
-@RealHosts
+@RealHosts(DPKG)
 class InstalledPackageTest {
     private static final Path HOME = Path.of(System.getProperty("systole.home"));
 
@@ -25,6 +31,7 @@ class InstalledPackageTest {
     private final Host host = hosts.named("alone");
 
     @Test
+    @Needs(PROCESSOR_EMULATOR)
     void allProgramsRunWithTheirCachesOnTheSimplestProcessor() throws IOException {
         assumeTrue(System.getProperty("os.arch").equals("amd64"), "this is no x86-64");
         Packages.install(host, Packages.systole());
@@ -51,6 +58,7 @@ class InstalledPackageTest {
     }
 
     @Test
+    @Needs(SYSTEMD)
     void anInstallationSwitchesTheServicesOnAndAnUpgradeLeavesThemAlone() throws IOException {
         assertServicesAreOnAfterARemovalOf(Packages.systole());
         host.run("systemctl disable systoled");
@@ -59,6 +67,7 @@ class InstalledPackageTest {
     }
 
     @Test
+    @Needs(SYSTEMD)
     void theServicesAreSwitchedOnAfterARemovalOfAnEarlierVersion() throws IOException {
         assertServicesAreOnAfterARemovalOf(Packages.former());
     }
@@ -83,9 +92,10 @@ class InstalledPackageTest {
     }
 
     @Test
+    @Needs({GIT, RPM})
     void aLaterCommitHasAHigherVersion() {
         host.receive(HOME.resolve("app/packages/version"), "/tmp/version");
-        assumeTrue(host.attempt("git init /tmp").succeeded(), "the hosts have no git");
+        host.run("git init /tmp");
         String before = "0.1.0~SNAPSHOT";
         for (int commit = 1; commit <= 11; commit++) {
             host.run(

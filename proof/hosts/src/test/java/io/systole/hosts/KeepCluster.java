@@ -6,6 +6,7 @@ import static io.systole.hosts.cluster.ConfigurationPart.order;
 import io.systole.hosts.cluster.Cluster;
 import io.systole.hosts.cluster.ClusterSetup;
 import io.systole.hosts.cluster.RealHosts;
+import io.systole.hosts.cluster.Software;
 import io.systole.hosts.machine.Host;
 import java.util.HashMap;
 
@@ -13,7 +14,7 @@ import java.util.HashMap;
 final class KeepCluster {
 
     public static void main(String[] arguments) throws Exception {
-        var problem = RealHosts.Condition.missing();
+        var problem = RealHosts.Condition.missing(Software.GUESTS);
         if (problem.isPresent()) {
             System.out.println("A cluster can't run here: " + problem.get());
             return;

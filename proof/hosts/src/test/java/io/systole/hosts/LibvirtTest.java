@@ -3,10 +3,14 @@ package io.systole.hosts;
 import static io.systole.hosts.cluster.Await.until;
 import static io.systole.hosts.cluster.ConfigurationPart.domain;
 import static io.systole.hosts.cluster.ConfigurationPart.order;
+import static io.systole.hosts.cluster.Software.GUESTS;
+import static io.systole.hosts.cluster.Software.LIBVIRT;
+import static io.systole.hosts.cluster.Software.SYSTEMD;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.systole.hosts.cluster.Cluster;
 import io.systole.hosts.cluster.ClusterSetup;
+import io.systole.hosts.cluster.Needs;
 import io.systole.hosts.cluster.RealHosts;
 import io.systole.hosts.machine.Host;
 import io.systole.hosts.operator.Operator;
@@ -15,7 +19,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /// Guests under a real libvirt, moved by the standard agent VirtualDomain.
-@RealHosts
+@RealHosts({GUESTS, LIBVIRT})
 class LibvirtTest {
 
     @Test
@@ -38,10 +42,14 @@ class LibvirtTest {
     }
 
     @Test
+    @Needs(SYSTEMD)
     void eachHostSeesHowFarAMigrationIs() throws Exception {
         try (var cluster = ClusterSetup.textbook("xen1", "xen2").start()) {
             for (Host host : cluster.hosts()) host.run("start-libvirt");
-            cluster.add(domain("vm1"));
+            // The guest ignores a shutdown request, and a busy machine needs time to destroy it.
+            cluster.coordinator()
+                    .run("crm_attribute --type op_defaults --name timeout --update 60s");
+            cluster.add(domain("vm1").withParameter("force_stop", "true"));
             restartWithMuchMemory(cluster, "vm1");
             Host from = cluster.host(cluster.where("vm1"));
             Host to = cluster.host(from.name().equals("xen1") ? "xen2" : "xen1");

@@ -2,6 +2,8 @@ package io.systole.hosts;
 
 import static io.systole.hosts.cluster.Await.until;
 import static io.systole.hosts.cluster.ConfigurationPart.guest;
+import static io.systole.hosts.cluster.Software.GUESTS;
+import static io.systole.hosts.cluster.Software.IPMI;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.systole.hosts.cluster.ClusterSetup;
@@ -12,7 +14,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /// A host freezes and is fenced by the standard IPMI agent. Its guest starts elsewhere, and no other guest is interrupted.
-@RealHosts
+@RealHosts({GUESTS, IPMI})
 class ManagementControllerTest {
 
     @Test

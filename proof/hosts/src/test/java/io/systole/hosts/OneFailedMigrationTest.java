@@ -1,5 +1,7 @@
 package io.systole.hosts;
 
+import static io.systole.hosts.cluster.Software.GUESTS;
+import static io.systole.hosts.cluster.Software.LIBVIRT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.systole.hosts.cluster.RealHosts;
@@ -13,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /// Draws the picture in the README: `mvn -Dquick -pl proof/hosts test -Dtest=OneFailedMigrationTest -Drewrite`.
-@RealHosts
+@RealHosts({GUESTS, LIBVIRT})
 @EnabledIfSystemProperty(named = "systole.rewrite", matches = "true")
 class OneFailedMigrationTest {
 

@@ -4,6 +4,9 @@ import static io.systole.hosts.cluster.Await.until;
 import static io.systole.hosts.cluster.ConfigurationPart.guest;
 import static io.systole.hosts.cluster.ConfigurationPart.order;
 import static io.systole.hosts.cluster.ConfigurationPart.service;
+import static io.systole.hosts.cluster.Software.CURL;
+import static io.systole.hosts.cluster.Software.DPKG;
+import static io.systole.hosts.cluster.Software.GUESTS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
@@ -11,6 +14,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.hosts.cluster.Cluster;
 import io.systole.hosts.cluster.ClusterSetup;
+import io.systole.hosts.cluster.Needs;
 import io.systole.hosts.cluster.Packages;
 import io.systole.hosts.cluster.RealHosts;
 import io.systole.hosts.cluster.Scheduler;
@@ -24,7 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Systole is installed in a running cluster of stock Pacemaker, and removed again.
-@RealHosts
+@RealHosts(DPKG)
 class PackageTest {
     private static final String PROGRAM = "/usr/lib/pacemaker/pacemaker-schedulerd";
     private static final String DAEMON = "pgrep -f '[s]ystole-schedulerd.jar'";
@@ -34,6 +38,7 @@ class PackageTest {
     @TempDir Path folder = Path.of("");
 
     @Test
+    @Needs({GUESTS, CURL})
     void fromInstallationToRemovalAgentsOnlyMonitor() throws Exception {
         Path systole = Packages.systole();
         try (var cluster = guests(textbook().scheduler(Scheduler.STOCK, "xen1", "xen2"))) {
@@ -72,6 +77,7 @@ class PackageTest {
 
     /// The earlier version decides from the first boot on, for its own exchange may not have been harmless.
     @Test
+    @Needs(GUESTS)
     void inAnUpgradeFromAnEarlierVersionAgentsOnlyMonitor() throws Exception {
         Path systole = Packages.systole();
         try (var cluster = guests(textbook().withPackage(Packages.former()))) {

@@ -2,6 +2,8 @@ package io.systole.hosts;
 
 import static io.systole.hosts.cluster.ConfigurationPart.dummy;
 import static io.systole.hosts.cluster.ConfigurationPart.everywhere;
+import static io.systole.hosts.cluster.Software.RPM;
+import static io.systole.hosts.cluster.Software.SYSTEMD;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -17,7 +19,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /// The RPM, with Debian's `rpm` and a stand-in for the package of Pacemaker.
-@RealHosts
+@RealHosts({RPM, SYSTEMD})
 class RpmTest {
     private static final String LIB = "/usr/lib/pacemaker";
     private static final String LIBEXEC = "/usr/libexec/pacemaker";

@@ -127,7 +127,7 @@ class SchedulerFailureTest {
         Host dc = cluster.coordinator();
         assumeTrue(
                 dc.attempt("test -e /usr/share/pacemaker/pacemaker-next.rng").succeeded(),
-                "left out: Systole reads each schema of this Pacemaker");
+                "Systole reads each schema of this Pacemaker");
         Host other =
                 cluster.hosts().stream().filter(host -> !host.equals(dc)).findFirst().orElseThrow();
         String words = "Pacemaker's own scheduler decides";

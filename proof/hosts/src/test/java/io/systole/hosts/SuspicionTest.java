@@ -1,8 +1,12 @@
 package io.systole.hosts;
 
 import static io.systole.hosts.cluster.Await.until;
+import static io.systole.hosts.cluster.Software.GUESTS;
+import static io.systole.hosts.cluster.Software.LIBVIRT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.hosts.cluster.Cluster;
 import io.systole.hosts.cluster.RealHosts;
@@ -10,6 +14,7 @@ import io.systole.hosts.cluster.Scheduler;
 import io.systole.hosts.comparison.Fault;
 import io.systole.hosts.comparison.FaultCluster;
 import io.systole.hosts.machine.Host;
+import io.systole.hosts.operator.CommandLine;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -17,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /// No guest is restarted on a suspicion, and each one for a reason. The slow cases need `-Dsystole.slow=true`.
-@RealHosts
+@RealHosts({GUESTS, LIBVIRT})
 class SuspicionTest {
 
     @Test
@@ -33,6 +38,7 @@ class SuspicionTest {
                     0,
                     on.rebootsBy(_ -> cluster.setParameter("vm1", "migration_speed", "600")),
                     "a change after a migration");
+            assertEquals(0, on.rebootsBy(SuspicionTest::mistypeAndCorrect), "a typo");
             play(on, Fault.FALSE_ALARM);
             assertEquals(0, on.rebootsBy(_ -> goBack(cluster)), "the way back");
         }
@@ -43,8 +49,40 @@ class SuspicionTest {
         assertEquals(List.of(), on.cluster().stockActions(), fault.toString());
     }
 
+    /// The agent rejects the value: its probe says "not running", and a recurring monitor fails.
+    private static void mistypeAndCorrect(FaultCluster on) {
+        Cluster cluster = on.cluster();
+        Host host = on.host();
+        var watch = cluster.watch();
+        on.untilResult("monitor", 1, () -> cluster.setParameter("vm1", "migration_speed", "1G"));
+        cluster.standby(host);
+        cluster.untilIdle();
+        String status = CommandLine.on(host).type("status").output();
+        assertTrue(status.contains("migration_speed has to be a decimal value"), status);
+        assertEquals(List.of(), watch.operations("migrate_to", "vm1"));
+        assertEquals("running", host.run("virsh domstate " + on.guest()));
+        cluster.endStandby(host);
+
+        cluster.setParameter("vm1", "migration_speed", "1000");
+        until(
+                "crm_mon shows no failure",
+                Duration.ofSeconds(1),
+                () -> cluster.failures().isEmpty());
+        cluster.untilIdle();
+        assertEquals(List.of(), cluster.failures());
+        assertEquals(List.of(), cluster.logged("Action lost"));
+        assertNotEquals(List.of(), cluster.logged("Cancelling ocf operation vm1_monitor_30001"));
+        assertFalse(host.run("cibadmin --query --scope status").contains("vm1_monitor_30001"));
+        on.untilResult("monitor", 0, () -> {});
+        assertEquals(List.of(), cluster.stockActions());
+    }
+
+    /// In maintenance mode, as `systole scheduler use` does it: the DC's controller ends with its scheduler, and the next DC might
+    /// fence the host.
     private static void goBack(Cluster cluster) {
         cluster.coordinator().run("crm_attribute --name scheduling-policy --update pacemaker");
+        cluster.untilIdle();
+        cluster.coordinator().run("crm_attribute --name maintenance-mode --update true");
         cluster.untilIdle();
         for (Host host : cluster.hosts()) {
             host.run("change-scheduler stock");
@@ -54,6 +92,9 @@ class SuspicionTest {
                 "Pacemaker's scheduler has decided",
                 Duration.ofSeconds(1),
                 () -> !cluster.logged("pcmk__log_transition_summary").isEmpty());
+        cluster.untilComplete();
+        cluster.untilIdle();
+        cluster.coordinator().run("crm_attribute --name maintenance-mode --delete");
     }
 
     @Test

@@ -1,5 +1,8 @@
 package io.systole.hosts;
 
+import static io.systole.hosts.cluster.Software.CURL;
+import static io.systole.hosts.cluster.Software.GUESTS;
+import static io.systole.hosts.cluster.Software.SYSTEMD;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.systole.hosts.cluster.RealHosts;
@@ -10,7 +13,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /// Random failures, several at a time. A build plays one round; `mvn verify -Ptorment` plays as long as you like.
-@RealHosts
+@RealHosts({GUESTS, SYSTEMD, CURL})
 class TormentTest {
     private static final long SEED = 1;
 

@@ -2,12 +2,16 @@ package io.systole.hosts;
 
 import static io.systole.hosts.cluster.Await.until;
 import static io.systole.hosts.cluster.ConfigurationPart.guest;
+import static io.systole.hosts.cluster.Software.CURL;
+import static io.systole.hosts.cluster.Software.GUESTS;
+import static io.systole.hosts.cluster.Software.SYSTEMD;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.hosts.cluster.Cluster;
 import io.systole.hosts.cluster.ClusterSetup;
+import io.systole.hosts.cluster.Needs;
 import io.systole.hosts.cluster.RealHosts;
 import io.systole.hosts.machine.Host;
 import io.systole.hosts.operator.Systoled;
@@ -19,7 +23,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /// One of the two `xl` of a migration is killed. Nobody clears up but `systoled`.
-@RealHosts
+@RealHosts({GUESTS, SYSTEMD})
 class XenLeftoverTest {
     private static Cluster cluster;
     private static List<Systoled> daemons;
@@ -67,6 +71,7 @@ class XenLeftoverTest {
     }
 
     @Test
+    @Needs(CURL)
     void aGuestThatAKilledSenderLeftSuspendedIsNamedAndWakesAtTheNextTry() {
         var watch = cluster.watch();
         source.run("crm_resource -r vm1 --meta -p migration-backoff -v 10min");

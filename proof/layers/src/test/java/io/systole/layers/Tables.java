@@ -46,8 +46,8 @@ final class Tables {
                     observe      | inventory migrationhistory alarm situation drift
                     constraint   | inventory situation
                     check        | inventory migrationhistory situation constraint
-                    need         | inventory situation constraint
                     placement    | inventory migrationhistory situation
+                    need         | inventory situation constraint placement
                     preference   | inventory migrationhistory situation constraint placement
                     capacity     | inventory situation placement
                     colocation   | inventory constraint placement
@@ -56,7 +56,7 @@ final class Tables {
                     plan         | inventory
                     planning     | inventory situation constraint drift placement plan
                     probe        | inventory migrationhistory situation placement plan planning
-                    migration    | inventory migrationhistory situation drift placement plan
+                    migration    | inventory migrationhistory situation drift placement plan probe
                     recurring    | inventory alarm situation drift placement plan planning
                     notification | inventory situation placement plan planning
                     operation    | inventory migrationhistory situation constraint drift placement plan planning migration recurring notification
@@ -64,7 +64,7 @@ final class Tables {
                     fencing      | inventory situation placement plan planning notification
                     ordering     | inventory migrationhistory situation constraint need placement plan planning notification
                     graph        | inventory migrationhistory situation placement plan
-                    outage       | inventory migrationhistory situation constraint drift placement plan
+                    outage       | inventory migrationhistory situation constraint need drift placement plan
                     hold         | inventory migrationhistory situation constraint need drift placement plan outage
                     explain      | inventory migrationhistory alarm situation drift observe constraint placement plan outage
                     .            | *
@@ -110,12 +110,13 @@ final class Tables {
                             access  | .
                             text    | . quorum
                             xen     | .
+                            migration | .
                             history | . secret
-                            status  | . quorum text
-                            request | . history quorum text status
+                            status  | . migration quorum text
+                            request | . migration history quorum text status
                             comparison |
                             review  | . history
-                            checkup | . text status
+                            checkup | . quorum text status
                             """),
                     Table.of(
                             "pacemaker",
@@ -127,9 +128,9 @@ final class Tables {
                             tools    |
                             handover | tools
                             watch    | libqb wire
-                            progress | tools
+                            migration | tools
                             xen      | tools
-                            live     | libqb wire tools watch progress xen
+                            live     | libqb wire tools watch migration xen
                             journal  | watch
                             """),
                     Table.of(
@@ -178,11 +179,11 @@ final class Tables {
                     """
                     cib        | . document config status rule xml check patch secret
                     transition | . xml
-                    scheduler  | . observe check explain outage
+                    scheduler  | . migrationhistory observe check explain outage
                     simulator  | . remedy audit
-                    control    | . secret access quorum text xen history status request comparison review checkup
+                    control    | . secret access quorum text xen migration history status request comparison review checkup
                     http       | . json client
-                    pacemaker  | libqb wire archive tools handover watch progress xen live journal
+                    pacemaker  | libqb wire archive tools handover watch migration xen live journal
                     """);
 
     /// Exported packages that only some modules may use: the package, then these modules.

@@ -1,6 +1,6 @@
 package io.systole.page;
 
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
+import static org.junit.jupiter.api.Assumptions.abort;
 
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.BrowserType.LaunchOptions;
@@ -8,29 +8,40 @@ import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Playwright;
 import com.microsoft.playwright.assertions.PlaywrightAssertions;
 import com.microsoft.playwright.options.ReducedMotion;
+import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /// The browser of the distribution. Without it the tests that need it are skipped.
 record Chromium(Playwright playwright, Browser browser) implements AutoCloseable {
-    private static final Path PROGRAM = Path.of("/usr/bin/chromium");
-
     /// For machines that do much else at the same time.
     private static final double PATIENCE_MILLIS = 60_000;
 
+    static Optional<Path> program() {
+        return Stream.of(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator))
+                .map(folder -> Path.of(folder, "chromium"))
+                .filter(Files::isExecutable)
+                .findFirst();
+    }
+
+    static Path assumeInstalled() {
+        return program()
+                .orElseGet(() -> abort("chromium is not on the PATH: apt install chromium"));
+    }
+
     static Chromium start() {
-        assumeTrue(
-                Files.isExecutable(PROGRAM),
-                "Skipped, because there is no " + PROGRAM + ": apt-get install chromium");
+        Path program = assumeInstalled();
         var environment = Map.of("PLAYWRIGHT_SKIP_BROWSER_DOWNLOAD", "1");
         var playwright = Playwright.create(new Playwright.CreateOptions().setEnv(environment));
         // Chromium's sandbox does not work for root.
         boolean isRoot = System.getProperty("user.name").equals("root");
         var options =
                 new LaunchOptions()
-                        .setExecutablePath(PROGRAM)
+                        .setExecutablePath(program)
                         .setArgs(isRoot ? List.of("--no-sandbox") : List.of());
         return new Chromium(playwright, playwright.chromium().launch(options));
     }

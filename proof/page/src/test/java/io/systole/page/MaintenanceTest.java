@@ -26,6 +26,27 @@ class MaintenanceTest extends PageTest {
     }
 
     @Test
+    void aMigrationIsCancelled() {
+        String withLibvirt =
+                Rehearsal.document("founding")
+                        .replace("type=\"Xen\"", "type=\"VirtualDomain\"")
+                        .replace("score=\"100\"", "score=\"5\"");
+        // Slowly, so that the migration lasts until the button is pressed.
+        try (var cluster = Rehearsal.ofDocument(withLibvirt, 2)) {
+            var page = open(cluster);
+            cluster.type("slow domU1 200");
+            page.locator("[data-place=domU1]").click();
+            assertEquals(0, cluster.run("systole migrate domU1 xen2 --no-wait"));
+            click(page.locator("body"), BUTTON, "Cancel the migration");
+            assertThat(page.getByText("Cancel the migration")).hasCount(0);
+            assertThat(page.locator("[data-host=xen1] .vm.rests")).hasCount(1);
+            var summary = cluster.end();
+            assertEquals(0, summary.migrations());
+            assertEquals(0, summary.stops());
+        }
+    }
+
+    @Test
     void bothHostsAreMaintainedThoughOneMigrationIsSlowAndAnotherFails() {
         try (var cluster = Rehearsal.of("founding", SPEED)) {
             var page = open(cluster);

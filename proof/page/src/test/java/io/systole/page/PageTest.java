@@ -14,6 +14,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 
 /// A test that uses the page as a person does.
 abstract class PageTest {
@@ -23,7 +24,13 @@ abstract class PageTest {
 
     @BeforeAll
     static void startBrowser() {
-        chromium = Chromium.start();
+        if (Chromium.program().isPresent()) chromium = Chromium.start();
+    }
+
+    /// For each test, because Surefire does not report a class that is aborted before its first test.
+    @BeforeEach
+    void browserIsInstalled() {
+        Chromium.assumeInstalled();
     }
 
     @AfterAll

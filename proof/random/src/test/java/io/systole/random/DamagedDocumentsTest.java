@@ -4,14 +4,23 @@ import io.systole.cib.document.Element;
 import org.junit.jupiter.api.Test;
 
 class DamagedDocumentsTest {
-    private final SourceDocuments originals = new SourceDocuments();
+    private static final int MOST_CHOICES = 24;
 
     @Test
-    void aDamagedDocumentGetsASafePlan() {
-        Series.check("damaged", 24, this::damaged);
+    void aDamagedExampleGetsASafePlan() {
+        check("damaged-example", SourceDocuments.examples());
     }
 
-    private Element damaged(Choices choices) {
+    @Test
+    void aDamagedRegressionCaseGetsASafePlan() {
+        check("damaged-case", SourceDocuments.regressionData());
+    }
+
+    private static void check(String kind, SourceDocuments originals) {
+        Series.check(kind, MOST_CHOICES, choices -> damaged(originals, choices));
+    }
+
+    private static Element damaged(SourceDocuments originals, Choices choices) {
         Element document = originals.any(choices);
         do document = Damage.any(document, choices);
         while (!choices.isUsedUp());

@@ -22,6 +22,13 @@ public final class DocumentReducer {
         return reducer.smallest;
     }
 
+    /// Keeps all attributes, so that what remains reads like a real configuration.
+    public static Element withFewerElements(Element root, Predicate<Element> breaks) {
+        var reducer = new DocumentReducer(root, breaks);
+        reducer.removeLargeParts();
+        return reducer.smallest;
+    }
+
     /// From the front, so that large parts go first.
     private void removeLargeParts() {
         int at = 1;

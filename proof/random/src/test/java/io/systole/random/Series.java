@@ -9,9 +9,9 @@ import java.util.function.Function;
 /// numbers after it. So the seed of a document is enough to generate it again.
 ///
 /// `systole.random.documents` is the number of documents, `systole.random.seed` the first seed. With `systole.random.minutes`
-/// the series ends after half of that time instead, and begins with a fresh seed unless one is given.
+/// the series ends after a third of that time instead, and begins with a fresh seed unless one is given.
 final class Series {
-    private static final int HALVES = 2;
+    private static final int SERIES_IN_A_RUN = 3;
 
     private Series() {}
 
@@ -37,7 +37,7 @@ final class Series {
     }
 
     private static boolean isOver(long started, double minutes) {
-        return System.nanoTime() - started > minutes * 60e9 / HALVES;
+        return System.nanoTime() - started > minutes * 60e9 / SERIES_IN_A_RUN;
     }
 
     private static Optional<String> given(String name) {

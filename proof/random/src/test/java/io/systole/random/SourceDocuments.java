@@ -1,5 +1,7 @@
 package io.systole.random;
 
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
 import io.systole.cib.Cib;
 import io.systole.cib.document.Element;
 import java.io.IOException;
@@ -8,24 +10,35 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
-/// The documents to damage: our examples, and the regression data beside the project if it is there.
+/// The documents to damage.
 final class SourceDocuments {
     private static final Path HOME = Path.of(System.getProperty("systole.home", "../.."));
     private static final long LARGEST = 200_000;
 
     private final List<Path> files = new ArrayList<>();
 
-    SourceDocuments() {
-        collect(HOME.resolve("examples"));
-        for (String set : List.of("cts", "continuity", "fuzz"))
-            collect(HOME.resolve("../shared/" + set + "/xml"));
-        if (files.isEmpty())
-            throw new IllegalStateException("no documents below " + HOME.toAbsolutePath());
+    private SourceDocuments(List<Path> folders) {
+        folders.forEach(this::collect);
+        if (files.isEmpty()) throw new IllegalStateException("no documents below " + folders);
+    }
+
+    static SourceDocuments examples() {
+        return new SourceDocuments(List.of(HOME.resolve("examples")));
+    }
+
+    /// Skips the test unless all of the regression data is next to the project.
+    static SourceDocuments regressionData() {
+        List<Path> folders =
+                Stream.of("cts", "continuity", "fuzz")
+                        .map(set -> HOME.resolve("../shared/" + set + "/xml"))
+                        .toList();
+        for (Path folder : folders) assumeTrue(Files.isDirectory(folder), "there is no " + folder);
+        return new SourceDocuments(folders);
     }
 
     private void collect(Path folder) {
-        if (!Files.isDirectory(folder)) return;
         try (var found = Files.walk(folder)) {
             found.filter(file -> file.toString().endsWith(".xml") && size(file) < LARGEST)
                     .sorted()

@@ -24,6 +24,44 @@ class TrueAnswersTest {
     /// Documents with more primitives are left out, for time.
     private static final int LARGEST = ALL ? Integer.MAX_VALUE : 60;
 
+    private static final String MIGRATING_INSTANCE =
+            """
+            <cib validate-with="pacemaker-3.9" have-quorum="1">
+              <configuration>
+                <nodes>
+                  <node id="1" uname="n1"/>
+                  <node id="2" uname="n2"/>
+                  <node id="3" uname="n3"/>
+                </nodes>
+                <resources>
+                  <primitive id="db" class="ocf" provider="pacemaker" type="Dummy">
+                    <operations>
+                      <op id="db-monitor" name="monitor" interval="10s" on-fail="standby"/>
+                    </operations>
+                  </primitive>
+                  <clone id="web-clone">
+                    <primitive id="web" class="ocf" provider="pacemaker" type="Dummy"/>
+                  </clone>
+                  <primitive id="fence" class="stonith" type="fence_ipmilan"/>
+                </resources>
+              </configuration>
+              <status>
+                <node_state id="1" uname="n1" in_ccm="true" crmd="online" join="member" expected="member">
+                  <lrm><lrm_resources><lrm_resource id="db">
+                    <lrm_rsc_op id="db_monitor_10000" operation="monitor" interval="10000" rc-code="7" op-status="0"/>
+                  </lrm_resource></lrm_resources></lrm>
+                </node_state>
+                <node_state id="2" uname="n2">
+                  <lrm><lrm_resources><lrm_resource id="web">
+                    <lrm_rsc_op id="web_start_0" operation="start" rc-code="0" op-status="0"/>
+                    <lrm_rsc_op id="web_last_0" operation="migrate_to" op-status="-1" migrate_target="n3"/>
+                  </lrm_resource></lrm_resources></lrm>
+                </node_state>
+                <node_state id="3" uname="n3" in_ccm="true" crmd="online" join="member" expected="member"/>
+              </status>
+            </cib>
+            """;
+
     private final AnswerJudge judge = new AnswerJudge();
 
     @Test
@@ -46,9 +84,11 @@ class TrueAnswersTest {
         assertNoFault();
     }
 
+    /// `web` was migrating to n3 when n2 went away. A cleanup of `db` makes room for one more instance, on n1. The plan then
+    /// has two instances on n3, but the advice must not promise that three will run.
     @Test
     void twoAnonymousInstancesOnOneNodeCountOnce() {
-        check("seed 191", cluster(191), 0);
+        check("two instances on one node", MIGRATING_INSTANCE, 0);
         assertNoFault();
     }
 

@@ -2,6 +2,7 @@ package io.systole.scenarios;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
@@ -14,7 +15,6 @@ import io.systole.simulator.remedy.Way;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
@@ -33,12 +33,14 @@ class AdvisedCommandsTest {
     private static final String PCS_WITH_TOOLS_HERE =
             "python3 -c 'import os, sys; from pcs import settings, app; settings.pacemaker_binaries = os.getcwd(); app.main(sys.argv[1:])' ";
 
+    private static final Path CRMSH_LOGS = Path.of("/var/log/crmsh");
+    private static final String PATH = "/usr/sbin:/usr/bin:/bin";
+    private static final String NEEDS_CLUSTER = "the command cannot be tried on a saved CIB";
+
     @TempDir Path folder = Path.of("");
 
     @TestFactory
     Stream<DynamicTest> theToolsAcceptEachKindOfCommand() throws IOException {
-        for (String tool : List.of("pcs", "crm", "cibadmin"))
-            assumeTrue(Files.isExecutable(Path.of("/usr/sbin", tool)), tool + " is not installed");
         var byKind = new TreeMap<String, DynamicTest>();
         for (Question question : Question.all()) {
             Answers answers = question.answers();
@@ -66,6 +68,10 @@ class AdvisedCommandsTest {
         return byKind.values().stream();
     }
 
+    private static boolean isInstalled(String program) {
+        return Stream.of(PATH.split(":")).anyMatch(it -> Files.isExecutable(Path.of(it, program)));
+    }
+
     private static String kind(String line) {
         return Stream.of(line.split(" ")).limit(line.matches("(pcs|crm) .*") ? 3 : 2).toList()
                 + (line.contains("Promoted") ? " with a role" : "");
@@ -73,13 +79,18 @@ class AdvisedCommandsTest {
 
     private void check(Question question, Goal goal, Change change, String line)
             throws IOException, InterruptedException {
-
         assumeTrue(
-                !line.startsWith("crm node online"),
-                "it needs a running cluster: crmsh pings the node");
-        assumeTrue(
-                !line.startsWith("crm_attribute --type rsc_defaults"),
-                "it needs a running cluster: the tool looks for this host in it");
+                isInstalled("cibadmin") && isInstalled(line.split(" ")[0]),
+                "pcs, crmsh or Pacemaker's tools are not installed: apt install pcs crmsh pacemaker-cli-utils");
+        assumeFalse(
+                line.startsWith("crm ")
+                        && Files.exists(CRMSH_LOGS)
+                        && !Files.isWritable(CRMSH_LOGS),
+                "crmsh cannot write its log: run as root or as a member of haclient");
+        // crmsh pings the node.
+        assumeFalse(line.startsWith("crm node online"), NEEDS_CLUSTER);
+        // The tool looks for this host in the cluster.
+        assumeFalse(line.startsWith("crm_attribute --type rsc_defaults"), NEEDS_CLUSTER);
         Path file = folder.resolve("cib.xml");
         Path said = folder.resolve("said");
         Files.writeString(
@@ -91,7 +102,7 @@ class AdvisedCommandsTest {
                                 "validate-with='pacemaker-3.9' crm_feature_set='3.14.0' admin_epoch='0' epoch='1' num_updates='0'"));
         String command = line.replaceFirst("^pcs ", "pcs -f cib.xml ");
         if (change instanceof Change.CleanUp) {
-            assumeTrue(!line.startsWith("crm_resource"), "it needs a running cluster");
+            assumeFalse(line.startsWith("crm_resource"), NEEDS_CLUSTER);
             Files.writeString(folder.resolve("crm_resource"), "#!/bin/sh\necho \"$@\"\n")
                     .toFile()
                     .setExecutable(true);
@@ -103,7 +114,7 @@ class AdvisedCommandsTest {
                         .redirectErrorStream(true)
                         .redirectOutput(said.toFile());
         shell.environment().put("CIB_file", file.toString());
-        shell.environment().put("PATH", folder + ":/usr/sbin:/usr/bin:/bin");
+        shell.environment().put("PATH", folder + ":" + PATH);
         Process process = shell.start();
         process.getOutputStream().close();
         int exitCode = process.waitFor();

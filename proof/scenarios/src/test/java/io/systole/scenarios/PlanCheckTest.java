@@ -3,7 +3,6 @@ package io.systole.scenarios;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.systole.cib.Cib;
 import io.systole.cib.xml.CibReader;
@@ -66,6 +65,42 @@ class PlanCheckTest {
         var checked = check(cluster, plan(cluster));
         assertTrue(run(checked).contains("lock_stop_0"));
         assertEquals(List.of(), checked.prevented());
+    }
+
+    /// Each round finds one more host that has no room for the second member of the group.
+    @Test
+    void theLimitOfRoundsIsReportedAndItsHarmPrevented() {
+        var few = Scheduler.schedule(read(withSmallHosts(3)), NOW, Policy.CONTINUITY);
+        assertTrue(few.warning().isEmpty());
+
+        String cluster = withSmallHosts(13);
+        var many = Scheduler.schedule(read(cluster), NOW, Policy.CONTINUITY);
+        assertTrue(many.warning().orElse("").contains("limit of 12 rounds"));
+        assertEquals(List.of(), run(check(cluster, many.graph())));
+    }
+
+    private static String withSmallHosts(int count) {
+        var hosts = new StringBuilder("big");
+        var sizes = new StringBuilder();
+        for (int i = 1; i <= count; i++) {
+            hosts.append(" small").append(i);
+            sizes.append("memory small").append(i).append(" 1\n");
+        }
+        return """
+        option placement-strategy=utilization
+        nodes %1$s
+        service lock on %1$s
+        service disk on big
+        group base of lock disk
+        clone disks of base
+        vm web on big migratable
+        colocate web with disks
+        memory disk 2
+        memory big 4
+        set big standby
+        """
+                        .formatted(hosts)
+                + sizes;
     }
 
     @Test
@@ -152,12 +187,17 @@ class PlanCheckTest {
     void storageStaysBeneathTheWaitingVmOfARealCluster() throws IOException {
         var file =
                 ProjectFolder.path()
-                        .resolveSibling("shared/reports/44-storage-stopped-under-vm.xml");
-        assumeTrue(Files.exists(file), "there is no " + file);
+                        .resolve("proof/scenarios/src/test/resources/recorded")
+                        .resolve("vm-waits-on-storage-after-failed-migration.xml");
         Cib cib = ((ReadResult.Read) CibReader.read(Files.readString(file), "report")).cib();
         var schedule =
                 Scheduler.schedule(cib, cib.executionDate().orElseThrow(), Policy.CONTINUITY);
-        assertFalse(schedule.graph().hasWork());
+        assertEquals(
+                List.of("db_monitor_30000"),
+                schedule.graph().steps().stream()
+                        .filter(it -> it.kind() == Step.Kind.RESOURCE)
+                        .map(Step::key)
+                        .toList());
         assertTrue(
                 schedule.impact().stays().stream()
                         .anyMatch(it -> it.resource().equals("storage:1")));

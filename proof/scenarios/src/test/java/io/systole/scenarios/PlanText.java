@@ -74,7 +74,9 @@ final class PlanText {
 
     private static String operation(Step step) {
         if (step.isFencing()) return "fence";
-        if (step.operation().equals(Task.CANCEL)) return "cancel=" + step.intervalMillis();
+        if (step.operation().equals(Task.CANCEL))
+            return (step.meta("op_no_wait").isPresent() ? "cancel-unawaited=" : "cancel=")
+                    + step.intervalMillis();
         if (step.intervalMillis() > 0) return step.operation() + "=" + step.intervalMillis();
         if (step.meta("migration_check").isPresent()) return "check";
         if (step.meta("change_check").isPresent()) return "ask";

@@ -40,11 +40,12 @@ import java.util.Set;
 /// | `was NAME AGENT` | it had this agent when it was started |
 /// | `changed NAME PARAMETER=VALUE` | a parameter that was set after all these operations |
 /// | `asked NAME on NODE answering CODE [times N]` | the result of the Nth monitor with that parameter; `answering nothing`: it timed out |
+/// | `confirmed NAME answering CODE` | the result of the recurring monitor that followed that one |
 /// | `found NAME on NODE answering CODE` | the result of a probe, a second after the last migration |
 /// | `closed GUEST` | the connection to the guest node was closed, as before its VM migrates |
 /// | `removed NAME` | no longer configured |
 /// | `forgotten NAME on NODE` | the node has no history of it |
-/// | `option NAME=VALUE`, `default META=VALUE`, `no quorum`, `fencing [META=VALUE …]`, `policy continuity` | |
+/// | `option NAME=VALUE`, `default META=VALUE`, `op-default META=VALUE`, `no quorum`, `fencing [META=VALUE …]`, `policy continuity` | |
 final class ScenarioCluster {
     /// A primitive, and the nodes it runs on.
     static final class Resource {
@@ -94,6 +95,8 @@ final class ScenarioCluster {
     final Map<String, List<String>> bundles = new LinkedHashMap<>();
 
     final Map<String, String> defaults = new LinkedHashMap<>();
+    final Map<String, String> operationDefaults = new LinkedHashMap<>();
+    final Map<String, Integer> confirmations = new LinkedHashMap<>();
     final Map<String, String> bundleMeta = new LinkedHashMap<>();
     final List<Collective> collectives = new ArrayList<>();
     final List<String> constraints = new ArrayList<>();
@@ -198,6 +201,8 @@ final class ScenarioCluster {
             case "removed" -> removed.add(words.getFirst());
             case "forgotten" -> forgotten.add(words.get(0) + "@" + words.get(2));
             case "default" -> pair(words.getFirst(), defaults);
+            case "op-default" -> pair(words.getFirst(), operationDefaults);
+            case "confirmed" -> confirmations.put(words.get(0), Integer.parseInt(words.get(2)));
             case "option" -> pair(words.getFirst(), options);
             case "no" -> quorum = false;
             case "fencing" -> fencing(words);

@@ -49,6 +49,11 @@ final class ScenarioClusterXml {
         out.append("</resources><constraints>");
         cluster.constraints.forEach(out::append);
         out.append("</constraints>");
+        if (!cluster.operationDefaults.isEmpty()) {
+            out.append("<op_defaults>");
+            meta("op-defaults", cluster.operationDefaults);
+            out.append("</op_defaults>");
+        }
         if (!cluster.defaults.isEmpty()) {
             out.append("<rsc_defaults>");
             meta("defaults", cluster.defaults);
@@ -283,6 +288,19 @@ final class ScenarioClusterXml {
                 from,
                 out.length(),
                 timedOut ? entry.replace("op-status=\"0\"", "op-status=\"2\"") : entry);
+        Integer confirmed = cluster.confirmations.get(resource.name);
+        if (confirmed == null) return;
+        step = new StepNumber(call + 1, new StepNumber.Note.ChangeCheck(check.times())).written();
+        entry(
+                resource,
+                resource.name + (confirmed == 0 ? "_monitor_30001" : "_last_failure_0"),
+                "monitor",
+                check.node(),
+                30_001,
+                confirmed,
+                0,
+                "");
+        step = 0;
     }
 
     private String agentInHistory(ScenarioCluster.Resource resource) {

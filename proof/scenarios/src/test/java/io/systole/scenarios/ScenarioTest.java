@@ -58,7 +58,8 @@ class ScenarioTest {
             case ReadResult.Read(var cib) -> {
                 var schedule = Scheduler.schedule(cib, NOW, cluster.policy());
                 var harm = schedule.breaches().stream().map(it -> "\nharm: " + it.words());
-                yield PlanText.tell(schedule) + harm.collect(joining());
+                var warning = schedule.warning().map("\nwarning: "::concat).orElse("");
+                yield PlanText.tell(schedule) + harm.collect(joining()) + warning;
             }
         };
     }

@@ -1,61 +1,95 @@
 package io.systole.cli.conformance;
 
+import io.systole.cli.command.Failure;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// A folder of recorded cases: `cases.tsv`, and `xml`, `exp`, `dot`, `scores`, `summary` with a file per case.
+/// A directory of recorded cases: `xml`, `exp`, `dot`, `scores` and `summary` with a file per case, and optionally
+/// `cases.tsv`. Pacemaker's `cts/scheduler` is one.
 public record CaseFolder(Path path) {
+    private static final String INPUT_SUFFIX = ".xml";
+    private static final String TIME_NOTICE = "Setting effective cluster time: ";
 
-    /// @throws IOException if this is no such folder
+    /// The cases that `cases.tsv` lists; without that file, one for each `xml/NAME.xml`, sorted by name.
+    ///
+    /// @throws IOException if the list or the directory can't be read
     public List<RecordedCase> cases() throws IOException {
-        return Files.readAllLines(path.resolve("cases.tsv")).stream()
+        if (!hasList()) return casesOfInputs();
+        return Files.readAllLines(list()).stream()
                 .skip(1)
                 .filter(line -> !line.isEmpty())
                 .map(RecordedCase::of)
                 .toList();
     }
 
-    Path document(RecordedCase of) {
-        return path.resolve("xml").resolve(of.name() + ".xml");
+    private List<RecordedCase> casesOfInputs() throws IOException {
+        try (var files = Files.list(inputs())) {
+            return files.filter(file -> !Files.isDirectory(file))
+                    .map(file -> file.getFileName().toString())
+                    .filter(name -> name.endsWith(INPUT_SUFFIX) && !name.startsWith("."))
+                    .map(name -> name.substring(0, name.length() - INPUT_SUFFIX.length()))
+                    .sorted()
+                    .map(name -> new RecordedCase(name, List.of()))
+                    .toList();
+        }
     }
 
-    Optional<String> expected(RecordedCase of, RecordedText kind) {
-        return read(file(path, of, kind));
+    boolean hasList() {
+        return Files.exists(list(), LinkOption.NOFOLLOW_LINKS);
+    }
+
+    Path list() {
+        return path.resolve("cases.tsv");
+    }
+
+    Path inputs() {
+        return path.resolve("xml");
+    }
+
+    Path document(RecordedCase of) {
+        return inputs().resolve(of.name() + INPUT_SUFFIX);
+    }
+
+    Path expected(RecordedCase of, RecordedText kind) {
+        return file(path, of, kind);
+    }
+
+    /// The value of `-t` with which the expected summary was recorded, if any.
+    Optional<String> recordedTime(RecordedCase of) {
+        try {
+            return Files.readAllLines(expected(of, RecordedText.SUMMARY)).stream()
+                    .filter(line -> line.startsWith(TIME_NOTICE))
+                    .map(line -> line.substring(TIME_NOTICE.length()).strip())
+                    .findFirst();
+        } catch (IOException _) {
+            return Optional
+                    .empty(); // only a hint is lost; the comparison reports an unreadable file
+        }
     }
 
     private static Path file(Path folder, RecordedCase of, RecordedText kind) {
         return folder.resolve(kind.extension()).resolve(of.name() + "." + kind.extension());
     }
 
-    private static Optional<String> read(Path file) {
-        try {
-            return Optional.of(new String(Files.readAllBytes(file), StandardCharsets.UTF_8));
-        } catch (NoSuchFileException _) {
-            return Optional.empty();
-        } catch (IOException wrong) {
-            throw new UncheckedIOException(wrong);
-        }
-    }
-
     /// Keeps the texts of a case in a folder of the same layout; what is not there this time is removed.
     static void write(Path folder, RecordedCase of, Map<RecordedText, String> texts) {
-        try {
-            for (RecordedText kind : RecordedText.values()) {
-                Path file = file(folder, of, kind);
+        for (RecordedText kind : RecordedText.values()) {
+            Path file = file(folder, of, kind);
+            String text = texts.get(kind);
+            try {
                 Files.createDirectories(file.getParent());
-                String text = texts.get(kind);
                 if (text == null) Files.deleteIfExists(file);
                 else Files.writeString(file, text);
+            } catch (IOException wrong) {
+                throw new Failure(
+                        Failure.IO,
+                        FileProblem.describe(file, wrong) + "\nGive --out a writable directory.");
             }
-        } catch (IOException wrong) {
-            throw new UncheckedIOException(wrong);
         }
     }
 }

@@ -8,7 +8,7 @@ import java.util.Set;
 ///
 /// @param equivalent the texts in which a user notices no difference
 /// @param strict     the texts that are the same to the letter
-/// @param failure    why there are no texts at all
+/// @param failure    why texts could not be compared: the input or an expected file is missing or invalid
 public record CaseResult(
         RecordedCase about,
         Set<RecordedText> equivalent,

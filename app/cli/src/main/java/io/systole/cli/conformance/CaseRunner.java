@@ -26,6 +26,7 @@ import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /// Plays one case, as the recorded ones were played: once for the summary, once for graph, picture and scores.
@@ -42,6 +43,12 @@ public record CaseRunner(Policy policy, Instant present) {
     /// Whatever goes wrong is the outcome of this case, and no business of the others.
     @SuppressWarnings("CatchAndPrintStackTrace")
     public Outcome play(Path document, List<String> arguments) {
+        var time = time(arguments);
+        if (time.isEmpty()) {
+            return new Outcome.Nothing(
+                    "cases.tsv: can't use the arguments '%s'; only -t with an ISO 8601 date is supported"
+                            .formatted(String.join(" ", arguments)));
+        }
         try (InputStream in = new BufferedInputStream(Files.newInputStream(document))) {
             return switch (CibReader.read(in, document.getFileName().toString())) {
                 case ReadResult.Refused(var problems) ->
@@ -53,9 +60,11 @@ public record CaseRunner(Policy policy, Instant present) {
                         new Outcome.Texts(
                                 texts(
                                         CibReader.understand(cib.root(), PacemakerVersion.NEWEST),
-                                        time(arguments)));
+                                        time.get()));
             };
-        } catch (IOException | RuntimeException | StackOverflowError wrong) {
+        } catch (IOException wrong) {
+            return new Outcome.Nothing(FileProblem.describe(document, wrong));
+        } catch (RuntimeException | StackOverflowError wrong) {
             return new Outcome.Nothing(reason(wrong));
         }
     }
@@ -85,18 +94,11 @@ public record CaseRunner(Policy policy, Instant present) {
         return texts;
     }
 
-    private EffectiveTime time(List<String> arguments) {
-        if (arguments.isEmpty()) return new EffectiveTime.OfDocument();
-        if (arguments.size() != 2 || !arguments.getFirst().equals("-t")) {
-            throw new IllegalArgumentException("a case has arguments we don't know: " + arguments);
-        }
+    private Optional<EffectiveTime> time(List<String> arguments) {
+        if (arguments.isEmpty()) return Optional.of(new EffectiveTime.OfDocument());
+        if (arguments.size() != 2 || !arguments.getFirst().equals("-t")) return Optional.empty();
         String text = arguments.getLast();
-        var instant =
-                DateText.parse(text, present)
-                        .orElseThrow(() ->
-                                new IllegalArgumentException(
-                                        "a case has a time we can't read: " + text));
-        return new EffectiveTime.Given(text, instant);
+        return DateText.parse(text, present).map(instant -> new EffectiveTime.Given(text, instant));
     }
 
     private static String reason(Throwable wrong) {

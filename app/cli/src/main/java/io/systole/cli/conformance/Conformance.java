@@ -1,13 +1,11 @@
 package io.systole.cli.conformance;
 
-import io.systole.cli.command.Failure;
 import io.systole.cli.command.Options;
 import io.systole.cli.command.Options.Flag;
 import io.systole.cli.command.Options.Value;
+import io.systole.cli.command.Options.Values;
 import io.systole.cli.command.PolicyWord;
 import io.systole.model.Policy;
-import io.systole.model.SpellingSuggestion;
-import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -20,7 +18,7 @@ import picocli.CommandLine.Model.UsageMessageSpec;
 
 /// `systole conformance DIR`: how many of the recorded cases in a folder we answer alike.
 ///
-/// Exit codes: 0 all are equivalent; 1 some differ; 64 wrong usage; 66 no such folder.
+/// Exit codes: 0 all are equivalent; 1 some differ; 64 wrong usage; 66 no cases in the directory; 74 `--out` is not writable.
 public final class Conformance implements Callable<Integer> {
     private final CommandSpec command = CommandSpec.wrapWithoutInspection(this);
     private final Options options = new Options();
@@ -30,7 +28,8 @@ public final class Conformance implements Callable<Integer> {
                     "1",
                     Path.class,
                     "DIR",
-                    "The folder: cases.tsv, and xml, exp, dot, scores, summary with a file per case.");
+                    "The directory cts/scheduler of Pacemaker's repository, or one with the same subdirectories: xml, exp, dot,"
+                            + " scores and summary. If it has a file cases.tsv, only the cases listed there are run.");
 
     final Value<Policy> policy =
             options.named("--policy")
@@ -40,13 +39,25 @@ public final class Conformance implements Callable<Integer> {
                             "pacemaker|continuity",
                             "Scheduling policy to use: pacemaker (the default) or continuity.");
 
-    final Value<String> only = options.named("--only").text("NAME", "Play this case only.");
+    final Value<String> only = options.named("--only").text("NAME", "Run only this case.");
 
-    final Flag list = options.named("--list").flag("List the cases that differ, and in what.");
+    final Values<String> times =
+            options.named("-t", "--set-datetime")
+                    .texts(
+                            "NAME=DATETIME",
+                            "Run the case NAME at this time (ISO 8601), as crm_simulate -t does. Can be repeated.");
+
+    final Flag list =
+            options.named("--list")
+                    .flag(
+                            "List the cases that differ, and in which outputs. This is the default without cases.tsv.");
 
     final Value<Path> out =
             options.named("--out")
-                    .value(Path.class, "OUTDIR", "Keep what comes out, in the same layout.");
+                    .value(
+                            Path.class,
+                            "OUTDIR",
+                            "Save Systole's results in this directory, in the same layout.");
 
     final Flag help = options.help();
 
@@ -63,39 +74,22 @@ public final class Conformance implements Callable<Integer> {
     @Override
     public Integer call() {
         var folder = new CaseFolder(directory());
-        var cases = chosen(cases(folder));
+        var present = Instant.now();
+        var selection = CaseSelection.allOf(folder);
+        for (String setting : times.given()) selection = selection.withTime(setting, present);
+        var cases = only.given().map(selection::only).orElse(selection).cases();
         var verdicts =
                 new ConformanceRun(
                                 folder,
                                 policy.given().orElse(Policy.PACEMAKER),
-                                Instant.now(),
+                                present,
                                 out.given())
                         .judge(cases);
-        report(verdicts);
+        report(verdicts, folder);
         return verdicts.stream().allMatch(CaseResult::passes) ? 0 : 1;
     }
 
-    private List<RecordedCase> cases(CaseFolder folder) {
-        try {
-            return folder.cases();
-        } catch (IOException _) {
-            throw new Failure(Failure.NO_INPUT, directory() + ": there is no cases.tsv to read");
-        }
-    }
-
-    private List<RecordedCase> chosen(List<RecordedCase> all) {
-        return only.given().map(name -> named(name, all)).orElse(all);
-    }
-
-    private static List<RecordedCase> named(String name, List<RecordedCase> all) {
-        var chosen = all.stream().filter(one -> one.name().equals(name)).toList();
-        if (!chosen.isEmpty()) return chosen;
-        String advice =
-                new SpellingSuggestion(all.stream().map(RecordedCase::name).toList()).advice(name);
-        throw new Failure(Failure.USAGE, ("there is no case '" + name + "'\n" + advice).strip());
-    }
-
-    private void report(List<CaseResult> verdicts) {
+    private void report(List<CaseResult> verdicts, CaseFolder folder) {
         var out = writer();
         int all = verdicts.size();
         out.println("%-10s %12s %12s   of %d".formatted("kind", "equivalent", "strict", all));
@@ -108,13 +102,15 @@ public final class Conformance implements Callable<Integer> {
         out.println(
                 "%-10s %12d %12d"
                         .formatted("all", passed, count(verdicts, CaseResult::passesStrictly)));
-        if (list.isGiven())
-            verdicts.stream().filter(verdict -> !verdict.passes()).forEach(this::tellDifference);
+        if (list.isGiven() || !folder.hasList())
+            verdicts.stream()
+                    .filter(verdict -> !verdict.passes())
+                    .forEach(verdict -> tellDifference(verdict, folder));
         out.println(passed + " passed, " + (all - passed) + " failed");
         out.flush();
     }
 
-    private void tellDifference(CaseResult verdict) {
+    private void tellDifference(CaseResult verdict, CaseFolder folder) {
         String kinds =
                 verdict.differing().stream()
                         .map(RecordedText::toString)
@@ -123,6 +119,12 @@ public final class Conformance implements Callable<Integer> {
         verdict.failure()
                 .ifPresent(
                         reason -> writer().println("  " + reason.lines().findFirst().orElse("")));
+        RecordedCase about = verdict.about();
+        folder.recordedTime(about)
+                .filter(time -> !about.arguments().contains(time))
+                .map(time ->
+                        "  recorded at a fixed time; add -t '%s=%s'".formatted(about.name(), time))
+                .ifPresent(writer()::println);
     }
 
     private static long count(List<CaseResult> verdicts, Predicate<CaseResult> wanted) {
@@ -140,19 +142,29 @@ public final class Conformance implements Callable<Integer> {
     private static void describe(CommandSpec command) {
         command.name("conformance")
                 .usageMessage()
-                .header("Play the recorded cases of a folder and compare.")
+                .header("Compare decisions with Pacemaker's regression tests.")
                 .description(
                         "",
-                        "Equivalent: everything a user can notice is the same. Strict: numbers, order and repetitions are the same"
-                                + " as well.",
+                        "Runs the scheduler on each input, and compares its summary, transition graph, dot graph and scores with the"
+                                + " expected ones. A case passes if they are equivalent: everything a user can notice is the same. Strict:"
+                                + " action ids, order and repeated lines are the same as well.",
+                        "",
+                        "Four of Pacemaker's cases need a fixed time:",
+                        "",
+                        "  systole conformance pacemaker/cts/scheduler -t date-1=2005-020 \\",
+                        "    -t date-2=2005-020T12:30 -t date-3=2005-020T11:30 \\",
+                        "    -t 'origin=2014-05-07 00:28:00'",
+                        "",
+                        "At Pacemaker's commit 0a519a6, two other cases have stale expected results; Pacemaker does not run them.",
                         "")
                 .sortOptions(false)
                 .exitCodeListHeading("%nExit codes:%n")
                 .exitCodeList(
                         UsageMessageSpec.keyValuesMap(
-                                "0:all are equivalent",
-                                "1:some differ",
+                                "0:all cases are equivalent",
+                                "1:some cases differ",
                                 "64:wrong usage",
-                                "66:there is no such folder"));
+                                "66:the directory is missing, unreadable or has no cases",
+                                "74:the results could not be saved"));
     }
 }

@@ -1,6 +1,10 @@
 package io.systole.cli.conformance;
 
+import io.systole.cli.command.Failure;
 import io.systole.model.Policy;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -41,6 +45,7 @@ public final class ConformanceRun {
         try {
             return future.get();
         } catch (ExecutionException wrong) {
+            if (wrong.getCause() instanceof Failure failure) throw failure;
             throw new IllegalStateException("a case could not be judged", wrong.getCause());
         } catch (InterruptedException wrong) {
             Thread.currentThread().interrupt();
@@ -59,8 +64,11 @@ public final class ConformanceRun {
                         Optional.of(reason));
             }
             case CaseRunner.Outcome.Texts(var texts) -> {
+                // Compared first, or a case would match itself if `out` is the directory of the
+                // cases.
+                var result = compare(about, texts);
                 out.ifPresent(path -> CaseFolder.write(path, about, texts));
-                yield compare(about, texts);
+                yield result;
             }
         };
     }
@@ -68,13 +76,21 @@ public final class ConformanceRun {
     private CaseResult compare(RecordedCase about, Map<RecordedText, String> texts) {
         var equivalent = EnumSet.noneOf(RecordedText.class);
         var strict = EnumSet.noneOf(RecordedText.class);
+        var problems = new ArrayList<String>();
         for (RecordedText kind : RecordedText.values()) {
-            var expected = folder.expected(about, kind);
-            String actual = texts.get(kind);
-            if (expected.isEmpty() || actual == null) continue;
-            if (TextComparison.equivalent(kind, expected.get(), actual)) equivalent.add(kind);
-            if (TextComparison.strict(kind, expected.get(), actual)) strict.add(kind);
+            Path file = folder.expected(about, kind);
+            try {
+                String expected = new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
+                String actual = texts.get(kind);
+                if (actual == null) continue;
+                if (TextComparison.equivalent(kind, expected, actual)) equivalent.add(kind);
+                if (TextComparison.strict(kind, expected, actual)) strict.add(kind);
+            } catch (IOException wrong) {
+                problems.add(FileProblem.describe(file, wrong));
+            }
         }
-        return new CaseResult(about, equivalent, strict, Optional.empty());
+        Optional<String> failure =
+                problems.isEmpty() ? Optional.empty() : Optional.of(String.join("; ", problems));
+        return new CaseResult(about, equivalent, strict, failure);
     }
 }

@@ -3,6 +3,7 @@ package io.systole.cli.dev;
 import io.systole.cli.render.AnsiColors;
 import io.systole.cli.render.MachineLine;
 import io.systole.cli.render.StatusTable;
+import io.systole.control.status.HostStatus;
 import io.systole.control.status.PlacedResource.State;
 import io.systole.model.NodeName;
 import io.systole.model.Task;
@@ -29,7 +30,7 @@ final class ClusterPicture {
                 dev.cluster().resources().machines().stream()
                         .map(name -> machine(dev, name))
                         .toList();
-        return new StatusTable(dev.view(), dev.operated().snapshot().hosts(), machines, ink);
+        return new StatusTable(dev.view(), HostStatus.of(dev.view()), machines, ink);
     }
 
     private static MachineLine machine(DevCluster dev, String name) {

@@ -38,6 +38,7 @@ final class DevCluster {
                         cluster,
                         new RehearsedTime(cluster),
                         named -> named.orElse(Policy.CONTINUITY));
+        cluster.startDaemons();
         cluster.powerOn();
     }
 

@@ -13,6 +13,7 @@ import io.systole.rehearsal.RehearsedCluster;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /// The faults that can be typed at the simulated cluster.
@@ -29,7 +30,11 @@ final class FaultCommands {
                     "meta RESOURCE NAME=VALUE  a meta-attribute changes, such as on-change=keep",
                     "stall VM             its next migration hangs until its time limit",
                     "slow VM [SECONDS]    its next migration takes so much longer (600)",
-                    "half-migrate VM      its next migration fails and leaves a copy behind",
+                    "busy VM [MILLISECONDS]  its next migration ends only with a pause of this length (800)",
+                    "remove-disk VM HOST  its disk is missing there",
+                    "remove-definition VM HOST  its domain definition is missing there",
+                    "restore VM HOST      both are there again",
+                    "half-migrate VM            its next migration fails and leaves a copy behind",
                     "lie VM               its next monitor reports a failure, though it runs",
                     "false-alarm VM       its next monitor says \"not running\", though it runs",
                     "stall-monitor VM [TIMES]  its next monitors time out, though it runs",
@@ -73,6 +78,16 @@ final class FaultCommands {
                                     "arrive, and report a failure");
                     case "slow" ->
                             slow(words.size() > 2 ? LenientParser.atLeast(words.get(2), 1) : 600);
+                    case "busy" ->
+                            busy(words.size() > 2 ? LenientParser.atLeast(words.get(2), 1) : 800);
+                    case "remove-disk" ->
+                            onHost(cluster::removeDisk, "The disk of %s is missing on %s.");
+                    case "remove-definition" ->
+                            onHost(
+                                    cluster::removeDefinition,
+                                    "The definition of %s is missing on %s.");
+                    case "restore" ->
+                            onHost(this::restore, "%s has its definition and disk on %s.");
                     case "false-alarm" ->
                             monitor(cluster::falseAlarm, "say once that it does not run");
                     case "stall-monitor" ->
@@ -165,6 +180,23 @@ final class FaultCommands {
     private String slow(int seconds) {
         var fault = new Fault.Slow(Duration.ofSeconds(seconds));
         return next(Task.MIGRATE_TO, fault, "take " + seconds + " s longer");
+    }
+
+    private String busy(int millis) {
+        return next(
+                Task.MIGRATE_TO,
+                new Fault.Busy(Duration.ofMillis(millis)),
+                "need a pause of " + millis + " ms");
+    }
+
+    private String onHost(BiConsumer<String, NodeName> change, String sentence) {
+        change.accept(resource(), host(2));
+        return sentence.formatted(resource(), host(2));
+    }
+
+    private void restore(String resource, NodeName host) {
+        cluster.restoreDefinition(resource, host);
+        cluster.restoreDisk(resource, host);
     }
 
     private String failMigration(String machine, NodeName host, int times) {

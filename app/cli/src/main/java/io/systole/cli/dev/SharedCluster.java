@@ -3,6 +3,7 @@ package io.systole.cli.dev;
 import io.systole.cib.document.Element;
 import io.systole.control.Cluster;
 import io.systole.control.FenceAction;
+import io.systole.control.HostChecks;
 import io.systole.control.MigrationProgress;
 import io.systole.control.PastFencing;
 import io.systole.control.quorum.Votes;
@@ -99,6 +100,11 @@ final class SharedCluster implements Cluster, InstantSource, DevSession.Clock {
     @Override
     public List<PastFencing> fencings() {
         return inTurn(cluster::fencings);
+    }
+
+    @Override
+    public HostChecks checks() {
+        return inTurn(cluster::checks);
     }
 
     @Override

@@ -18,6 +18,7 @@ import io.systole.cli.status.DoctorCommand;
 import io.systole.cli.status.StatusCommand;
 import io.systole.cli.status.WhyCommand;
 import io.systole.cli.status.WhyNotCommand;
+import io.systole.control.request.CancelMigration;
 import io.systole.control.request.RestartResource;
 import io.systole.control.request.StartResource;
 import io.systole.control.request.StopResource;
@@ -50,6 +51,16 @@ public final class ClusterCommands {
         commands.put("drain", () -> new DrainCommand(access).command());
         commands.put("undrain", () -> new UndrainCommand(access).command());
         commands.put("migrate", () -> MigrateCommand.live(access).command());
+        commands.put(
+                "cancel",
+                () ->
+                        new ResourceCommand(
+                                        access,
+                                        "cancel",
+                                        "Abort a live migration; the VM stays where it is.",
+                                        CancelMigration::new,
+                                        "  systole cancel web")
+                                .command());
         commands.put("relocate", () -> MigrateCommand.cold(access).command());
         commands.put(
                 "start",

@@ -11,31 +11,39 @@ import java.util.Optional;
 ///
 /// @param command for the shell, with `{}` for the name of the host; without one, the operator at the terminal does the work. It
 ///                is not kept in the cluster, where others could read or change it
-record HostWork(Optional<String> command) {
+/// @param reboots whether the host is rebooted afterwards, unless the command has done that
+record HostWork(Optional<String> command, boolean reboots) {
+    /// How ssh ends if its host goes down.
+    private static final int DISCONNECTED = 255;
+
     /// How a shell ends after Ctrl-C.
     private static final int INTERRUPTED = 130;
 
     /// Why the work is not done.
-    record Unfinished(Remark how, String sentence) {}
+    ///
+    /// @param mayBeReboot the command has lost its connection, as it does if it reboots the host
+    record Unfinished(Remark how, String sentence, boolean mayBeReboot) {}
 
-    static HostWork of(Optional<String> command) {
-        if (command.isEmpty() && !Terminal.isThere())
+    static HostWork of(Optional<String> command, boolean reboots) {
+        if (command.isEmpty() && !reboots && !Terminal.isThere())
             throw new Failure(Failure.USAGE, "Without a terminal, --work COMMAND is needed.");
-        return new HostWork(command);
+        return new HostWork(command, reboots);
     }
 
     /// The command that continues a run with this work.
     String resumption() {
         return "systole maintenance resume"
+                + (reboots ? " --reboot" : "")
                 + command.map(it -> " --work '" + it.replace("'", "'\\''") + "'").orElse("");
     }
 
     /// Returns after the work has ended.
     Optional<Unfinished> on(NodeName host) throws InterruptedException {
         if (command.isEmpty()) {
-            Terminal.ask(
-                    host
-                            + " is empty: shut it down, work on it, switch it on. Then press Enter here.");
+            if (!reboots)
+                Terminal.ask(
+                        host
+                                + " is empty: shut it down, work on it, switch it on. Then press Enter here.");
             return Optional.empty();
         }
         if (!host.value().matches("[\\w.-]+"))
@@ -52,18 +60,22 @@ record HostWork(Optional<String> command) {
                         Optional.of(
                                 new Unfinished(
                                         Remark.INTERRUPTED,
-                                        "The work on %s was interrupted.".formatted(host)));
+                                        "The work on %s was interrupted.".formatted(host),
+                                        false));
                 default ->
-                        failed(
-                                "The work on %s failed with exit code %d."
-                                        .formatted(host, exitCode));
+                        Optional.of(
+                                new Unfinished(
+                                        Remark.FAILED,
+                                        "The work on %s failed with exit code %d."
+                                                .formatted(host, exitCode),
+                                        exitCode == DISCONNECTED));
             };
         } catch (IOException missing) {
             return failed("The work can't be started: %s.".formatted(missing.getMessage()));
         }
     }
 
-    private static Optional<Unfinished> failed(String sentence) {
-        return Optional.of(new Unfinished(Remark.FAILED, sentence));
+    static Optional<Unfinished> failed(String sentence) {
+        return Optional.of(new Unfinished(Remark.FAILED, sentence, false));
     }
 }

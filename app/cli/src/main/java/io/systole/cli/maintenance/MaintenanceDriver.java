@@ -41,7 +41,11 @@ final class MaintenanceDriver {
         try (var _ =
                 new InterruptMessage(
                         meanwhile(),
-                        () -> workedOn.ifPresent(host -> remark(host, Remark.INTERRUPTED)))) {
+                        () ->
+                                workedOn.filter(host ->
+                                                MaintenanceRun.formerBoot(cluster.document(), host)
+                                                        .isEmpty())
+                                        .ifPresent(host -> remark(host, Remark.INTERRUPTED)))) {
             while (true) {
                 Progress progress = follower.until(this::untilWork, latest);
                 if (progress instanceof Progress.Blocked(var sentence)) {
@@ -68,10 +72,11 @@ final class MaintenanceDriver {
 
     /// Has the work done, and notes in the cluster if it was not finished.
     private boolean isDone(NodeName host) throws InterruptedException {
-        cluster.change(document -> MaintenanceRun.working(document, host));
+        if (!work.reboots()) cluster.change(document -> MaintenanceRun.working(document, host));
         ShutdownText.note(host, cluster.view().shutdown(host)).ifPresent(teller::tell);
         workedOn = Optional.of(host);
-        Optional<HostWork.Unfinished> unfinished = work.on(host);
+        Optional<HostWork.Unfinished> unfinished =
+                work.reboots() ? new HostReboot(cluster, teller, host).after(work) : work.on(host);
         unfinished.ifPresent(it -> {
             remark(host, it.how());
             teller.tell(
@@ -89,6 +94,9 @@ final class MaintenanceDriver {
     }
 
     private String meanwhile() {
+        if (work.reboots())
+            return "The cluster refills a host that has rebooted. If other hosts remain: "
+                    + work.resumption();
         return "The run waits at the next empty host, at the latest. To continue: "
                 + work.resumption();
     }
@@ -121,7 +129,7 @@ final class MaintenanceDriver {
         if (emptied(view).isPresent()) return new Progress.Done("");
         if (current.isPresent())
             return view.host(current.get()) instanceof HostState.Blocked blocked
-                            && blocked.nextTry().isEmpty()
+                            && !blocked.isWorthWaitingFor()
                     ? new Progress.Blocked(
                             HostStateText.blocked(current.get(), blocked)
                                     + "\nTo continue without it: systole maintenance skip && "
@@ -134,7 +142,11 @@ final class MaintenanceDriver {
     }
 
     /// After the work the host may still be booting.
-    private static Progress back(ClusterView view, NodeName host) {
+    private Progress back(ClusterView view, NodeName host) {
+        if (work.reboots() && emptied(view).filter(host::equals).isPresent())
+            return new Progress.UnderWay(
+                    "Waiting for %s to boot, and for Pacemaker and systoled to start there."
+                            .formatted(host));
         return CibDocument.hasJoined(view.document(), host)
                 ? new Progress.Done("")
                 : new Progress.UnderWay(host + " is not in the cluster yet.");

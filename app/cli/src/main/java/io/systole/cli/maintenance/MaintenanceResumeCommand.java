@@ -13,12 +13,14 @@ import picocli.CommandLine;
 /// `systole maintenance resume`: continues a run that was paused or interrupted.
 final class MaintenanceResumeCommand extends ClusterCommand {
     private final Value<String> work;
+    private final Options.Flag reboot;
     private final ChangeOptions change;
 
     MaintenanceResumeCommand(ClusterAccess access) {
         super(access);
         var options = new Options();
         work = MaintenanceRunCommand.work(options);
+        reboot = MaintenanceRunCommand.reboot(options);
         change = new ChangeOptions(options);
         describe(
                 options,
@@ -31,7 +33,10 @@ final class MaintenanceResumeCommand extends ClusterCommand {
     @Override
     public Integer call() throws InterruptedException {
         boolean isDriven = !change.noWait.isGiven() && !change.plan.isGiven();
-        var hostWork = isDriven ? HostWork.of(work.given()) : new HostWork(work.given());
+        var hostWork =
+                isDriven
+                        ? HostWork.of(work.given(), reboot.isGiven())
+                        : new HostWork(work.given(), reboot.isGiven());
         var cluster = connect();
         var teller = new RequestExecution(cluster, change, this);
         var requests = new MaintenanceRequests(cluster, change.reason.given());

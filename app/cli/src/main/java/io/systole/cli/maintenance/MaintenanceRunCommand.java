@@ -9,6 +9,7 @@ import io.systole.cli.command.Options.Value;
 import io.systole.cli.command.Options.Values;
 import io.systole.cli.request.ChangeOptions;
 import io.systole.cli.request.RequestExecution;
+import io.systole.control.HostChecks;
 import io.systole.control.request.ChangePlan;
 import io.systole.control.request.MaintenanceRequests;
 import io.systole.control.request.OperatedCluster;
@@ -17,6 +18,7 @@ import io.systole.control.request.Request;
 import io.systole.control.request.Supposition;
 import io.systole.model.NodeName;
 import io.systole.scheduler.outage.ResourceImpact.Outage;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine;
@@ -25,6 +27,7 @@ import picocli.CommandLine;
 final class MaintenanceRunCommand extends ClusterCommand {
     private final Values<String> hosts;
     private final Value<String> work;
+    private final Options.Flag reboot;
     private final ChangeOptions change;
 
     MaintenanceRunCommand(ClusterAccess access) {
@@ -33,16 +36,18 @@ final class MaintenanceRunCommand extends ClusterCommand {
         hosts =
                 options.unnamedList(
                         "HOST",
-                        "The hosts, in this order. Run it on another host, because it ends when its own host is shut down.");
+                        "The hosts, in this order. With --reboot, the host on which the command runs comes last.");
         work = work(options);
-        change = new ChangeOptions(options);
+        reboot = reboot(options);
+        change = new ChangeOptions(options).withForce(options);
         describe(
                 options,
                 "run",
                 "Empty hosts one after the other, run the work on each, and migrate its VMs back.",
                 ExitCodes.DRAIN,
                 "  systole maintenance run xen2 xen1          asks when the work on each is done",
-                "  systole maintenance run xen2 xen1 --work 'ssh {} apt-get -y full-upgrade'");
+                "  systole maintenance run xen2 xen1 --work 'ssh {} apt-get -y full-upgrade'",
+                "  systole maintenance run xen2 xen1 --reboot  a rolling reboot");
     }
 
     static Value<String> work(Options options) {
@@ -53,18 +58,29 @@ final class MaintenanceRunCommand extends ClusterCommand {
                                 + " If it fails, the run stops.");
     }
 
+    static Options.Flag reboot(Options options) {
+        return options.named("--reboot")
+                .flag(
+                        "Reboot each host after the work, by `ssh HOST systemctl reboot`, unless the work has done that. Refill it only after a new boot.");
+    }
+
     @Override
     public Integer call() throws InterruptedException {
         var cluster = connect();
-        List<NodeName> names = hosts(cluster, hosts);
         var teller = new RequestExecution(cluster, change, this);
+        List<NodeName> names = inOrder(cluster, teller);
+        cluster.cluster().repeatChecks();
+        if (reboot.isGiven()) requireBootIds(cluster, names);
         List<ChangePlan> plans = names.stream().map(host -> plan(cluster, host)).toList();
         for (int i = 0; i < names.size(); i++)
             teller.tell("%s: %s".formatted(names.get(i), plans.get(i).text().stripTrailing()));
+        plans.stream()
+                .flatMap(plan -> plan.problems().stream())
+                .forEach(it -> teller.tell(it.sentence()));
         var pins = plans.stream().flatMap(plan -> plan.overriddenPins().stream()).toList();
         pins.forEach(pin -> teller.tell(pin.tell()));
         for (int i = 0; i < names.size(); i++)
-            MaintenanceRequests.obstacle(plans.get(i), names.get(i))
+            MaintenanceRequests.obstacle(plans.get(i), names.get(i), change.isForced())
                     .ifPresent(obstacle -> {
                         throw new Failure(
                                 ExitCodes.BLOCKED, obstacle + "\nNothing has been changed.");
@@ -82,7 +98,9 @@ final class MaintenanceRunCommand extends ClusterCommand {
             return plans.stream().mapToInt(plan -> ExitCodes.of(plan.verdict())).max().orElse(0);
         }
         Optional<HostWork> hostWork =
-                change.noWait.isGiven() ? Optional.empty() : Optional.of(HostWork.of(work.given()));
+                change.noWait.isGiven()
+                        ? Optional.empty()
+                        : Optional.of(HostWork.of(work.given(), reboot.isGiven()));
         teller.agreeToOverride(pins);
         teller.agree(
                 plans.stream()
@@ -96,7 +114,7 @@ final class MaintenanceRunCommand extends ClusterCommand {
         if (hostWork.isEmpty()) {
             teller.tell(
                     "The cluster has the request. To have the work done on each host: "
-                            + new HostWork(work.given()).resumption());
+                            + new HostWork(work.given(), reboot.isGiven()).resumption());
             return CommandLine.ExitCode.OK;
         }
         int exitCode =
@@ -105,6 +123,32 @@ final class MaintenanceRunCommand extends ClusterCommand {
         out().print(change.layout.tell(cluster::status));
         out().flush();
         return exitCode;
+    }
+
+    /// The command ends when its own host goes down.
+    private List<NodeName> inOrder(OperatedCluster cluster, RequestExecution teller) {
+        var names = new ArrayList<>(hosts(cluster, hosts));
+        NodeName own = cluster.cluster().thisHost().filter(names::contains).orElse(null);
+        if (own == null) return names;
+        if (!reboot.isGiven())
+            teller.tell(
+                    "This command runs on %s, and ends if the work shuts that host down. For reboots, add --reboot."
+                            .formatted(own));
+        else if (!names.getLast().equals(own)) {
+            names.remove(own);
+            names.add(own);
+            teller.tell("%s comes last, because this command runs there.".formatted(own));
+        }
+        return names;
+    }
+
+    private static void requireBootIds(OperatedCluster cluster, List<NodeName> names) {
+        HostChecks checks = cluster.cluster().checks();
+        for (NodeName host : names)
+            if (checks.boot(host).isEmpty())
+                throw new Failure(
+                        ExitCodes.BLOCKED,
+                        HostReboot.unknownBoot(host) + "\nNothing has been changed.");
     }
 
     private static ChangePlan plan(OperatedCluster cluster, NodeName host) {

@@ -161,12 +161,14 @@ public final class HistoryText {
                         ? " stopped on %s and".formatted(from)
                         : "";
         return switch (movement.result()) {
-            case Result.Done(var took) ->
-                    "%s (%s%d s)"
+            case Result.Done(var took, var pause) ->
+                    "%s (%s%d s%s)"
                             .formatted(
                                     what,
                                     movement.down().isPresent() ? "down for " : "",
-                                    seconds(movement.down().orElse(took)));
+                                    seconds(movement.down().orElse(took)),
+                                    pause.map(it -> ", paused for %d ms".formatted(it.toMillis()))
+                                            .orElse(""));
             case Result.Failed(var reason, _) ->
                     "%s%s could not %s: %s".formatted(resource, stop, attempt, reason);
             case Result.Unfinished _ ->
@@ -208,9 +210,10 @@ public final class HistoryText {
         json.put("to", movement.to());
         json.put("began", movement.began());
         switch (movement.result()) {
-            case Result.Done(var took) -> {
+            case Result.Done(var took, var pause) -> {
                 json.put("result", "done");
                 json.put("seconds", seconds(took));
+                pause.ifPresent(it -> json.put("pauseMillis", it.toMillis()));
             }
             case Result.Failed(var reason, var took) -> {
                 json.put("result", "failed");

@@ -19,6 +19,13 @@ final class ImpactJson {
         map.put("outages", impact.outages().stream().map(ImpactJson::outage).toList());
         map.put("leaving", impact.leaving());
         map.put("stays", impact.stays().stream().map(ImpactJson::stay).toList());
+        if (!impact.doubts().isEmpty())
+            map.put(
+                    "doubts",
+                    impact.doubts().stream()
+                            .map(it ->
+                                    new Stay(it.resource(), it.node(), it.because(), it.remedy()))
+                            .toList());
         return map;
     }
 

@@ -14,6 +14,7 @@ import java.util.Optional;
 /// @param target where it migrates to
 /// @param share  how much of the migration is done, in percent, if known
 /// @param lasted how long the migration has lasted, if known
+/// @param limit  after how many seconds the migration times out, if known
 public record MachineLine(
         String name,
         Optional<NodeName> host,
@@ -22,24 +23,40 @@ public record MachineLine(
         Optional<Integer> share,
         Optional<String> note,
         Optional<Duration> lasted,
+        Optional<Long> limit,
         boolean isSuspended) {
-
     public MachineLine(
             String name,
             Optional<NodeName> host,
             State state,
             Optional<NodeName> target,
             Optional<Integer> share) {
-        this(name, host, state, target, share, Optional.empty(), Optional.empty(), false);
+        this(
+                name,
+                host,
+                state,
+                target,
+                share,
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                false);
     }
 
     static MachineLine of(PlacedResource resource) {
-        return of(resource, Optional.empty(), false);
+        return of(resource, resource.note(), Optional.empty(), false);
     }
 
     static MachineLine of(PlacedResource machine, ClusterStatus status) {
         return of(
                 machine,
+                machine.note()
+                        .map(it ->
+                                status.protection()
+                                                .sentence()
+                                                .contains(machine.id() + " is in doubt: " + it)
+                                        ? "see above"
+                                        : it),
                 machine.migration()
                         .map(it -> Duration.between(it.began(), status.at()))
                         .filter(Duration::isPositive),
@@ -48,15 +65,19 @@ public record MachineLine(
     }
 
     private static MachineLine of(
-            PlacedResource machine, Optional<Duration> lasted, boolean isSuspended) {
+            PlacedResource machine,
+            Optional<String> note,
+            Optional<Duration> lasted,
+            boolean isSuspended) {
         return new MachineLine(
                 machine.id(),
                 machine.host(),
                 machine.state(),
                 machine.migration().map(Migration::to),
                 machine.migration().flatMap(Migration::share).map(share -> (int) (share * 100)),
-                machine.note(),
+                note,
                 lasted,
+                machine.migration().flatMap(Migration::limit),
                 isSuspended);
     }
 }

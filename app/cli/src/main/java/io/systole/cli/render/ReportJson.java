@@ -2,6 +2,7 @@ package io.systole.cli.render;
 
 import io.systole.cib.Problem;
 import io.systole.control.text.Answers;
+import io.systole.model.NodeName;
 import io.systole.scheduler.Schedule;
 import io.systole.scheduler.explain.CopyLimitWarning;
 import io.systole.scheduler.explain.NodeChange;
@@ -48,79 +49,100 @@ public final class ReportJson {
         return all;
     }
 
-    private static Map<String, Object> problem(Problem problem) {
-        var map = new LinkedHashMap<String, Object>();
-        map.put("line", problem.line());
-        map.put("severity", problem.severity());
-        map.put("text", problem.what());
-        map.put("consequence", problem.consequence());
-        map.put("advice", problem.advice());
-        return map;
+    private record Issue(
+            int line, Problem.Severity severity, String text, String consequence, String advice) {}
+
+    private static Issue problem(Problem it) {
+        return new Issue(it.line(), it.severity(), it.what(), it.consequence(), it.advice());
     }
 
-    private static Map<String, Object> status(ClusterStatus status) {
-        var map = new LinkedHashMap<String, Object>();
-        map.put("maintenance", status.handsOff());
-        map.put("instances", status.count().instances());
-        map.put("disabled", status.count().disabled());
-        map.put("blocked", status.count().blocked());
-        map.put("nodes", status.nodes().stream().map(ReportJson::node).toList());
-        map.put("resources", status.resources().stream().map(ReportJson::resource).toList());
-        return map;
+    private record Status(
+            boolean maintenance,
+            int instances,
+            int disabled,
+            int blocked,
+            List<Node> nodes,
+            List<Record> resources) {}
+
+    private static Status status(ClusterStatus it) {
+        return new Status(
+                it.handsOff(),
+                it.count().instances(),
+                it.count().disabled(),
+                it.count().blocked(),
+                it.nodes().stream().map(ReportJson::node).toList(),
+                resources(it.resources()));
     }
 
-    private static Map<String, Object> node(NodeStatus node) {
-        var map = new LinkedHashMap<String, Object>();
-        map.put("name", node.name());
-        map.put("kind", node.kind());
-        map.put("state", node.state().toString());
-        map.put("online", node.isOnline());
-        map.put("health", node.health());
-        return map;
+    private record Node(
+            NodeName name,
+            NodeStatus.Kind kind,
+            String state,
+            boolean online,
+            Optional<?> health) {}
+
+    private static Node node(NodeStatus it) {
+        return new Node(it.name(), it.kind(), it.state().toString(), it.isOnline(), it.health());
     }
 
-    private static Map<String, Object> resource(ResourceStatus resource) {
-        var map = new LinkedHashMap<String, Object>();
-        map.put("name", resource.name());
-        switch (resource) {
-            case ResourceStatus.Single single -> single(map, single);
-            case ResourceStatus.Group group -> {
-                map.put("kind", "group");
-                map.put("flags", group.flags());
-                map.put("members", group.members().stream().map(ReportJson::resource).toList());
+    private record Primitive(
+            String name,
+            String kind,
+            String agent,
+            String role,
+            String state,
+            boolean failed,
+            boolean removed,
+            List<NodeName> on,
+            List<String> flags,
+            Optional<String> missing) {}
+
+    private record Group(String name, String kind, List<String> flags, List<Record> members) {}
+
+    private record Clone(
+            String name,
+            String kind,
+            String of,
+            List<String> flags,
+            List<Record> instances,
+            Map<String, List<String>> on) {}
+
+    private record Bundle(
+            String name, String kind, String image, List<String> flags, List<Record> replicas) {}
+
+    private static List<Record> resources(List<? extends ResourceStatus> all) {
+        return all.stream().map(ReportJson::resource).toList();
+    }
+
+    private static Record resource(ResourceStatus resource) {
+        return switch (resource) {
+            case ResourceStatus.Single it ->
+                    new Primitive(
+                            it.name(),
+                            "primitive",
+                            it.agent().toString(),
+                            it.role().toString(),
+                            it.state(),
+                            it.failed(),
+                            it.removed(),
+                            it.places().isEmpty() ? it.node().stream().toList() : it.places(),
+                            it.flags(),
+                            it.missing());
+            case ResourceStatus.Group it ->
+                    new Group(it.name(), "group", it.flags(), resources(it.members()));
+            case ResourceStatus.Clone it -> {
+                var on = new LinkedHashMap<String, List<String>>();
+                it.tallies().forEach(tally -> on.put(tally.state(), tally.where()));
+                yield new Clone(
+                        it.name(), "clone", it.child(), it.flags(), resources(it.instances()), on);
             }
-            case ResourceStatus.Clone clone -> {
-                map.put("kind", "clone");
-                map.put("of", clone.child());
-                map.put("flags", clone.flags());
-                map.put("instances", clone.instances().stream().map(ReportJson::resource).toList());
-                var tallies = new LinkedHashMap<String, Object>();
-                clone.tallies().forEach(tally -> tallies.put(tally.state(), tally.where()));
-                map.put("on", tallies);
-            }
-            case ResourceStatus.Bundle bundle -> {
-                map.put("kind", "bundle");
-                map.put("image", bundle.image());
-                map.put("flags", bundle.flags());
-                map.put("replicas", bundle.replicas().stream().map(ReportJson::resource).toList());
-            }
-        }
-        return map;
+            case ResourceStatus.Bundle it ->
+                    new Bundle(
+                            it.name(), "bundle", it.image(), it.flags(), resources(it.replicas()));
+        };
     }
 
-    private static void single(Map<String, Object> map, ResourceStatus.Single single) {
-        map.put("kind", "primitive");
-        map.put("agent", single.agent().toString());
-        map.put("role", single.role().toString());
-        map.put("state", single.state());
-        map.put("failed", single.failed());
-        map.put("removed", single.removed());
-        var where = single.places().isEmpty() ? single.node().stream().toList() : single.places();
-        map.put("on", where);
-        map.put("flags", single.flags());
-        map.put("missing", single.missing());
-    }
-
+    /// A map, because `why-not` can't be the name of a component. The same holds for `next-role` below.
     private static Map<String, Object> plan(Schedule schedule, Answers answers) {
         var summary = schedule.explanation().summary();
         var causes = schedule.explanation().causes();
@@ -149,34 +171,29 @@ public final class ReportJson {
         return map;
     }
 
-    private static Map<String, Object> shortfall(CopyLimitWarning shortfall) {
-        var map = new LinkedHashMap<String, Object>();
-        switch (shortfall) {
-            case CopyLimitWarning.FewerCopies(var resource, int asked, int made) -> {
-                map.put("kind", "fewer-copies");
-                map.put("resource", resource);
-                map.put("asked", asked);
-                map.put("made", made);
-            }
-            case CopyLimitWarning.Unheard() -> map.put("kind", "unheard");
-        }
-        map.put("text", shortfall.sentence());
-        return map;
+    private record FewerCopies(String kind, String resource, int asked, int made, String text) {}
+
+    private record Unheard(String kind, String text) {}
+
+    private static Record shortfall(CopyLimitWarning it) {
+        return switch (it) {
+            case CopyLimitWarning.FewerCopies(var resource, int asked, int made) ->
+                    new FewerCopies("fewer-copies", resource, asked, made, it.sentence());
+            case CopyLimitWarning.Unheard() -> new Unheard("unheard", it.sentence());
+        };
     }
 
-    private static Map<String, Object> nodeChange(NodeChange change) {
-        var map = new LinkedHashMap<String, Object>();
-        map.put("node", change.node());
-        switch (change) {
-            case NodeChange.Fence fence -> {
-                map.put("verb", "Fence");
-                map.put("action", fence.action());
-                map.put("launcher", fence.launcher());
-                map.put("reason", fence.reason());
-            }
-            case NodeChange.Shutdown _ -> map.put("verb", "Shutdown");
-        }
-        return map;
+    private record Fence(
+            NodeName node, String verb, String action, Optional<String> launcher, String reason) {}
+
+    private record Shutdown(NodeName node, String verb) {}
+
+    private static Record nodeChange(NodeChange change) {
+        return switch (change) {
+            case NodeChange.Fence it ->
+                    new Fence(it.node(), "Fence", it.action(), it.launcher(), it.reason());
+            case NodeChange.Shutdown it -> new Shutdown(it.node(), "Shutdown");
+        };
     }
 
     private static Map<String, Object> change(ResourceChange change) {
@@ -193,30 +210,36 @@ public final class ReportJson {
         return map;
     }
 
-    private static Optional<List<Map<String, Object>>> unlessEmpty(List<Map<String, Object>> list) {
+    private static <T> Optional<List<T>> unlessEmpty(List<T> list) {
         return list.isEmpty() ? Optional.empty() : Optional.of(list);
     }
 
-    private static Map<String, Object> step(Synapse synapse, Map<Integer, String> causes) {
-        Step step = synapse.step();
-        var map = new LinkedHashMap<String, Object>();
-        map.put("id", step.id());
-        map.put("kind", step.kind());
-        map.put("operation", step.operation().toString());
-        map.put("key", step.key());
-        map.put("node", step.target().map(Step.Target::name));
-        map.put(
-                "interval",
-                step.intervalMillis() > 0 ? Optional.of(step.intervalMillis()) : Optional.empty());
-        map.put("cause", Optional.ofNullable(causes.get(step.id())));
-        map.put("after", synapse.inputs());
-        return map;
+    private record PlannedStep(
+            int id,
+            Step.Kind kind,
+            String operation,
+            String key,
+            Optional<String> node,
+            Optional<Long> interval,
+            Optional<String> cause,
+            List<Integer> after) {}
+
+    private static PlannedStep step(Synapse synapse, Map<Integer, String> causes) {
+        Step it = synapse.step();
+        return new PlannedStep(
+                it.id(),
+                it.kind(),
+                it.operation().toString(),
+                it.key(),
+                it.target().map(Step.Target::name),
+                Optional.of(it.intervalMillis()).filter(millis -> millis > 0),
+                Optional.ofNullable(causes.get(it.id())),
+                synapse.inputs());
     }
 
-    private static Map<String, Object> execution(RunOutcome execution) {
-        var map = new LinkedHashMap<String, Object>();
-        map.put("outcome", execution.outcome());
-        map.put("lines", execution.lines().stream().map(RunOutcome.Line::text).toList());
-        return map;
+    private record Execution(RunOutcome.Outcome outcome, List<String> lines) {}
+
+    private static Execution execution(RunOutcome it) {
+        return new Execution(it.outcome(), it.lines().stream().map(RunOutcome.Line::text).toList());
     }
 }

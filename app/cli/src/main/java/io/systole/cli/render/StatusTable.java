@@ -20,28 +20,27 @@ public final class StatusTable {
     private static final int BAR = 24;
 
     private final ClusterView view;
-    private final List<NodeName> hosts;
+    private final List<HostStatus> hosts;
     private final List<MachineLine> machines;
     private final AnsiColors ink;
     private final int width;
 
     public StatusTable(
-            ClusterView view, List<NodeName> hosts, List<MachineLine> machines, AnsiColors ink) {
+            ClusterView view, List<HostStatus> hosts, List<MachineLine> machines, AnsiColors ink) {
         this.view = view;
         this.hosts = hosts;
         this.machines = machines;
         this.ink = ink;
         int widest = 4;
-        for (NodeName host : hosts) widest = Math.max(widest, host.value().length());
+        for (HostStatus host : hosts) widest = Math.max(widest, host.name().value().length());
         for (MachineLine machine : machines) widest = Math.max(widest, machine.name().length());
         this.width = widest + 2;
     }
 
     /// The answer to `systole status`.
     public static String of(ClusterStatus status, ClusterView view, AnsiColors ink) {
-        var hosts = status.hosts().stream().map(HostStatus::name).toList();
         var machines = status.machines().stream().map(it -> MachineLine.of(it, status)).toList();
-        var table = new StatusTable(view, hosts, machines, ink);
+        var table = new StatusTable(view, status.hosts(), machines, ink);
         var lines = table.linesWith(status.resources());
         MaintenanceText.summary(view.document()).ifPresent(lines::add);
         status.hosts().forEach(host -> host.quorumNote().ifPresent(lines::add));
@@ -75,17 +74,18 @@ public final class StatusTable {
         lines.add("");
         lines.addAll(machines());
         lines.addAll(others(resources));
-        for (NodeName host : hosts)
-            if (view.host(host) instanceof HostState.Blocked blocked)
-                lines.add(HostStateText.blocked(host, blocked));
+        for (HostStatus host : hosts)
+            if (view.host(host.name()) instanceof HostState.Blocked blocked
+                    && !(blocked.isInDoubt() && !resources.isEmpty()))
+                lines.add(HostStateText.blocked(host.name(), blocked));
         return lines;
     }
 
     public List<String> hosts() {
         var lines = new ArrayList<String>();
         lines.add(ink.faint(padded("HOST") + "STATE"));
-        for (NodeName host : hosts)
-            lines.add(padded(host.value()) + brief(host) + machinesOn(host));
+        for (HostStatus host : hosts)
+            lines.add(padded(host.name().value()) + brief(host) + machinesOn(host.name()));
         return lines;
     }
 
@@ -170,7 +170,10 @@ public final class StatusTable {
     private String word(MachineLine machine) {
         return switch (machine.state()) {
             case RUNNING -> machine.isSuspended() ? ink.bad("suspended") : ink.good("running");
-            case MIGRATING -> ink.busy("migrating" + target(machine)) + share(machine);
+            case MIGRATING ->
+                    ink.busy("migrating" + target(machine))
+                            + share(machine)
+                            + machine.limit().map(", timeout %d s"::formatted).orElse("");
             case STARTING -> ink.busy("starting");
             case STOPPING -> ink.bad("stopping");
             case FAILED -> ink.bad("failed");
@@ -181,33 +184,37 @@ public final class StatusTable {
     }
 
     /// `empty · may be shut down`
-    private String brief(NodeName host) {
-        return switch (view.host(host)) {
-            case HostState.Empty(), HostState.Off() when !view.shutdown(host).isHarmless() ->
-                    ink.bad("empty · " + ShutdownText.brief(view.shutdown(host)));
-            case HostState.Active() -> ink.good("online");
-            case HostState.Refilling(var missing) ->
-                    ink.busy("gets back " + String.join(", ", missing));
-            case HostState.Draining _ -> ink.busy("draining · not safe to power off");
-            case HostState.Blocked blocked when blocked.awaitsRetry() ->
-                    ink.busy("draining · waits for the next attempt");
-            case HostState.Blocked blocked ->
-                    ink.bad("can't be emptied: " + blocked.names() + " stays");
-            case HostState.Empty() -> ink.good("empty · may be shut down");
-            case HostState.Off() ->
-                    view.snapshot()
-                            .fencing(host)
-                            .map(it ->
-                                    ink.bad(
-                                            it.by().isPresent()
-                                                    ? "down · was fenced"
-                                                    : "down · confirmed off"))
-                            .orElseGet(() -> ink.good("safe to power off"));
-            case HostState.Lost() ->
-                    ink.bad(
-                            view.snapshot().fencing(host).isPresent()
-                                    ? "lost · fencing has failed"
-                                    : "lost");
+    private String brief(HostStatus host) {
+        String remaining = host.drain().map(it -> String.join(", ", it.remaining())).orElse("");
+        String stay =
+                host.drain().filter(it -> it.remaining().size() > 1).isPresent()
+                        ? " stay"
+                        : " stays";
+        var fencing = view.snapshot().fencing(host.name());
+        return switch (host.state()) {
+            case ACTIVE -> ink.good("online");
+            case REFILLING -> ink.busy("gets back " + remaining);
+            case SHUTTING_DOWN -> ink.busy("shutting down");
+            case DRAINING -> ink.busy("draining · not safe to power off");
+            case BLOCKED ->
+                    view.host(host.name()) instanceof HostState.Blocked doubted
+                                    && doubted.isInDoubt()
+                            ? ink.bad("not safe to power off · " + remaining + " in doubt")
+                            : view.host(host.name()) instanceof HostState.Blocked it
+                                            && it.awaitsRetry()
+                                    ? ink.busy("draining · waits for the next attempt")
+                                    : ink.bad("can't be emptied: " + remaining + stay);
+            case EMPTY, OFF -> {
+                if (!host.mayShutDown())
+                    yield ink.bad("empty · " + ShutdownText.brief(view.shutdown(host.name())));
+                if (!host.safeToPowerOff()) yield ink.good("empty · may be shut down");
+                if (fencing.isEmpty()) yield ink.good("safe to power off");
+                yield ink.bad(
+                        fencing.get().by().isPresent()
+                                ? "down · was fenced"
+                                : "down · confirmed off");
+            }
+            case LOST -> ink.bad(fencing.isPresent() ? "lost · fencing has failed" : "lost");
         };
     }
 

@@ -7,6 +7,7 @@ import io.systole.cli.command.Options.Flag;
 import io.systole.cli.command.Options.Value;
 import io.systole.model.Interval;
 import java.time.Instant;
+import java.util.Optional;
 
 /// The options of commands that change a cluster.
 public final class ChangeOptions {
@@ -16,6 +17,7 @@ public final class ChangeOptions {
     public final Flag noWait;
     public final Layout.Choice layout;
     private final Value<String> timeout;
+    private Optional<Flag> force = Optional.empty();
 
     public ChangeOptions(Options options) {
         plan = options.named("--plan").flag("Show what would happen, and change nothing.");
@@ -28,6 +30,20 @@ public final class ChangeOptions {
                                 "TIME",
                                 "How long to wait, as 90s, 10m or 2h (default: as long as it takes).");
         layout = Layout.option(options);
+    }
+
+    /// For commands whose migrations are checked first.
+    public ChangeOptions withForce(Options options) {
+        force =
+                Optional.of(
+                        options.named("--force")
+                                .flag(
+                                        "Migrate even if a target lacks a definition, disk or bridge."));
+        return this;
+    }
+
+    public boolean isForced() {
+        return force.filter(Flag::isGiven).isPresent();
     }
 
     public static Value<String> reason(Options options) {

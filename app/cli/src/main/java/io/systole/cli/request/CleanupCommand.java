@@ -5,17 +5,22 @@ import io.systole.cli.access.ClusterCommand;
 import io.systole.cli.command.ExitCodes;
 import io.systole.cli.command.Failure;
 import io.systole.cli.command.Options;
+import io.systole.cli.command.Options.Flag;
 import io.systole.cli.command.Options.Value;
 import io.systole.control.Cluster;
 import io.systole.control.ResourceSettings;
+import io.systole.control.request.CleanUpRisk;
 import io.systole.model.NodeName;
 import java.util.Optional;
+import java.util.stream.Stream;
 import picocli.CommandLine;
 
 /// `systole cleanup`: clears the failures of a VM.
 public final class CleanupCommand extends ClusterCommand {
     private final Value<String> resource;
     private final Value<String> host;
+    private final Flag plan;
+    private final Flag yes;
     private final Value<String> reason;
 
     public CleanupCommand(ClusterAccess access) {
@@ -23,12 +28,22 @@ public final class CleanupCommand extends ClusterCommand {
         var options = new Options();
         resource = options.unnamed("1", String.class, "VM", "The VM, or any other resource.");
         host = options.unnamed("0..1", String.class, "HOST", "Only there (default: on all hosts).");
+        plan = options.named("--plan").flag("Show what would happen, and change nothing.");
+        yes =
+                options.named("-y", "--yes")
+                        .flag("Accept the risk that a VM in doubt is started twice.");
         reason = ChangeOptions.reason(options);
         describe(
                 options,
                 "cleanup",
                 "Forget the failures of a VM, so that it is started again.",
-                ExitCodes.QUESTION,
+                Stream.concat(
+                                ExitCodes.QUESTION.stream(),
+                                Stream.of(
+                                        "10:with --plan: the clean-up has no known risk",
+                                        "11:a VM could be started twice, and --yes is missing"))
+                        .sorted()
+                        .toList(),
                 "  systole cleanup web",
                 "  systole cleanup web xen2");
     }
@@ -38,12 +53,25 @@ public final class CleanupCommand extends ClusterCommand {
         var cluster = connect();
         String name = known("VM", resource.given().orElseThrow(), cluster.snapshot().resources());
         Optional<NodeName> where = host.given().map(it -> host(cluster, it));
+        Optional<String> risk = CleanUpRisk.of(cluster.snapshot(), name);
+        risk.ifPresent(out()::println);
+        if (plan.isGiven() && risk.isEmpty())
+            out().println(
+                            "The failures of %s would be forgotten, and the hosts probed for it."
+                                    .formatted(name));
+        out().flush();
+        if (plan.isGiven()) return risk.isPresent() ? ExitCodes.OUTAGE : ExitCodes.LIVE;
+        if (risk.isPresent() && !yes.isGiven())
+            RequestExecution.ask("Clean up %s now?".formatted(name), "accept that risk");
         Cluster port = cluster.cluster();
         reason.given()
                 .flatMap(why ->
                         cluster.change(document -> ResourceSettings.because(document, name, why)))
                 .or(() ->
-                        where.map(it -> port.cleanUp(name, it)).orElseGet(() -> port.cleanUp(name)))
+                        risk.isPresent()
+                                ? port.cleanUpDespiteRisk(name, where)
+                                : where.map(it -> port.cleanUp(name, it))
+                                        .orElseGet(() -> port.cleanUp(name)))
                 .ifPresent(refusal -> {
                     throw new Failure(ExitCodes.FAILED, "The cluster refused it: " + refusal);
                 });

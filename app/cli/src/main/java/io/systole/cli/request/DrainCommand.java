@@ -20,7 +20,7 @@ public final class DrainCommand extends ClusterCommand {
         partly =
                 options.named("--partly")
                         .flag("Move what can leave even if a host can't be emptied.");
-        change = new ChangeOptions(options);
+        change = new ChangeOptions(options).withForce(options);
         describe(
                 options,
                 "drain",

@@ -34,6 +34,7 @@ public final class MigrateCommand extends ClusterCommand {
         resource = options.unnamed("1", String.class, "VM", "The VM to move.");
         host = options.unnamed("0..1", String.class, "HOST", "Where to (default: the best host).");
         change = new ChangeOptions(options);
+        if (name.equals("migrate")) change.withForce(options);
         describe(options, name, header, ExitCodes.CHANGE, examples);
     }
 

@@ -71,13 +71,14 @@ public final class RequestExecution implements Submission.Requester {
         return exitCode;
     }
 
-    private int showPlan(Request request) {
+    private int showPlan(Request request) throws InterruptedException {
+        if (request.isChecked()) cluster.cluster().repeatChecks();
         ChangePlan plan = ChangePlan.of(cluster.snapshot(), request, options.reason.given());
         answer.print(
                 options.layout.tell(
                         () -> PlanReport.of(plan.before(), Supposition.of(request)),
                         () -> plan.text(request)));
-        Optional<String> refusal = request.refusal(plan);
+        Optional<String> refusal = plan.refusal(request, isForced());
         refusal.ifPresent(this::tell);
         answer.flush();
         return refusal.isPresent() ? ExitCodes.BLOCKED : ExitCodes.of(plan.verdict());
@@ -113,6 +114,11 @@ public final class RequestExecution implements Submission.Requester {
         return agree(interrupted) || agreeToOverride(plan.overriddenPins());
     }
 
+    @Override
+    public boolean isForced() {
+        return options.isForced();
+    }
+
     private static void fail(Submission.Rejection rejection) {
         String why = rejection.sentence();
         throw switch (rejection.kind()) {
@@ -146,7 +152,7 @@ public final class RequestExecution implements Submission.Requester {
         return true;
     }
 
-    private static void ask(String question, String purpose) {
+    static void ask(String question, String purpose) {
         if (!Terminal.isThere())
             throw new Failure(
                     ExitCodes.OUTAGE,

@@ -19,7 +19,7 @@ public final class UndrainCommand extends ClusterCommand {
         var options = new Options();
         hosts = options.unnamedList("HOST", "The hosts to put back in service.");
         stay = options.named("--stay").flag("Leave the VMs on the hosts where they are now.");
-        change = new ChangeOptions(options);
+        change = new ChangeOptions(options).withForce(options);
         describe(
                 options,
                 "undrain",

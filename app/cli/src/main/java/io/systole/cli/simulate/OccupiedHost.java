@@ -1,8 +1,10 @@
 package io.systole.cli.simulate;
 
 import io.systole.model.NodeName;
+import io.systole.scheduler.migrationhistory.Doubt;
 import io.systole.simulator.SimulationReport;
 import java.util.List;
+import java.util.stream.Stream;
 
 /// A host that was to be emptied, and what would still run there.
 record OccupiedHost(NodeName host, List<String> resources) {
@@ -16,9 +18,23 @@ record OccupiedHost(NodeName host, List<String> resources) {
                 .flatMap(after ->
                         hosts.stream()
                                 .map(NodeName::new)
-                                .map(host -> new OccupiedHost(host, after.runningOn(host))))
+                                .map(host ->
+                                        new OccupiedHost(
+                                                host,
+                                                Stream.concat(
+                                                                after.runningOn(host).stream(),
+                                                                inDoubt(story, host))
+                                                        .distinct()
+                                                        .toList())))
                 .filter(host -> !host.resources().isEmpty())
                 .toList();
+    }
+
+    private static Stream<String> inDoubt(SimulationReport story, NodeName host) {
+        return story.schedule().stream()
+                .flatMap(it -> it.impact().doubts().stream())
+                .filter(it -> it.node().equals(host))
+                .map(Doubt::resource);
     }
 
     String tell() {

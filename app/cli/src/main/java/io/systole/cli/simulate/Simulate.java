@@ -77,6 +77,7 @@ public final class Simulate implements Callable<Integer> {
     private static List<String> warnings(SimulationReport report) {
         var warnings = new ArrayList<String>(report.remarks());
         warnings.addAll(report.complaints());
+        report.schedule().flatMap(it -> it.warning()).ifPresent(warnings::add);
         report.schedule()
                 .ifPresent(schedule ->
                         schedule.explanation()

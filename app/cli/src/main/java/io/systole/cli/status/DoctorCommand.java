@@ -1,6 +1,5 @@
 package io.systole.cli.status;
 
-import io.systole.cib.xml.CibReader;
 import io.systole.cli.access.ClusterAccess;
 import io.systole.cli.access.ClusterCommand;
 import io.systole.cli.command.ExitCodes;
@@ -47,8 +46,9 @@ public final class DoctorCommand extends ClusterCommand {
     }
 
     @Override
-    public Integer call() {
+    public Integer call() throws InterruptedException {
         var cluster = connect();
+        cluster.cluster().repeatChecks();
         Snapshot snapshot = cluster.snapshot();
         ClusterStatus status = cluster.status();
         boolean isSmall = status.hosts().size() * status.machines().size() <= MOST_TRIED;
@@ -56,7 +56,7 @@ public final class DoctorCommand extends ClusterCommand {
                 isSmall
                         ? Optional.of(
                                 Audit.of(
-                                        CibReader.understand(snapshot.document()),
+                                        snapshot.cib(),
                                         snapshot.policy(),
                                         snapshot.now(),
                                         AuditWorkers.showingProgress()))

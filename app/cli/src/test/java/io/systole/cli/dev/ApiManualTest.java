@@ -45,7 +45,7 @@ class ApiManualTest {
         String served = PromisedApiTest.served("/metrics");
         String name = "(systole_\\w+)";
         assertEquals(found(name, served), found(name, page("metrics.md")));
-        for (String state : found("state=\"(\\w+)", served))
+        for (String state : found("state=\"([\\w-]+)", served))
             assertTrue(page("metrics.md").contains("`" + state + "`"), state);
         for (String series : found("(systole_[^)]+)", page("alerts.yml"))) {
             String[] words = series.replace("state=", "").split("\\W+");
@@ -67,7 +67,7 @@ class ApiManualTest {
         try {
             tool = new ProcessBuilder(command).redirectErrorStream(true).start();
         } catch (IOException missing) {
-            tool = abort("promtool is not installed; it comes with Prometheus.");
+            tool = abort("promtool is not on the PATH: install Prometheus");
         }
         try (var in = tool.outputWriter(UTF_8)) {
             in.write(input);

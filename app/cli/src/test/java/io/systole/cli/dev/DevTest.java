@@ -152,7 +152,7 @@ class DevTest {
     @Test
     void aTargetThatAlwaysFailsBlocksTheDrainAndNothingStops() {
         assertEquals(12, script("fail-migration domU2 xen1 1000", "drain xen2", "status"));
-        assertTold("xen2 is not empty yet: domU2 stays, for its migration has failed ");
+        assertTold("xen2 can NOT be emptied: domU2 stays, for its migration has failed ");
         assertTold("0 migrations, 0 stops.");
     }
 

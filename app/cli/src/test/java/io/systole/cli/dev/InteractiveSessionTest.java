@@ -160,7 +160,7 @@ class InteractiveSessionTest {
     void aHostThatCannotBeEmptiedIsToldFirstAndByTheExitCode() throws InterruptedException {
         var result = type("fail-migration domU2 xen1 1000", "drain xen2");
         assertTrue(
-                result.table().getFirst().startsWith("xen2 is not empty yet: domU2 stays"),
+                result.table().getFirst().startsWith("xen2 can NOT be emptied: domU2 stays"),
                 result.table().getFirst());
         assertEquals(12, result.exitCode());
     }
@@ -220,8 +220,23 @@ class InteractiveSessionTest {
 
     @Test
     void aRecoveryThatWaitsForAMigrationSaysSo() throws InterruptedException {
+        failDuringAMigration("Dummy");
+        assertSaid("vm3 waits for the migration of vm1");
+    }
+
+    @Test
+    void aMigrationOfLibvirtIsAbortedForARecovery() throws InterruptedException {
+        failDuringAMigration("VirtualDomain");
+        assertSaid(
+                "vm1 could not migrate from kvm1 to kvm2: it was aborted for the repetition of the failed monitor of vm3.");
+        assertSaid("08:00:23  vm3 is started on kvm2.");
+    }
+
+    private void failDuringAMigration(String agent) throws InterruptedException {
         String vm =
-                "<primitive id='%s' class='ocf' provider='heartbeat' type='VirtualDomain'><meta_attributes id='%<s-m'><nvpair id='%<s-live' name='allow-migrate' value='true'/><nvpair id='%<s-sticks' name='resource-stickiness' value='100'/></meta_attributes><operations><op id='%<s-monitor' name='monitor' interval='10s'/></operations></primitive>";
+                "<primitive id='%s' class='ocf' provider='heartbeat' type='"
+                        + agent
+                        + "'><meta_attributes id='%<s-m'><nvpair id='%<s-live' name='allow-migrate' value='true'/><nvpair id='%<s-sticks' name='resource-stickiness' value='100'/></meta_attributes><operations><op id='%<s-monitor' name='monitor' interval='10s'/></operations></primitive>";
         type(
                 document(vm.formatted("vm1") + vm.formatted("vm3"), ""),
                 "slow vm1 600",
@@ -229,6 +244,5 @@ class InteractiveSessionTest {
                 "fail vm3 &",
                 "wait 30",
                 "why vm3");
-        assertSaid("vm3 waits for the migration of vm1");
     }
 }

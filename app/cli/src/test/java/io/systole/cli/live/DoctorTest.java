@@ -4,8 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.systole.control.CibDocument;
+import io.systole.control.ResourceSettings;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// What `systole doctor` finds. Each test breaks one thing.
 class DoctorTest extends RehearsedCommands {
@@ -63,6 +67,21 @@ class DoctorTest extends RehearsedCommands {
                 "crm_resource --resource domU1 --meta --set-parameter allow-migrate --parameter-value true");
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "--p2p --tunnelled, A migration of domU1 can outlive its timeout",
+        "--postcopy --postcopy-after-precopy, A fault during a migration can lose domU1",
+        "--timeout 60 --timeout-postcopy, A fault during a migration can lose domU1"
+    })
+    void riskyMigrationOptionsAreNamed(String options, String sentence) {
+        cluster =
+                started(document ->
+                        ResourceSettings.withParameter(
+                                document, "domU1", "migrate_options", options));
+        type("doctor");
+        assertTold(sentence);
+    }
+
     @Test
     void aVmThatOnlyOneHostMayRunIsADanger() {
         type("avoid domU2 xen1");
@@ -114,5 +133,53 @@ class DoctorTest extends RehearsedCommands {
     void programsGetTheFindingsAsData() {
         assertEquals(0, type("doctor -o json"));
         assertTold("\"severity\": \"advice\"");
+    }
+
+    private void change(String name, String value) {
+        cluster.change(
+                cluster.document(),
+                ResourceSettings.withParameter(cluster.document(), "domU1", name, value));
+        cluster.runTo(cluster.now().plusSeconds(120));
+    }
+
+    @Test
+    void aVmWithRejectedParametersIsNamedWithTheWayOut() {
+        cluster =
+                started(document -> ResourceSettings.with(document, "domU1", "on-change", "keep"));
+        change("migration_speed", "1G");
+        for (String command : List.of("status", "why domU1")) {
+            type(command);
+            assertTold("agent fails with");
+            assertTold("Correct the parameters");
+        }
+        assertEquals(11, type("cleanup domU1"));
+        assertTold("then no clean-up is needed");
+    }
+
+    @Test
+    void keepingAVmThatOverwritesItsDefinitionHasNoEffect() {
+        cluster =
+                started(document ->
+                        ResourceSettings.withParameter(
+                                document, "domU1", "save_config_on_stop", "true"));
+        type("doctor");
+        assertTold("Any change of a parameter reboots domU2 (");
+        cluster.change(
+                cluster.document(),
+                ResourceSettings.with(cluster.document(), "domU1", "on-change", "keep"));
+        type("doctor");
+        assertTold("on-change=keep has no effect on domU1");
+    }
+
+    @Test
+    void aMigrationCheckNeedsANewerPacemaker() {
+        cluster =
+                started(document ->
+                        ResourceSettings.with(document, "domU1", "migration-check", "10"));
+        cluster.change(
+                cluster.document(),
+                CibDocument.withOption(cluster.document(), "dc-version", "2.1.2"));
+        type("doctor");
+        assertTold("migration-check has no effect on domU1");
     }
 }

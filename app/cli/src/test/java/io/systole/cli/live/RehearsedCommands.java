@@ -37,6 +37,7 @@ abstract class RehearsedCommands {
     static RehearsedCluster started(UnaryOperator<Element> change) {
         Element document = change.apply(Documents.read(Example.FOUNDING).root());
         var cluster = new RehearsedCluster(document, RehearsedCluster.Setup.usual(1));
+        cluster.startDaemons();
         cluster.powerOn();
         cluster.runTo(cluster.now().plus(Duration.ofMinutes(5)));
         return cluster;

@@ -269,10 +269,9 @@ class TrueStatusTest extends TextbookCommands {
         fail("web", Task.MIGRATE_TO);
         expect(
                 "drain kvm1 --timeout 4m",
-                75,
-                "kvm1 is not empty yet: web stays, for its migration has failed ",
-                "Next attempt at 2026-");
-        assertNotTold("can NOT");
+                12,
+                "kvm1 can NOT be emptied: web stays, for its migration has failed ",
+                "The cluster tries again at 2026-");
         while (!cluster.isIdle()) cluster.step();
         expect(
                 "status",
@@ -280,7 +279,12 @@ class TrueStatusTest extends TextbookCommands {
                 "In maintenance: kvm1 is being drained",
                 "web   kvm1  running, its migration has failed ",
                 "; next attempt at 2026-");
-        expect("why kvm1", 0, " times to kvm", " to kvm2 and ", " to kvm3. Next attempt at");
+        expect(
+                "why kvm1",
+                0,
+                " times to kvm",
+                " to kvm2 and ",
+                " to kvm3. The cluster tries again at");
         type("doctor");
         assertNotTold("does not run");
         expect("undrain kvm1 --no-wait", 0);

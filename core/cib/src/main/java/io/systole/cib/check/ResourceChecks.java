@@ -26,6 +26,7 @@ final class ResourceChecks {
                     "allow-unhealthy-nodes",
                     "notify",
                     "interleave",
+                    "migration-throttle",
                     "ordered",
                     "collocated",
                     "globally-unique",
@@ -60,6 +61,7 @@ final class ResourceChecks {
                     "migration-attempts",
                     "migration-backoff",
                     "migration-backoff-max",
+                    "migration-max-pause",
                     "migration-check",
                     "on-migration-check-fail");
     private static final AllowedValues MULTIPLE_ACTIVE =

@@ -1,12 +1,20 @@
 package io.systole.cib.status;
 
 import io.systole.cib.document.Attributed;
+import io.systole.model.ExecutionStatus;
+import io.systole.model.ExitCode;
 import io.systole.model.Interval;
 import io.systole.model.LenientParser;
+import io.systole.model.NodeName;
 import io.systole.model.OperationKey;
 import io.systole.model.StepNumber;
 import io.systole.model.Task;
 import io.systole.model.TaskName;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -24,9 +32,15 @@ public final class HistoryEntry implements Attributed {
     private final long callId;
     private final long lastChange;
     private final Optional<TransitionKey> transitionKey;
+    private final Optional<MigrationReport> report;
 
     public HistoryEntry(Map<String, String> attributes) {
+        this(attributes, Optional.empty());
+    }
+
+    private HistoryEntry(Map<String, String> attributes, Optional<MigrationReport> report) {
         this.attributes = attributes;
+        this.report = report;
         this.id = attributes.getOrDefault("id", "");
         this.task = TaskName.of(attributes.getOrDefault("operation", ""));
         this.interval = new Interval(Math.clamp(number("interval", 0), 0, 0xFFFF_FFFFL));
@@ -87,6 +101,34 @@ public final class HistoryEntry implements Attributed {
         return status;
     }
 
+    public boolean isPending() {
+        return status == ExecutionStatus.PENDING.code();
+    }
+
+    /// Whether it has a result, good or bad.
+    public boolean isCompleted() {
+        return !isPending() && status != ExecutionStatus.CANCELLED.code();
+    }
+
+    /// Whether the agent has answered 0.
+    public boolean succeeded() {
+        return exitCode == ExitCode.OK && status == ExecutionStatus.DONE.code();
+    }
+
+    /// Whether it has any other result than that. A probe that finds nothing has "failed", too.
+    public boolean hasFailed() {
+        return isCompleted() && !succeeded();
+    }
+
+    /// Of a live migration, if the entry names both nodes.
+    public Optional<Route> route() {
+        String source = attributes.get("migrate_source");
+        String target = attributes.get("migrate_target");
+        return source == null || target == null
+                ? Optional.empty()
+                : Optional.of(new Route(new NodeName(source), new NodeName(target)));
+    }
+
     public int exitCode() {
         return exitCode;
     }
@@ -104,20 +146,97 @@ public final class HistoryEntry implements Attributed {
         return lastChange;
     }
 
+    public Instant began() {
+        return Instant.ofEpochSecond(Math.clamp(lastChange, 0, Instant.MAX.getEpochSecond()));
+    }
+
+    /// When the operation ended, in epoch seconds: [#lastChange] is its beginning.
+    public long end() {
+        return lastChange + Math.max(0, number("exec-time", 0)) / 1000;
+    }
+
+    /// How long the agent has taken; zero if that is not recorded.
+    public Duration duration() {
+        return Duration.ofMillis(number("exec-time", 0));
+    }
+
     public Optional<String> node() {
         return attribute("on_node");
     }
 
     /// What the plan that ordered the operation has noted for later ones.
     public StepNumber.Note note() {
-        long number = transitionKey.isPresent() ? transitionKey.get().action() : 0;
-        return interval.isRecurring()
-                ? StepNumber.noteInRecurring(number)
-                : StepNumber.noteIn(number);
+        if (interval.isRecurring()) return StepNumber.noteInRecurring(step());
+        // Files that earlier versions of `simulate` have saved have notes as attributes.
+        if (isProbe() && attributes.containsKey("change-check"))
+            return new StepNumber.Note.ChangeCheck((int) number("change-check", 0));
+        if (attributes.containsKey("migration-check"))
+            return new StepNumber.Note.ArrivalCheck((int) number("migration-check", 0));
+        return StepNumber.noteIn(step());
+    }
+
+    /// Whether the operation was made after a change of parameters, and before the next start.
+    public boolean isAfterKeptChange() {
+        return StepNumber.isKept(step()) || attributes.containsKey("change-kept");
+    }
+
+    private long step() {
+        return transitionKey.isPresent() ? transitionKey.get().action() : 0;
     }
 
     public Optional<TransitionKey> transitionKey() {
         return transitionKey;
+    }
+
+    /// With the report about it, if there is one. That of a failure replaces the agent's exit reason.
+    public HistoryEntry with(Collection<MigrationReport> reports) {
+        if (!task.isMigration()) return this;
+        String key = attribute("transition-key", "");
+        for (MigrationReport it : reports)
+            if (it.key().equals(key))
+                return switch (it) {
+                    case MigrationReport.Aborted(_, var reason) -> failedFor(reason, it);
+                    case MigrationReport.Failed(_, var error) -> failedFor(error, it);
+                    case MigrationReport.Paused _ -> new HistoryEntry(attributes, Optional.of(it));
+                };
+        return this;
+    }
+
+    /// An abort is reported beforehand, and may come too late or have no effect.
+    private HistoryEntry failedFor(String reason, MigrationReport it) {
+        if (!hasFailed() || status == ExecutionStatus.TIMED_OUT.code()) return this;
+        var changed = new LinkedHashMap<>(attributes);
+        changed.put("exit-reason", reason);
+        return new HistoryEntry(changed, Optional.of(it));
+    }
+
+    public Optional<MigrationReport> report() {
+        return report;
+    }
+
+    public boolean wasAborted() {
+        return report.orElse(null) instanceof MigrationReport.Aborted;
+    }
+
+    /// This probe as the successful end of a migration, in the transition of its beginning.
+    public HistoryEntry asArrivalOf(HistoryEntry departure, String newId) {
+        var changed = new LinkedHashMap<>(attributes);
+        for (String name : List.of("migrate_source", "migrate_target", "transition-key"))
+            changed.put(name, departure.attribute(name, ""));
+        for (String name : List.of("interval", "rc-code", "op-status")) changed.put(name, "0");
+        changed.put("operation", "migrate_from");
+        changed.put("id", newId);
+        return new HistoryEntry(changed);
+    }
+
+    /// This pending operation as it has ended if its node went away meanwhile.
+    public HistoryEntry cutOff(String reason, Instant at) {
+        var changed = new LinkedHashMap<>(attributes);
+        changed.put("op-status", Integer.toString(ExecutionStatus.ERROR.code()));
+        changed.put("exit-reason", reason);
+        changed.put(
+                "exec-time", Long.toString(Math.max(0, Duration.between(began(), at).toMillis())));
+        return new HistoryEntry(changed);
     }
 
     @Override

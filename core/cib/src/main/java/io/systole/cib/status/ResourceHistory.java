@@ -1,7 +1,9 @@
 package io.systole.cib.status;
 
 import io.systole.cib.document.Attributed;
+import io.systole.cib.document.Element;
 import io.systole.model.AgentName;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
@@ -10,6 +12,41 @@ public record ResourceHistory(Map<String, String> attributes, List<HistoryEntry>
         implements Attributed {
     public ResourceHistory {
         entries = List.copyOf(entries);
+    }
+
+    /// Of one `lrm_resource`.
+    public static ResourceHistory of(Element resource) {
+        var entries = new ArrayList<HistoryEntry>(resource.children().size());
+        for (Element entry : resource.children()) {
+            // An entry without an operation has no meaning.
+            if (entry.is("lrm_rsc_op") && !entry.attribute("operation", "").isEmpty())
+                entries.add(new HistoryEntry(entry.attributes()));
+        }
+        return new ResourceHistory(resource.attributes(), entries);
+    }
+
+    /// All of one `node_state`, with its reports about migrations.
+    public static List<ResourceHistory> in(Element nodeState) {
+        var histories = new ArrayList<ResourceHistory>();
+        for (Element resource : elementsIn(nodeState))
+            if (resource.is("lrm_resource")) histories.add(of(resource));
+        List<MigrationReport> reports = MigrationReport.in(nodeState);
+        if (!reports.isEmpty()) histories.replaceAll(it -> it.with(reports));
+        return histories;
+    }
+
+    private ResourceHistory with(List<MigrationReport> reports) {
+        return new ResourceHistory(
+                attributes, entries.stream().map(it -> it.with(reports)).toList());
+    }
+
+    /// For readers that skip the histories that have not changed.
+    public static List<Element> elementsIn(Element nodeState) {
+        return nodeState
+                .child("lrm")
+                .flatMap(lrm -> lrm.child("lrm_resources"))
+                .map(Element::children)
+                .orElse(List.of());
     }
 
     public String id() {

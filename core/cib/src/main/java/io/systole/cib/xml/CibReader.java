@@ -65,7 +65,8 @@ public final class CibReader {
 
     /// The problems that make {@link #read} refuse a tree; empty if it accepts it.
     public static List<Problem> refusals(Element root, String fileName) {
-        return Schema.problems(root, fileName);
+        var problems = Schema.problems(root, fileName);
+        return problems.isEmpty() ? ImplicitIds.collisions(root, fileName) : problems;
     }
 
     /// The warning that the document comes from a Pacemaker that is newer than Systole.

@@ -22,6 +22,7 @@ public final class Checkup {
                     MachineCheck::examine,
                     AlarmCheck::examine,
                     DomainCheck::examine,
+                    MigrationCheck::examine,
                     RoomCheck::examine,
                     InstallationCheck::examine,
                     ConstraintCheck::examine,

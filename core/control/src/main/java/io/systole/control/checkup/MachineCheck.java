@@ -6,14 +6,17 @@ import io.systole.cib.config.OperationDefinition;
 import io.systole.cib.config.ResourceDefinition;
 import io.systole.cib.config.ResourceDefinition.GroupDefinition;
 import io.systole.cib.config.ResourceDefinition.PrimitiveDefinition;
-import io.systole.cib.xml.CibReader;
+import io.systole.cib.status.OperationHistories;
 import io.systole.control.ResourceSettings;
+import io.systole.control.Snapshot;
 import io.systole.model.Interval;
 import io.systole.model.LenientParser;
+import io.systole.model.PacemakerVersion;
 import io.systole.model.Policy;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -26,12 +29,14 @@ final class MachineCheck {
     private static final Duration USUAL_LIMIT = Duration.ofSeconds(20);
 
     private final Examined cluster;
+    private final PacemakerVersion pacemaker;
     private final List<NameValueBlock> defaults;
     private final List<PrimitiveDefinition> machines = new ArrayList<>();
 
     private MachineCheck(Examined cluster) {
         this.cluster = cluster;
-        var configuration = CibReader.understand(cluster.document()).configuration();
+        var configuration = cluster.snapshot().cib().configuration();
+        this.pacemaker = cluster.snapshot().cib().pacemaker();
         this.defaults = configuration.resourceDefaults();
         configuration.resources().forEach(this::collect);
     }
@@ -49,9 +54,12 @@ final class MachineCheck {
     static void examine(Examined cluster, Consumer<Finding> found) {
         var check = new MachineCheck(cluster);
         check.liveMigration(found);
+        check.migrationOptions(found);
         check.stickiness(found);
         check.management(found);
         check.changes(found);
+        check.migrationChecks(found);
+        check.emptyMigrationChecks(found);
         for (PrimitiveDefinition machine : check.machines) check.timeLimit(machine, found);
     }
 
@@ -81,6 +89,39 @@ final class MachineCheck {
                             command(cold, "allow-migrate", "true")));
     }
 
+    /// No command is offered, because a changed parameter may restart the VM.
+    private void migrationOptions(Consumer<Finding> found) {
+        String remedy =
+                " Remove that option at the VM's next downtime: a changed parameter may restart it.";
+        List<String> postCopy = those(machine -> hasMigrationOption(machine, "postcopy"));
+        if (!postCopy.isEmpty())
+            found.accept(
+                    new Finding(
+                            Finding.Severity.WARNING,
+                            "A fault during a migration can lose %s (post-copy in migrate_options)."
+                                    .formatted(Sentences.list(postCopy, "and")),
+                            "After the switch to post-copy neither host has the guest's whole memory."
+                                    + remedy,
+                            Optional.empty()));
+        List<String> peerToPeer = those(machine -> hasMigrationOption(machine, "--p2p"));
+        if (!peerToPeer.isEmpty())
+            found.accept(
+                    new Finding(
+                            Finding.Severity.ADVICE,
+                            "A migration of %s can outlive its timeout (--p2p in migrate_options)."
+                                    .formatted(Sentences.list(peerToPeer, "and")),
+                            "libvirt keeps copying after the agent has been killed. With the policy continuity, Systole then waits and probes again; otherwise the VM is restarted."
+                                    + remedy,
+                            Optional.empty()));
+    }
+
+    private static boolean hasMigrationOption(PrimitiveDefinition machine, String text) {
+        return machine.instanceAttributes().stream()
+                .flatMap(block -> block.pairs().stream())
+                .anyMatch(pair ->
+                        pair.name().equals("migrate_options") && pair.value().contains(text));
+    }
+
     private void stickiness(Consumer<Finding> found) {
         List<String> loose =
                 those(machine ->
@@ -99,7 +140,23 @@ final class MachineCheck {
 
     private void changes(Consumer<Finding> found) {
         if (cluster.snapshot().policy() == Policy.PACEMAKER) return;
-        List<String> undecided = those(machine -> setting(machine, "on-change").isEmpty());
+        List<String> inVain =
+                those(machine ->
+                        overwritesDefinition(machine)
+                                && setting(machine, "on-change")
+                                        .filter("keep"::equalsIgnoreCase)
+                                        .isPresent());
+        if (!inVain.isEmpty())
+            found.accept(
+                    Finding.warning(
+                            "on-change=keep has no effect on %s: a changed parameter reboots the VM."
+                                    .formatted(Sentences.list(inVain, "and")),
+                            "With save_config_on_stop or sync_config_on_stop, checking a new config file would overwrite it."
+                                    + others(inVain),
+                            command(inVain, "on-change", "restart")));
+        List<String> undecided =
+                those(machine ->
+                        setting(machine, "on-change").isEmpty() && !overwritesDefinition(machine));
         if (!undecided.isEmpty())
             found.accept(
                     Finding.advice(
@@ -108,6 +165,55 @@ final class MachineCheck {
                             "With on-change=keep a VM goes on if its host finds it running with the new parameters; on-change=restart ends this advice."
                                     + others(undecided),
                             command(undecided, "on-change", "keep")));
+    }
+
+    private static boolean overwritesDefinition(PrimitiveDefinition machine) {
+        return machine.instanceAttributes().stream()
+                .flatMap(block -> block.pairs().stream())
+                .anyMatch(pair ->
+                        machine.agent().overwritesDefinition(Map.of(pair.name(), pair.value())));
+    }
+
+    private void migrationChecks(Consumer<Finding> found) {
+        if (pacemaker.recordsMigrationsSeparately()) return;
+        List<String> inVain =
+                those(machine ->
+                        setting(machine, "migration-check")
+                                .filter(level -> !level.equals("0"))
+                                .isPresent());
+        if (!inVain.isEmpty())
+            found.accept(
+                    Finding.warning(
+                            "migration-check has no effect on %s."
+                                    .formatted(Sentences.list(inVain, "and")),
+                            "It needs Pacemaker 2.1.5 or later. Upgrade Pacemaker, or turn the check off."
+                                    + others(inVain),
+                            command(inVain, "migration-check", "0")));
+    }
+
+    /// The agents ignore the level of a monitor. Only their scripts see it.
+    private void emptyMigrationChecks(Consumer<Finding> found) {
+        if (!pacemaker.recordsMigrationsSeparately()) return;
+        Snapshot now = cluster.snapshot();
+        List<String> empty =
+                those(machine ->
+                        setting(machine, "migration-check")
+                                        .filter(level -> !level.equals("0"))
+                                        .isPresent()
+                                && now.hosts().stream()
+                                        .allMatch(host ->
+                                                now.observe()
+                                                        .parameters(machine.id(), host)
+                                                        .getOrDefault("monitor_scripts", "")
+                                                        .isBlank()));
+        if (!empty.isEmpty())
+            found.accept(
+                    new Finding(
+                            Finding.Severity.WARNING,
+                            "migration-check checks nothing for %s (monitor_scripts is not set)."
+                                    .formatted(Sentences.list(empty, "and")),
+                            "The agent passes even a paused guest. Set on-change=keep, then monitor_scripts to a script of your own or, with the QEMU guest agent and migration-check=20, to /usr/lib/systole/check-guest.",
+                            Optional.empty()));
     }
 
     private void management(Consumer<Finding> found) {
@@ -160,16 +266,11 @@ final class MachineCheck {
     }
 
     private Duration lastMigration(String machine) {
-        return cluster.document().child("status").stream()
-                .flatMap(status -> status.everything())
-                .filter(part -> part.is("lrm_resource") && part.id().equals(machine))
-                .flatMap(history -> history.children("lrm_rsc_op"))
-                .filter(entry -> entry.attribute("operation", "").equals("migrate_to"))
-                .filter(entry -> entry.attribute("rc-code", "").equals("0"))
-                .map(entry ->
-                        Duration.ofMillis(
-                                LenientParser.integer(entry.attribute("exec-time", "")).orElse(0)))
-                .max(Duration::compareTo)
-                .orElse(Duration.ZERO);
+        return new OperationHistories(cluster.snapshot().cib().status())
+                .migrations(machine).stream()
+                        .filter(it -> it.isDeparture() && it.entry().succeeded())
+                        .map(it -> it.entry().duration())
+                        .max(Duration::compareTo)
+                        .orElse(Duration.ZERO);
     }
 }

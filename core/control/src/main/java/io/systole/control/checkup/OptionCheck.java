@@ -1,8 +1,10 @@
 package io.systole.control.checkup;
 
-import io.systole.control.CibDocument;
+import io.systole.control.quorum.QuorumLoss;
+import io.systole.control.quorum.Votes;
 import io.systole.model.LenientParser;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /// Cluster options that hurt one day.
@@ -23,11 +25,19 @@ final class OptionCheck {
                             "The option stop-all-resources is set.",
                             "It keeps everything stopped.",
                             delete("stop-all-resources")));
+        quorum(cluster, found);
+    }
+
+    private static void quorum(Examined cluster, Consumer<Finding> found) {
         String quorum =
-                CibDocument.option(cluster.document(), "no-quorum-policy")
+                cluster.snapshot()
+                        .observe()
+                        .option("no-quorum-policy")
                         .orElse("stop")
                         .toLowerCase(Locale.ROOT);
-        if (quorum.equals("ignore"))
+        if (cluster.snapshot().quorumLoss() == QuorumLoss.RESET)
+            quorumWithWatchdog(cluster, quorum, found);
+        else if (quorum.equals("ignore"))
             found.accept(
                     Finding.danger(
                             "The cluster ignores the loss of its quorum.",
@@ -42,10 +52,29 @@ final class OptionCheck {
                             set("no-quorum-policy", "freeze")));
     }
 
+    private static void quorumWithWatchdog(
+            Examined cluster, String policy, Consumer<Finding> found) {
+        if (cluster.snapshot().votes().filter(Votes::isTwoNode).isPresent())
+            found.accept(
+                    new Finding(
+                            Finding.Severity.DANGER,
+                            "SBD has no disk, and Corosync has two_node.",
+                            "When one host is lost or shut down, the other resets with all its VMs. Add a quorum device or an SBD disk.",
+                            Optional.empty()));
+        if (policy.equals("ignore") || policy.equals("freeze"))
+            found.accept(
+                    new Finding(
+                            policy.equals("ignore")
+                                    ? Finding.Severity.DANGER
+                                    : Finding.Severity.WARNING,
+                            "no-quorum-policy=%s keeps no VM running, because SBD has no disk."
+                                    .formatted(policy),
+                            "A host that loses the quorum resets with all its VMs.",
+                            Optional.of(delete("no-quorum-policy"))));
+    }
+
     private static boolean isTrue(Examined cluster, String name) {
-        return CibDocument.option(cluster.document(), name)
-                .filter(LenientParser::isTrue)
-                .isPresent();
+        return cluster.snapshot().observe().option(name).filter(LenientParser::isTrue).isPresent();
     }
 
     private static String set(String name, String value) {

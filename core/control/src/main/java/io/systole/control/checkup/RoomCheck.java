@@ -14,7 +14,7 @@ final class RoomCheck {
         List<HostStatus> hosts = cluster.status().hosts();
         List<PlacedResource> machines = cluster.status().machines();
         // If the scheduler counts memory, the loss of a host has been tried with it.
-        if (MemoryShortage.isPrevented(cluster.document()) || machines.isEmpty()) return;
+        if (MemoryShortage.isPrevented(cluster.snapshot()) || machines.isEmpty()) return;
         if (!MemoryShortage.isKnown(hosts, machines)) {
             found.accept(
                     Finding.advice(
@@ -24,7 +24,7 @@ final class RoomCheck {
                                     .formatted(hosts.getFirst().name())));
             return;
         }
-        for (MemoryShortage shortage : MemoryShortage.of(cluster.document(), hosts, machines)) {
+        for (MemoryShortage shortage : MemoryShortage.of(cluster.snapshot(), hosts, machines)) {
             found.accept(
                     Finding.danger(
                             "The VMs of %s need %d MB, and the other hosts have %d MB free."

@@ -1,5 +1,6 @@
 package io.systole.control.history;
 
+import io.systole.cib.status.MigrationReport;
 import io.systole.control.ConfiguredResources;
 import io.systole.model.NodeName;
 import io.systole.model.Task;
@@ -47,10 +48,13 @@ final class DecisionDraft {
         add(pending.cutOff(loss.host() + " went down", loss.at()), Optional.empty());
     }
 
-    PastDecision decision() {
+    PastDecision decision(Map<String, MigrationReport> reports) {
         var movements = new ArrayList<Movement>();
-        operations.forEach(
-                (resource, ofIt) -> movements.addAll(Movements.of(resource, ofIt.values())));
+        operations.forEach((resource, ofIt) ->
+                movements.addAll(
+                        Movements.of(
+                                resource,
+                                ofIt.values().stream().map(it -> it.with(reports)).toList())));
         // Of a clone, other instances go on.
         if (!downs.isEmpty())
             downs.keySet().retainAll(ConfiguredResources.of(decision.before()).single());

@@ -2,7 +2,6 @@ package io.systole.control.history;
 
 import io.systole.cib.document.Element;
 import io.systole.cib.secret.Secrets;
-import io.systole.cib.status.HistoryEntry;
 import io.systole.model.NodeName;
 import io.systole.model.StepNumber.Note.SecondOpinion;
 import java.util.HashMap;
@@ -32,7 +31,6 @@ final class FalseAlarms {
     }
 
     private static boolean endsAlarm(PastOperation monitor) {
-        return new HistoryEntry(monitor.entry().attributes()).note() instanceof SecondOpinion note
-                && note.question() == 0;
+        return monitor.entry().note() instanceof SecondOpinion note && note.question() == 0;
     }
 }

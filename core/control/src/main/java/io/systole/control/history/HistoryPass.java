@@ -1,6 +1,7 @@
 package io.systole.control.history;
 
 import io.systole.cib.document.Element;
+import io.systole.cib.status.MigrationReport;
 import io.systole.model.NodeName;
 import io.systole.model.Task;
 import java.time.Duration;
@@ -29,6 +30,10 @@ public final class HistoryPass implements Consumer<Entry> {
 
     private final Map<NodeName, Map<String, Pending>> pending = new HashMap<>();
     private final Map<NodeName, Instant> lastHeard = new HashMap<>();
+
+    /// They may come after the results that they are about.
+    private final Map<String, MigrationReport> reports = new HashMap<>();
+
     private final Downtimes downtimes = new Downtimes();
     private Duration lossDelay = Duration.ZERO;
     private @Nullable ClusterChanges changes;
@@ -43,6 +48,7 @@ public final class HistoryPass implements Consumer<Entry> {
         Entry before = last;
         last = entry;
         lossDelay = LossDelay.of(document).orElse(lossDelay);
+        reports.putAll(MigrationReport.all(document));
         if (before == null || changes == null) {
             decidedLast = document;
             changes = new ClusterChanges(document, entry.at());
@@ -59,7 +65,7 @@ public final class HistoryPass implements Consumer<Entry> {
 
     public ClusterHistory history() {
         return new ClusterHistory(
-                drafts.values().stream().map(DecisionDraft::decision).toList(),
+                drafts.values().stream().map(it -> it.decision(reports)).toList(),
                 hosts,
                 alarms,
                 gaps);

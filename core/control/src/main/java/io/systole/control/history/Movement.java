@@ -55,7 +55,12 @@ public record Movement(
     }
 
     public sealed interface Result {
-        record Done(Duration took) implements Result {}
+        /// @param pause how long a migrated guest stood still, if its hypervisor has reported that
+        record Done(Duration took, Optional<Duration> pause) implements Result {
+            public Done(Duration took) {
+                this(took, Optional.empty());
+            }
+        }
 
         /// @param reason without a subject
         /// @param took   until it failed
@@ -71,7 +76,7 @@ public record Movement(
         // After a gap a loss may be known only later than the start.
         Instant since = end.since().isBefore(began) ? end.since() : began;
         Optional<Duration> time =
-                result instanceof Result.Done(var took)
+                result instanceof Result.Done(var took, _)
                         ? Optional.of(Duration.between(since, began).plus(took))
                         : Optional.empty();
         if (end.lostHost().isEmpty())

@@ -50,7 +50,7 @@ final class Movements {
                             : result(departure, departure);
             // Whatever the source has reported.
             if (arrival.filter(PastOperation::hasWorked).isPresent())
-                result = new Result.Done(took(departure, arrival.get()));
+                result = new Result.Done(took(departure, arrival.get()), arrival.get().pause());
             add(
                     Manner.MIGRATED,
                     Optional.of(departure.host()),
@@ -133,7 +133,7 @@ final class Movements {
             if (operation.failure().isPresent())
                 return new Result.Failed(operation.failure().get(), took(first, operation));
         if (last.isPending()) return new Result.Unfinished();
-        return new Result.Done(took(first, last));
+        return new Result.Done(took(first, last), last.pause());
     }
 
     private static Duration took(PastOperation first, PastOperation last) {

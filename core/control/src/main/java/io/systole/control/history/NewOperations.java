@@ -1,6 +1,8 @@
 package io.systole.control.history;
 
 import io.systole.cib.document.Element;
+import io.systole.cib.status.HistoryEntry;
+import io.systole.cib.status.ResourceHistory;
 import io.systole.model.NodeName;
 import io.systole.model.Task;
 import io.systole.model.TaskName;
@@ -56,20 +58,16 @@ public final class NewOperations {
                 .flatMap(status -> status.children("node_state"))
                 .filter(host -> host != unchanged.put(host.id(), host))
                 .forEach(host ->
-                        host.children("lrm")
-                                .flatMap(lrm -> lrm.children("lrm_resources"))
-                                .flatMap(list -> list.children("lrm_resource"))
-                                .filter(history ->
-                                        !history.attribute("class", "").equals("stonith"))
-                                .forEach(history -> addNew(host, history, found)));
+                        ResourceHistory.elementsIn(host).forEach(it -> addNew(host, it, found)));
         found.sort(ORDER);
         return found;
     }
 
     private void addNew(Element host, Element history, List<PastOperation> found) {
+        if (history.attribute("class", "").equals("stonith")) return;
         if (history == unchanged.put(host.id() + " " + history.id(), history)) return;
         var name = new NodeName(host.attribute("uname", host.id()));
-        for (Element entry : history.children()) {
+        for (HistoryEntry entry : ResourceHistory.of(history).entries()) {
             var operation = new PastOperation(history.id(), name, entry);
             boolean isOld =
                     !operation.isPending()

@@ -1,36 +1,31 @@
 package io.systole.control.history;
 
-import io.systole.cib.document.Element;
+import io.systole.cib.status.HistoryEntry;
+import io.systole.cib.status.MigrationReport;
+import io.systole.cib.status.Route;
+import io.systole.model.ExecutionStatus;
 import io.systole.model.ExitCode;
-import io.systole.model.LenientParser;
 import io.systole.model.NodeName;
 import io.systole.model.Task;
 import io.systole.model.TaskName;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 
 /// An operation of a resource, as its host has recorded it.
-public record PastOperation(String resource, NodeName host, Element entry) {
+public record PastOperation(String resource, NodeName host, HistoryEntry entry) {
     private static final String PROBED = "#probed";
+    private static final NodeName UNNAMED = new NodeName("");
 
     /// Whether it moves the resource, as a monitor does not.
     public boolean isMovement() {
-        return switch (task()) {
-            case Task.START,
-                    Task.STOP,
-                    Task.PROMOTE,
-                    Task.DEMOTE,
-                    Task.MIGRATE_TO,
-                    Task.MIGRATE_FROM ->
-                    true;
-            default -> false;
-        };
+        return task().changesState();
     }
 
     public TaskName task() {
-        return TaskName.of(entry.attribute("operation", ""));
+        return entry.task();
     }
 
     /// Another one for each new result.
@@ -49,18 +44,18 @@ public record PastOperation(String resource, NodeName host, Element entry) {
     }
 
     public boolean isRecurring() {
-        return number("interval") > 0;
+        return entry.interval().isRecurring();
     }
 
     public boolean saysStopped() {
-        return !isPending() && number("rc-code") == ExitCode.NOT_RUNNING;
+        return !isPending() && entry.exitCode() == ExitCode.NOT_RUNNING;
     }
 
     /// A probe has not found it, or the host can't run it at all.
     public boolean saysAbsent() {
         return saysStopped()
-                || number("rc-code") == ExitCode.NOT_INSTALLED
-                || number("rc-code") == ExitCode.INVALID_PARAMETER;
+                || entry.exitCode() == ExitCode.NOT_INSTALLED
+                || entry.exitCode() == ExitCode.INVALID_PARAMETER;
     }
 
     boolean isProbedArrival() {
@@ -70,36 +65,38 @@ public record PastOperation(String resource, NodeName host, Element entry) {
     /// This probe as the end of a migration, in the transition of its beginning.
     PastOperation asArrivalOf(PastOperation departure) {
         return new PastOperation(
-                resource,
-                departure.target(),
-                entry.with("operation", "migrate_from")
-                        .with("interval", "0")
-                        .with("id", PROBED)
-                        .with("rc-code", "0")
-                        .with("op-status", "0")
-                        .with("migrate_source", departure.host().value())
-                        .with("transition-key", departure.entry().attribute("transition-key", "")));
+                resource, departure.target(), entry.asArrivalOf(departure.entry(), PROBED));
+    }
+
+    String key() {
+        return entry.attribute("transition-key", "");
+    }
+
+    PastOperation with(Map<String, MigrationReport> reports) {
+        var report = Optional.ofNullable(reports.get(key()));
+        return new PastOperation(resource, host, entry.with(report.stream().toList()));
+    }
+
+    /// How long the guest stood still, if this is its arrival and its host has reported that.
+    Optional<Duration> pause() {
+        return entry.report().orElse(null) instanceof MigrationReport.Paused(_, var pause)
+                ? Optional.of(pause)
+                : Optional.empty();
     }
 
     /// As it has ended if its host went away meanwhile.
     PastOperation cutOff(String reason, Instant at) {
-        long millis = Math.max(0, Duration.between(began(), at).toMillis());
-        return new PastOperation(
-                resource,
-                host,
-                entry.with("op-status", "4")
-                        .with("exit-reason", reason)
-                        .with("exec-time", Long.toString(millis)));
+        return new PastOperation(resource, host, entry.cutOff(reason, at));
     }
 
     public boolean isPending() {
-        return number("op-status") == -1;
+        return entry.isPending();
     }
 
     public boolean hasWorked() {
-        long code = number("rc-code");
-        return number("op-status") == 0
-                && (code == ExitCode.OK || (is(Task.MONITOR) && code == ExitCode.PROMOTED));
+        return entry.status() == ExecutionStatus.DONE.code()
+                && (entry.succeeded()
+                        || (is(Task.MONITOR) && entry.exitCode() == ExitCode.PROMOTED));
     }
 
     /// Why it has failed, if it has.
@@ -107,35 +104,29 @@ public record PastOperation(String resource, NodeName host, Element entry) {
         if (isPending() || hasWorked()) return Optional.empty();
         String reason = entry.attribute("exit-reason", "");
         if (!reason.isEmpty()) return Optional.of(reason);
-        boolean timedOut = number("op-status") == 2;
+        boolean timedOut = entry.status() == ExecutionStatus.TIMED_OUT.code();
         return Optional.of(
-                timedOut
-                        ? "timed out"
-                        : ExitCode.text((int) number("rc-code")).toLowerCase(Locale.ROOT));
+                timedOut ? "timed out" : ExitCode.text(entry.exitCode()).toLowerCase(Locale.ROOT));
     }
 
     public Instant began() {
-        return Instant.ofEpochSecond(number("last-rc-change"));
+        return entry.began();
     }
 
     public Instant ended() {
-        return began().plus(Duration.ofMillis(number("exec-time")));
+        return began().plus(entry.duration());
     }
 
     public NodeName source() {
-        return new NodeName(entry.attribute("migrate_source", ""));
+        return entry.route().map(Route::source).orElse(UNNAMED);
     }
 
     public NodeName target() {
-        return new NodeName(entry.attribute("migrate_target", ""));
+        return entry.route().map(Route::target).orElse(UNNAMED);
     }
 
     /// Counts the operations of a host.
     public long call() {
-        return number("call-id");
-    }
-
-    private long number(String name) {
-        return LenientParser.integer(entry.attribute(name, "")).orElse(0);
+        return entry.callId();
     }
 }

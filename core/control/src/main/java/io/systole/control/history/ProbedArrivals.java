@@ -27,6 +27,10 @@ final class ProbedArrivals {
         if (operation.is(Task.START) || (operation.is(Task.MIGRATE_FROM) && operation.hasWorked()))
             attempts.remove(resource);
         Attempt attempt = attempts.get(resource);
+        // What was found there was an incomplete copy, or is gone now.
+        if (attempt != null
+                && operation.is(Task.STOP)
+                && operation.host().equals(attempt.departure.target())) attempt.isFound = false;
         if (attempt == null || !operation.is(Task.MONITOR) || operation.isPending())
             return Optional.empty();
         if (operation.host().equals(attempt.departure.host()))

@@ -13,7 +13,12 @@ public sealed interface Shutdown {
     /// @param others hosts that may go at any time, and are not counted either
     /// @param left   the votes without them all
     record CostsQuorum(List<NodeName> others, int left, int needed, QuorumLoss then)
-            implements Shutdown {}
+            implements Shutdown {
+        /// The votes would suffice for Corosync, but not for SBD.
+        public boolean isOnlyForSbd() {
+            return left >= needed;
+        }
+    }
 
     /// Exactly half of the votes would be left, and `auto_tie_breaker` decides.
     record Tie() implements Shutdown {}
@@ -32,7 +37,8 @@ public sealed interface Shutdown {
         if (known.isEmpty()) return new Unknown();
         Votes votes = known.get();
         Votes left = votes.without(others).without(List.of(host));
-        if (left.isQuorum()) return new Harmless(votes.waitForAll());
+        if (left.isQuorum() && !then.resetsDespiteQuorum(left))
+            return new Harmless(votes.waitForAll());
         if (left.isTie()) return new Tie();
         return new CostsQuorum(
                 others.stream().filter(votes::has).toList(), left.total(), votes.needed(), then);

@@ -58,6 +58,10 @@ public record Votes(
         return hosts.stream().mapToInt(Voter::votes).sum() + (hasDevice ? device : 0);
     }
 
+    public boolean isTwoNode() {
+        return needed == 1 && expected > 1;
+    }
+
     public boolean isQuorum() {
         return total() >= needed;
     }

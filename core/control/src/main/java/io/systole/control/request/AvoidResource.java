@@ -30,7 +30,7 @@ public record AvoidResource(String resource, NodeName host, Optional<Instant> un
 
     @Override
     public Progress progress(ClusterView view) {
-        if (!view.isSettled()) return new Progress.UnderWay("");
+        if (!view.isSettled(resource)) return new Progress.UnderWay("");
         return ActiveOnHost.hosts(view.document(), resource).contains(host)
                 ? new Progress.Blocked(
                         "%s, but still runs there. `systole why %s` tells why."

@@ -6,10 +6,12 @@ import io.systole.control.CibDocument;
 import io.systole.control.ConfiguredResources;
 import io.systole.control.Drain;
 import io.systole.control.Migration;
+import io.systole.control.MigrationProblem;
 import io.systole.control.OperatorWords;
 import io.systole.control.ResourceSettings;
 import io.systole.control.Snapshot;
 import io.systole.control.Wish;
+import io.systole.control.migration.Abort;
 import io.systole.control.text.Answers;
 import io.systole.control.text.ImpactText;
 import io.systole.control.text.WhyText;
@@ -18,7 +20,10 @@ import io.systole.model.NodeName;
 import io.systole.scheduler.Schedule;
 import io.systole.scheduler.explain.ResourceChange;
 import io.systole.scheduler.explain.WhyNot;
+import io.systole.scheduler.migrationhistory.Doubt;
+import io.systole.scheduler.observe.RunningMigration;
 import io.systole.scheduler.outage.ImpactReport;
+import io.systole.scheduler.outage.ResourceImpact.Live;
 import io.systole.scheduler.outage.ResourceImpact.Outage;
 import io.systole.simulator.remedy.Advised;
 import io.systole.simulator.remedy.Advisor;
@@ -57,17 +62,44 @@ public record ChangePlan(Snapshot before, Element changed, Schedule schedule, Im
                         .map(resource ->
                                 RequestedStop.of(before.with(changed), resource, schedule.impact()))
                         .orElseGet(() -> Advisor.impact(schedule));
-        return new ChangePlan(before, changed, schedule, impact);
+        List<String> aborted = aborted(before, changed).map(RunningMigration::resource).toList();
+        var remaining =
+                impact.impacts().stream()
+                        .filter(it ->
+                                !(it instanceof Live live && aborted.contains(live.resource())))
+                        .toList();
+        return new ChangePlan(
+                before,
+                changed,
+                schedule,
+                new ImpactReport(remaining, impact.stays(), impact.doubts()));
+    }
+
+    /// The running migrations that `systoled` aborts after the change. The scheduler would finish them.
+    private static Stream<RunningMigration> aborted(Snapshot before, Element changed) {
+        Snapshot after = before.with(changed);
+        return Abort.candidates(before).stream()
+                .filter(it ->
+                        Abort.isCancelled(it, after)
+                                && !Abort.isCancelled(it, before)
+                                && Abort.obstacle(it, before).isEmpty());
     }
 
     public Verdict verdict() {
-        if (!impact.stays().isEmpty()) return Verdict.BLOCKED;
+        if (!impact.stays().isEmpty() || !blockingDoubts().isEmpty()) return Verdict.BLOCKED;
         if (!outages().isEmpty()) return Verdict.OUTAGE;
         boolean isNothing =
                 CibDocument.isSame(before.document(), changed)
                         && impact.live().isEmpty()
                         && impact.leaving().isEmpty();
         return isNothing ? Verdict.NOTHING : Verdict.LIVE;
+    }
+
+    /// Doubts that keep a VM on a drained host until an operator acts.
+    List<Doubt> blockingDoubts() {
+        return impact.doubts().stream()
+                .filter(it -> !it.endsByItself() && Drain.isOn(changed, it.node()))
+                .toList();
     }
 
     /// Without outages that a failure or a lost host causes anyway.
@@ -120,12 +152,48 @@ public record ChangePlan(Snapshot before, Element changed, Schedule schedule, Im
         return pins;
     }
 
+    /// What the hosts have found against the live migrations of this plan.
+    public List<MigrationProblem> problems() {
+        return before.reports().checks().problems().stream()
+                .filter(problem ->
+                        impact.live().stream()
+                                .anyMatch(it ->
+                                        it.resource().equals(problem.resource())
+                                                && it.to().equals(problem.host())))
+                .toList();
+    }
+
+    /// Why the request is refused.
+    ///
+    /// @param isForced the operator overrides the pre-flight checks
+    public Optional<String> refusal(Request request, boolean isForced) {
+        return request.refusal(this)
+                .or(() -> isForced || !request.isChecked() ? Optional.empty() : failedChecks());
+    }
+
+    Optional<String> failedChecks() {
+        String found =
+                problems().stream()
+                        .filter(MigrationProblem::blocks)
+                        .map(it -> it.sentence() + " " + it.advice() + "\n")
+                        .collect(Collectors.joining());
+        return found.isEmpty()
+                ? Optional.empty()
+                : Optional.of(found + "To migrate anyway, add --force.");
+    }
+
     /// What the operator should know besides the movements, as sentences.
     public List<String> notes(Request request) {
-        return Stream.concat(
-                        overriddenPins().stream().map(OverriddenPin::tell),
-                        request.notes(this).stream())
-                .toList();
+        var notes = new ArrayList<String>();
+        aborted(before, changed)
+                .forEach(it ->
+                        notes.add(
+                                "%s stays on %s: its migration to %s is cancelled."
+                                        .formatted(it.resource(), it.source(), it.target())));
+        overriddenPins().forEach(it -> notes.add(it.tell()));
+        problems().forEach(it -> notes.add(it.sentence()));
+        notes.addAll(request.notes(this));
+        return notes;
     }
 
     /// What migrates where, what is interrupted, and what stays.

@@ -26,12 +26,15 @@ final class DrainOutlook {
         Snapshot cluster = plan.before().with(plan.changed());
         boolean mayStay =
                 !plan.impact().stays().isEmpty()
+                        || !plan.blockingDoubts().isEmpty()
                         || cluster.observe().primitives().stream().anyMatch(it -> !it.managed());
         if (!mayStay) return Optional.empty();
         var end = ClusterView.atRest(cluster.atRest());
         var obstacles = new ArrayList<String>();
         for (NodeName host : hosts)
-            if (end.host(host) instanceof HostState.Blocked blocked && !blocked.awaitsRetry())
+            if (end.host(host) instanceof HostState.Blocked blocked
+                    && !blocked.awaitsRetry()
+                    && !blocked.awaitsMigration())
                 obstacles.add(HostStateText.blocked(host, blocked));
         return obstacles.isEmpty() ? Optional.empty() : Optional.of(String.join("\n", obstacles));
     }
@@ -96,14 +99,18 @@ final class DrainOutlook {
                 case HostState.Empty(), HostState.Off() ->
                         ready.add(ShutdownText.ofEmpty(host, view.shutdown(host)));
                 case HostState.Draining _ -> isUnderWay = true;
+                case HostState.Blocked it when it.isInDoubt() ->
+                        (it.awaitsMigration() ? waiting : blocked)
+                                .add(HostStateText.blocked(host, it));
                 case HostState.Blocked it ->
-                        (it.nextTry().isPresent() ? waiting : blocked)
+                        (it.isWorthWaitingFor() ? waiting : blocked)
                                 .add(
                                         HostStateText.blocked(host, it)
                                                 + (it.nextTry().isPresent() && !it.awaitsRetry()
                                                         ? " The scheduler will look again."
                                                         : ""));
                 case HostState.Lost() -> blocked.add(HostStateText.why(view, host));
+                case HostState.ShuttingDown _ -> isUnderWay = true;
                 case HostState.Active(), HostState.Refilling _ ->
                         blocked.add(host + " is in service: its drain was ended meanwhile.");
             }

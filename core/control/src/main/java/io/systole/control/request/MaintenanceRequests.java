@@ -38,8 +38,10 @@ public final class MaintenanceRequests {
     /// Why a run would get stuck at this host as things are now.
     ///
     /// @param drain the plan of its drain
-    public static Optional<String> obstacle(ChangePlan drain, NodeName host) {
+    /// @param isForced the operator overrides the pre-flight checks
+    public static Optional<String> obstacle(ChangePlan drain, NodeName host, boolean isForced) {
         return DrainOutlook.obstacles(drain, List.of(host))
+                .or(() -> isForced ? Optional.empty() : drain.failedChecks())
                 .or(() -> DrainOutlook.quorum(drain, List.of(host)).stream().findFirst());
     }
 

@@ -26,7 +26,7 @@ public record ManageResource(String resource, boolean isManaged) implements Reso
     @Override
     public Progress progress(ClusterView view) {
         if (isManaged)
-            return view.isSettled()
+            return view.isSettled(resource)
                     ? new Progress.Done("The cluster manages %s again.".formatted(resource))
                     : new Progress.UnderWay("");
         return new Progress.Done(

@@ -5,7 +5,7 @@ import io.systole.control.Cluster;
 import io.systole.control.ClusterView;
 import io.systole.control.FollowUp;
 import io.systole.control.Snapshot;
-import io.systole.control.history.EventMessages;
+import io.systole.control.history.ClusterEvents;
 import io.systole.control.status.ClusterStatus;
 import io.systole.model.Policy;
 import java.time.Duration;
@@ -38,7 +38,7 @@ public final class OperatedCluster {
     public OperatedCluster(
             Cluster cluster, ClusterTime time, Function<Optional<Policy>, Policy> policy) {
         this(cluster, time, policy, Optional.empty());
-        var messages = new EventMessages(cluster.document(), time.instant());
+        var messages = new ClusterEvents(cluster.document(), time.instant());
         cluster.watch(document -> changed(messages, document));
     }
 
@@ -64,8 +64,8 @@ public final class OperatedCluster {
 
     // ---- Events.
 
-    private synchronized void changed(EventMessages messages, Element document) {
-        messages.after(document, time.instant()).forEach(this::tell);
+    private synchronized void changed(ClusterEvents messages, Element document) {
+        messages.after(document, time.instant()).forEach(event -> tell(event.message()));
     }
 
     public synchronized void tell(String sentence) {

@@ -36,13 +36,13 @@ public record PinResource(String resource, NodeName host, Optional<Instant> unti
         boolean isThere =
                 ActiveOnHost.hosts(view.document(), resource).equals(List.of(host))
                         && view.host(host) instanceof HostState.Active;
-        if (!view.isSettled() && !(isThere && runs(view))) return new Progress.UnderWay("");
+        if (!view.isSettled(resource) && !(isThere && runs(view))) return new Progress.UnderWay("");
         return ActiveOnHost.hosts(view.document(), resource).contains(host)
                 ? new Progress.Done(
                         "%s, and runs there. To end it: systole unpin %s"
                                 .formatted(wish().tell(resource), resource))
                 : new Progress.Blocked(
-                        "%s, but does not run there. `systole why-not %s %s` tells why."
+                        "%s, but does not run there. `systole why-not %s %s` shows the reason."
                                 .formatted(wish().tell(resource), resource, host));
     }
 

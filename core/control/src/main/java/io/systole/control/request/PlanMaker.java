@@ -18,6 +18,7 @@ import io.systole.control.status.ClusterStatus;
 import io.systole.control.text.ImpactText;
 import io.systole.model.NodeName;
 import io.systole.scheduler.Schedule;
+import io.systole.scheduler.migrationhistory.Doubt;
 import io.systole.scheduler.outage.HeldResource;
 import io.systole.scheduler.outage.ImpactReport;
 import io.systole.scheduler.outage.ResourceImpact.Outage;
@@ -51,7 +52,7 @@ final class PlanMaker {
     PlanMaker(Snapshot before, Supposition what) {
         this.before = before;
         this.what = what;
-        this.single = new HashSet<>(ConfiguredResources.of(before.document()).single());
+        this.single = new HashSet<>(ConfiguredResources.of(before.cib()).single());
         for (Request request : what.requests())
             refusal(request).ifPresentOrElse(refused::add, () -> accepted.add(request));
     }
@@ -95,16 +96,25 @@ final class PlanMaker {
             schedule = cluster.schedule();
         }
         List<HeldResource> stays = Advisor.stays(schedule);
-        var blockers =
-                Stream.concat(refused.stream(), stays.stream().map(PlanMaker::blocker)).toList();
+        var blockers = new ArrayList<>(refused);
+        stays.forEach(it -> blockers.add(blocker(it)));
+        for (Doubt it : first.blockingDoubts())
+            if (blockers.stream().noneMatch(known -> known.vm().equals(it.resource())))
+                blockers.add(
+                        new Blocker(
+                                it.resource(),
+                                it.node(),
+                                it.because(),
+                                List.of(it.remedy()),
+                                it.fact()));
         var view = ClusterView.atRest(cluster);
         return new PlanReport(
                 verdict(!blockers.isEmpty(), isChange),
-                summary(),
+                summary(first.impact().doubts().size()),
                 now.toSeconds(),
                 List.copyOf(steps),
                 outages.stream().map(this::complete).toList(),
-                blockers,
+                List.copyOf(blockers),
                 cancelled(),
                 first.overriddenPins().stream().map(ChangePlan.OverriddenPin::resource).toList(),
                 accepted.stream()
@@ -144,9 +154,18 @@ final class PlanMaker {
     private boolean isAnyToRetry() {
         return steps.stream()
                 .filter(PlannedStep::fails)
+                .filter(failed -> !isMigrateRequested(failed.vm()))
                 .anyMatch(failed ->
                         steps.stream()
                                 .noneMatch(step -> step.vm().equals(failed.vm()) && !step.fails()));
+    }
+
+    /// Such a request ends when its migration fails.
+    private boolean isMigrateRequested(String vm) {
+        return accepted.stream()
+                .anyMatch(it ->
+                        it instanceof Request.MigrateResource(var resource, _)
+                                && Names.parts(before.document(), resource).contains(vm));
     }
 
     private void add(Schedule schedule, Snapshot cluster, Set<String> failing) {
@@ -184,10 +203,10 @@ final class PlanMaker {
         return steps.isEmpty() && !isChange ? Verdict.NOTHING : Verdict.LIVE;
     }
 
-    private String summary() {
+    private String summary(int doubts) {
         long live =
                 steps.stream().filter(step -> step.how() == Manner.LIVE && !step.fails()).count();
-        return ImpactText.count(live, outages.size());
+        return ImpactText.count(live, outages.size(), doubts);
     }
 
     private static Blocker blocker(HeldResource stay) {

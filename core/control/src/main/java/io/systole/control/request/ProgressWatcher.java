@@ -36,6 +36,7 @@ public final class ProgressWatcher {
     public Progress until(Function<ClusterView, Progress> goal, Instant latest)
             throws InterruptedException {
         String lastNote = "";
+        String toldNote = "";
         lastNews = cluster.now();
         while (true) {
             boolean isChanged = cluster.followUp();
@@ -45,7 +46,10 @@ public final class ProgressWatcher {
                             ? goal.apply(view)
                             : Progress.notJoined();
             if (progress instanceof Progress.UnderWay(var note)) {
-                if (!note.isEmpty() && !note.equals(lastNote)) cluster.tell(note);
+                if (!note.isEmpty() && !note.equals(toldNote)) {
+                    cluster.tell(note);
+                    toldNote = note;
+                }
                 lastNote = note;
             }
             tellTroubles();

@@ -12,8 +12,10 @@ import io.systole.control.OperatorWords;
 import io.systole.control.ResourceSettings;
 import io.systole.control.Snapshot;
 import io.systole.control.text.Answers;
+import io.systole.control.text.HostStateText;
 import io.systole.control.text.WhyText;
 import io.systole.model.NodeName;
+import io.systole.scheduler.migrationhistory.Doubt;
 import io.systole.scheduler.outage.ResourceImpact.Outage;
 import io.systole.simulator.remedy.Advised;
 import io.systole.simulator.remedy.Advisor;
@@ -55,6 +57,13 @@ public sealed interface Request
     /// Why the request is refused because of its plan.
     default Optional<String> refusal(ChangePlan plan) {
         return Optional.empty();
+    }
+
+    /// Whether the hosts check its migrations first.
+    default boolean isChecked() {
+        return this instanceof DrainHosts
+                || this instanceof UndrainHosts
+                || this instanceof MigrateResource;
     }
 
     /// The resource that the request stops, for good or until it starts again.
@@ -118,7 +127,10 @@ public sealed interface Request
         public Element in(Element document, Instant now) {
             Element changed = document;
             for (NodeName host : hosts) {
-                if (!Drain.isOn(document, host)) changed = Drain.begin(changed, host, now);
+                changed =
+                        Drain.isOn(document, host)
+                                ? Drain.withoutCancelled(changed, host)
+                                : Drain.begin(changed, host, now);
                 if (reason.isPresent()) changed = Drain.because(changed, host, reason.get());
             }
             return changed;
@@ -131,7 +143,10 @@ public sealed interface Request
 
         @Override
         public Optional<String> objection(Element document) {
-            return hosts.stream().allMatch(host -> Drain.isOn(document, host))
+            return hosts.stream()
+                            .allMatch(host ->
+                                    Drain.isOn(document, host)
+                                            && Drain.cancelled(document, host).isEmpty())
                     ? Optional.of(
                             names(hosts, ", ")
                                     + (hosts.size() == 1 ? " is" : " are")
@@ -217,10 +232,18 @@ public sealed interface Request
         @Override
         public Progress progress(ClusterView view) {
             if (ready(view) instanceof Progress.UnderWay waiting) return waiting;
+            for (NodeName host : hosts)
+                if (view.isSettled() && view.host(host) instanceof HostState.Refilling(var missing))
+                    for (String resource : missing)
+                        for (Doubt doubt : view.doubts(resource))
+                            if (!doubt.endsByItself())
+                                return new Progress.Blocked(
+                                        "%s is back in service. %s".formatted(host, doubt.tell()));
             boolean isOver =
-                    view.isSettled()
-                            && hosts.stream()
-                                    .allMatch(host -> view.host(host) instanceof HostState.Active);
+                    hosts.stream()
+                            .allMatch(host ->
+                                    view.host(host) instanceof HostState.Active
+                                            && view.isSettled(host));
             if (!isOver) return new Progress.UnderWay("");
             return new Progress.Done(
                     hosts.stream()
@@ -231,7 +254,7 @@ public sealed interface Request
         private static String machines(Element document, NodeName host) {
             var there =
                     Names.movable(document).stream()
-                            .filter(resource -> Migration.isThere(document, resource, host))
+                            .filter(Drain.movableOn(document, host)::contains)
                             .toList();
             return there.isEmpty()
                     ? host + " is ready, and empty."
@@ -301,13 +324,29 @@ public sealed interface Request
 
         @Override
         public Progress progress(ClusterView view) {
-            if (Migration.isUnderWay(view.document(), resource) || !view.isSettled())
+            for (Doubt doubt : view.doubts(resource)) {
+                if (doubt.endsByItself()) return new Progress.UnderWay(doubt.tell());
+                if (view.isSettled(resource)) return new Progress.Blocked(doubt.tell());
+            }
+            if (Migration.isUnderWay(view.document(), resource) || !view.isSettled(resource))
                 return new Progress.UnderWay("");
-            return Migration.isThere(view.document(), resource, target)
-                    ? new Progress.Done("%s runs on %s.".formatted(resource, target))
-                    : new Progress.Blocked(
-                            "%s has not come to %s. `systole why-not %s %s` tells why."
-                                    .formatted(resource, target, resource, target));
+            if (Migration.isThere(view.document(), resource, target))
+                return new Progress.Done("%s runs on %s.".formatted(resource, target));
+            var failures =
+                    view.parts(resource).stream()
+                            .flatMap(it -> it.failedMigrations().stream())
+                            .filter(it -> it.to().equals(target))
+                            .toList();
+            if (!failures.isEmpty())
+                return new Progress.Blocked(
+                        "%s stays where it is: %s. The request is withdrawn; it can be repeated from %s on."
+                                .formatted(
+                                        resource,
+                                        HostStateText.failed(failures),
+                                        failures.getFirst().nextTry()));
+            return new Progress.Blocked(
+                    "%s has not come to %s. `systole why-not %s %s` shows the reason."
+                            .formatted(resource, target, resource, target));
         }
 
         @Override

@@ -29,7 +29,10 @@ final class RequestedStop {
 
     static ImpactReport of(Snapshot changed, String resource, ImpactReport impact) {
         var stop = new RequestedStop(changed, resource);
-        return new ImpactReport(impact.impacts().stream().map(stop::told).toList(), impact.stays());
+        return new ImpactReport(
+                impact.impacts().stream().map(stop::told).toList(),
+                impact.stays(),
+                impact.doubts());
     }
 
     /// The cluster when the resource is down and may start again.

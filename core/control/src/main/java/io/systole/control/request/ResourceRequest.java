@@ -10,6 +10,7 @@ public sealed interface ResourceRequest extends Request
                 StartResource,
                 RestartResource,
                 RelocateResource,
+                CancelMigration,
                 PinResource,
                 AvoidResource,
                 UnpinResource,

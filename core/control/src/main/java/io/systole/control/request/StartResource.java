@@ -29,13 +29,13 @@ public record StartResource(String resource) implements ResourceRequest {
 
     /// Whether the resource has started.
     static Progress running(ClusterView view, String resource) {
-        if (!view.isSettled()) return new Progress.UnderWay("");
+        if (!view.isSettled(resource)) return new Progress.UnderWay("");
         var hosts = ActiveOnHost.hosts(view.document(), resource);
         if (!hosts.isEmpty())
             return new Progress.Done("%s runs on %s.".formatted(resource, Names.list(hosts)));
         String trouble =
                 "%s does not start. `systole why %s` tells why.".formatted(resource, resource);
-        return view.nextTry().isPresent()
+        return view.awaitsRetry()
                 ? new Progress.UnderWay(trouble + " The scheduler will retry.")
                 : new Progress.Blocked(trouble);
     }

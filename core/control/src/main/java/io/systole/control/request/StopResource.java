@@ -43,7 +43,7 @@ public record StopResource(String resource) implements ResourceRequest {
         if (hosts.isEmpty())
             return new Progress.Done(
                     "%s is stopped. To start it: systole start %s".formatted(resource, resource));
-        return view.isSettled() && view.nextTry().isEmpty()
+        return view.isSettled(resource) && !view.awaitsRetry()
                 ? new Progress.Blocked(
                         "%s still runs on %s. `systole why %s` tells why."
                                 .formatted(resource, Names.list(hosts), resource))

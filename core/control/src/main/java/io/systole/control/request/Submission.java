@@ -26,6 +26,9 @@ public final class Submission {
         ///
         /// @return whether the operator was asked. The cluster may have changed meanwhile.
         boolean getConsent(ChangePlan plan, List<String> interrupted);
+
+        /// Whether the operator overrides the pre-flight checks.
+        boolean isForced();
     }
 
     /// Why nothing was changed.
@@ -40,6 +43,7 @@ public final class Submission {
     public static Optional<Rejection> submit(
             OperatedCluster cluster, Request request, Optional<String> reason, Requester requester)
             throws InterruptedException {
+        if (request.isChecked()) cluster.cluster().repeatChecks();
         for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
             Snapshot now = cluster.snapshot();
             // Another operator may have made the same request meanwhile.
@@ -47,7 +51,8 @@ public final class Submission {
             Checked checked =
                     requester.plan(() -> {
                         var plan = ChangePlan.of(now, request, reason);
-                        return new Checked(request, plan, request.refusal(plan));
+                        return new Checked(
+                                request, plan, plan.refusal(request, requester.isForced()));
                     });
             if (checked.refusal().isPresent())
                 return checked.refusal().map(it -> new Rejection(Kind.HOPELESS, it));

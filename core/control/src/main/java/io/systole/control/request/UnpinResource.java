@@ -23,7 +23,7 @@ public record UnpinResource(String resource) implements ResourceRequest {
 
     @Override
     public Progress progress(ClusterView view) {
-        return view.isSettled()
+        return view.isSettled(resource)
                 ? new Progress.Done(
                         "%s may run on any host that the other rules allow.".formatted(resource))
                 : new Progress.UnderWay("");

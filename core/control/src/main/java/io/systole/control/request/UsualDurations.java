@@ -1,8 +1,10 @@
 package io.systole.control.request;
 
-import io.systole.cib.document.Element;
+import io.systole.cib.Cib;
+import io.systole.cib.status.HistoryEntry;
+import io.systole.cib.status.NodeState;
+import io.systole.cib.status.ResourceHistory;
 import io.systole.control.ConfiguredResources;
-import io.systole.model.LenientParser;
 import io.systole.model.Task;
 import io.systole.model.TaskName;
 import java.time.Duration;
@@ -24,32 +26,18 @@ final class UsualDurations {
     private final Map<Operation, Duration> recorded = new HashMap<>();
     private final Set<String> machines;
 
-    private UsualDurations(Element document) {
-        machines = new HashSet<>(ConfiguredResources.of(document).machines());
+    UsualDurations(Cib cib) {
+        machines = new HashSet<>(ConfiguredResources.of(cib).machines());
+        for (NodeState node : cib.status().nodes()) node.resources().forEach(this::read);
     }
 
-    static UsualDurations of(Element document) {
-        var usual = new UsualDurations(document);
-        document.child("status")
-                .ifPresent(status ->
-                        status.visit(part -> {
-                            if (part.is("lrm_resource")) usual.read(part);
-                        }));
-        return usual;
-    }
-
-    private void read(Element history) {
-        for (Element entry : history.children()) {
-            long millis = LenientParser.integer(entry.attribute("exec-time", "")).orElse(0);
-            boolean hasWorked =
-                    entry.attribute("rc-code", "").equals("0")
-                            && !entry.attribute("op-status", "").equals("-1");
-            if (hasWorked && millis > 0)
+    private void read(ResourceHistory history) {
+        for (HistoryEntry entry : history.entries())
+            if (entry.succeeded() && entry.duration().isPositive())
                 recorded.merge(
-                        new Operation(history.id(), TaskName.of(entry.attribute("operation", ""))),
-                        Duration.ofMillis(millis),
+                        new Operation(history.id(), entry.task()),
+                        entry.duration(),
                         (one, other) -> one.compareTo(other) > 0 ? one : other);
-        }
     }
 
     Duration of(String resource, TaskName task) {

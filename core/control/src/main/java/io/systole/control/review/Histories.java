@@ -1,17 +1,18 @@
 package io.systole.control.review;
 
 import io.systole.cib.document.Element;
+import io.systole.cib.status.OperationHistories;
+import io.systole.cib.status.RecordedMigration;
+import io.systole.cib.status.Route;
 import io.systole.control.CibDocument;
 import io.systole.control.history.PastOperation;
 import io.systole.model.NodeName;
 import io.systole.model.Task;
 import java.util.Comparator;
-import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /// What the operation histories of one document say of each resource on each host.
 final class Histories {
@@ -29,10 +30,11 @@ final class Histories {
                     .thenComparingLong(PastOperation::call)
                     .thenComparing(PastOperation::began);
 
-    private final Map<NodeName, Map<String, Element>> histories = new LinkedHashMap<>();
+    private final OperationHistories histories;
     private final Set<NodeName> members = new LinkedHashSet<>();
 
     Histories(Element document) {
+        histories = OperationHistories.of(document);
         for (Element state :
                 document.children("status").flatMap(it -> it.children("node_state")).toList()) {
             var host = new NodeName(state.attribute("uname", state.id()));
@@ -41,11 +43,6 @@ final class Histories {
                     state.attribute("remote_node").isPresent()
                             && state.attribute("in_ccm").isEmpty();
             if (isUntold || CibDocument.isMember(document, host)) members.add(host);
-            var ofHost = histories.computeIfAbsent(host, _ -> new HashMap<>());
-            state.children("lrm")
-                    .flatMap(lrm -> lrm.children("lrm_resources"))
-                    .flatMap(list -> list.children("lrm_resource"))
-                    .forEach(history -> ofHost.put(history.id(), history));
         }
     }
 
@@ -62,25 +59,33 @@ final class Histories {
         return latest(resource, host).map(Histories::after).orElse(Presence.UNKNOWN);
     }
 
-    boolean isMigrating(String resource) {
-        return members.stream()
-                .flatMap(host -> latest(resource, host).stream())
-                .anyMatch(it -> it.task().isMigration() && after(it) == Presence.IN_DOUBT);
+    /// Whether a migration is the latest thing that a member has done, and has not ended with an arrival there.
+    boolean hasUnfinishedMigration(String resource) {
+        return lastMigrations(resource).anyMatch(it -> it.isDeparture() || !it.entry().succeeded());
     }
 
     /// Of a migration that has succeeded, if its source has done nothing since.
     Optional<NodeName> reachedTarget(String resource) {
-        return members.stream()
-                .flatMap(host -> latest(resource, host).stream())
-                .filter(it -> it.is(Task.MIGRATE_TO) && it.hasWorked())
-                .map(PastOperation::target)
+        return lastMigrations(resource)
+                .filter(it -> it.isDeparture() && it.entry().succeeded())
+                .flatMap(it -> it.route().stream())
+                .map(Route::target)
                 .findFirst();
     }
 
+    private Stream<RecordedMigration> lastMigrations(String resource) {
+        return histories.migrations(resource).stream()
+                .filter(it -> {
+                    var host = new NodeName(it.host());
+                    return isMember(host)
+                            && latest(resource, host)
+                                    .filter(last -> last.entry().equals(it.entry()))
+                                    .isPresent();
+                });
+    }
+
     Optional<PastOperation> latest(String resource, NodeName host) {
-        Element history = histories.getOrDefault(host, Map.of()).get(resource);
-        if (history == null) return Optional.empty();
-        return history.children().stream()
+        return histories.entries(host.value(), resource).stream()
                 .map(entry -> new PastOperation(resource, host, entry))
                 .filter(it -> it.isMovement() || (it.is(Task.MONITOR) && !it.isPending()))
                 .max(OLDEST_FIRST);

@@ -86,7 +86,7 @@ record OriginSearch(
         if (cause == InterruptionCause.HOST_LOST)
             return histories.isMember(host) ? Trigger.HOST_FENCED : Trigger.HOST_LOST;
         if (cause == InterruptionCause.NO_QUORUM) return Trigger.NO_QUORUM;
-        if (!cause.isAskedFor() && histories.isMigrating(resource))
+        if (!cause.isAskedFor() && histories.hasUnfinishedMigration(resource))
             return Trigger.MIGRATION_CUT_SHORT;
         return switch (cause) {
             case FAILED -> Trigger.OPERATION_FAILED;

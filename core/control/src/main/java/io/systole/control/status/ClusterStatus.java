@@ -2,13 +2,11 @@ package io.systole.control.status;
 
 import io.systole.cib.document.Element;
 import io.systole.cib.patch.Version;
-import io.systole.cib.xml.CibReader;
 import io.systole.control.CibDocument;
 import io.systole.control.ClusterView;
 import io.systole.control.DomainTrouble;
 import io.systole.control.MigrationProgress;
 import io.systole.control.Snapshot;
-import io.systole.model.LenientParser;
 import io.systole.model.NodeName;
 import io.systole.model.Policy;
 import io.systole.scheduler.observe.Observation;
@@ -42,11 +40,7 @@ public record ClusterStatus(
     public static ClusterStatus of(
             Snapshot snapshot, ClusterView view, Map<String, MigrationProgress> migrations) {
         Element document = snapshot.document();
-        var nodes = CibReader.understand(document).configuration().nodes();
-        List<HostStatus> hosts =
-                snapshot.hosts().stream()
-                        .map(host -> HostStatus.of(view, host, Memory.of(nodes, host)))
-                        .toList();
+        List<HostStatus> hosts = HostStatus.of(view);
         Set<NodeName> lost =
                 hosts.stream()
                         .filter(host -> host.state() == HostStatus.State.LOST)
@@ -60,7 +54,7 @@ public record ClusterStatus(
                 snapshot.now(),
                 CibDocument.option(document, "cluster-name").orElse(""),
                 CibDocument.coordinator(document),
-                LenientParser.isTrue(document.attribute("have-quorum", "1")),
+                snapshot.cib().hasQuorum(),
                 view.isSettled(),
                 snapshot.policy(),
                 new ProtectionCheck(view, observed, hosts, resources).verdict(),

@@ -91,7 +91,7 @@ public record HostFencing(
             BiPredicate<String, NodeName> bans) {
         var its = past.stream().filter(fencing -> fencing.host().isSame(host.value())).toList();
         var devices = new ArrayList<>(reaching);
-        if (FenceDevices.hasWatchdog(snapshot.document()) && !devices.contains(WATCHDOG))
+        if (FenceDevices.hasImplicitWatchdog(snapshot.document()) && !devices.contains(WATCHDOG))
             devices.add(WATCHDOG);
         return new HostFencing(
                 host,

@@ -33,6 +33,8 @@ public record HostStatus(
         /// It can run resources again, and some are still on their way back.
         REFILLING,
         DRAINING,
+        /// Pacemaker is stopping there without a drain.
+        SHUTTING_DOWN,
         /// It can't be emptied at present.
         BLOCKED,
         EMPTY,
@@ -57,7 +59,15 @@ public record HostStatus(
     /// @param kind equal for reasons of the same kind; only to be compared
     public record Blocker(String resource, String reason, List<String> remedies, String kind) {}
 
-    static HostStatus of(ClusterView view, NodeName host, OptionalLong memory) {
+    /// Of all hosts.
+    public static List<HostStatus> of(ClusterView view) {
+        var nodes = view.snapshot().cib().configuration().nodes();
+        return view.snapshot().hosts().stream()
+                .map(host -> of(view, host, Memory.of(nodes, host)))
+                .toList();
+    }
+
+    private static HostStatus of(ClusterView view, NodeName host, OptionalLong memory) {
         Element document = view.document();
         HostState state = view.host(host);
         boolean isDrained = Drain.isOn(document, host) || state instanceof HostState.Refilling;
@@ -81,6 +91,7 @@ public record HostStatus(
             case HostState.Active() -> State.ACTIVE;
             case HostState.Refilling _ -> State.REFILLING;
             case HostState.Draining _ -> State.DRAINING;
+            case HostState.ShuttingDown _ -> State.SHUTTING_DOWN;
             case HostState.Blocked _ -> State.BLOCKED;
             case HostState.Empty() -> State.EMPTY;
             case HostState.Off() -> State.OFF;
@@ -93,9 +104,13 @@ public record HostStatus(
                 switch (state) {
                     case HostState.Refilling(var missing) -> missing;
                     case HostState.Draining(var there) -> there;
-                    case HostState.Blocked(var there, _) ->
+                    case HostState.Blocked(var there, _, _) ->
                             there.stream().map(HostState.Remaining::resource).toList();
-                    case HostState.Active(), HostState.Empty(), HostState.Off(), HostState.Lost() ->
+                    case HostState.Active(),
+                            HostState.ShuttingDown _,
+                            HostState.Empty(),
+                            HostState.Off(),
+                            HostState.Lost() ->
                             List.of();
                 };
         return new DrainStatus(
@@ -103,10 +118,10 @@ public record HostStatus(
                 Drain.reason(document, host),
                 Drain.ran(document, host),
                 remaining,
-                state instanceof HostState.Blocked(var there, _)
+                state instanceof HostState.Blocked(var there, _, _)
                         ? there.stream().map(HostStatus::blocker).toList()
                         : List.of(),
-                state instanceof HostState.Blocked(_, var nextTry) ? nextTry : Optional.empty());
+                state instanceof HostState.Blocked(_, var nextTry, _) ? nextTry : Optional.empty());
     }
 
     private static Blocker blocker(HostState.Remaining remaining) {

@@ -27,7 +27,10 @@ final class LossTrials {
 
     private final Snapshot snapshot;
     private final boolean isSettled;
-    private final boolean hasPromotable;
+
+    /// Whether a VM may use an instance on another host: it is stopped only after that host has been fenced.
+    private final boolean usesOtherHosts;
+
     private final List<NodeName> online;
     private final List<PlacedResource> running;
     private final List<HostFencing> fencing;
@@ -39,19 +42,23 @@ final class LossTrials {
             ClusterView view,
             List<HostFencing> fencing,
             List<HostStatus> hosts,
-            List<PlacedResource> resources) {
+            List<PlacedResource> resources,
+            List<PlacedResource> clones) {
         this.snapshot = view.snapshot();
         this.isSettled = view.isSettled();
-        this.hasPromotable = !ConfiguredResources.of(snapshot.document()).promotable().isEmpty();
+
         this.fencing = fencing;
         online =
                 snapshot.hosts().stream()
                         .filter(host -> CibDocument.isOnline(snapshot.document(), host))
                         .toList();
+        usesOtherHosts =
+                !ConfiguredResources.of(snapshot.cib()).promotable().isEmpty()
+                        || clones.stream().anyMatch(it -> !it.hosts().containsAll(online));
         running = resources.stream().filter(it -> !it.hosts().isEmpty()).toList();
         shortages =
                 MemoryShortage.of(
-                        snapshot.document(),
+                        snapshot,
                         hosts,
                         resources.stream().filter(PlacedResource::isMachine).toList());
         votes = snapshot.votes().orElseGet(() -> Votes.oneEach(online, hosts.size()));
@@ -105,7 +112,10 @@ final class LossTrials {
         if (online.size() == 1 && !running.isEmpty())
             return Optional.of(new HostLoss.StayDown(host, on(host)));
         Votes left = votes.without(List.of(host));
-        if (!left.isQuorum() && !left.isTie() && snapshot.quorumLoss() != QuorumLoss.IGNORE)
+        QuorumLoss then = snapshot.quorumLoss();
+        // Without Corosync's figures two_node is a guess: two hosts may have a quorum device.
+        if ((!left.isQuorum() && !left.isTie() && then != QuorumLoss.IGNORE)
+                || (snapshot.votes().isPresent() && then.resetsDespiteQuorum(left)))
             return Optional.of(new HostLoss.NoQuorum(host));
         return fencing.stream()
                 .filter(it -> it.host().equals(host))
@@ -127,8 +137,7 @@ final class LossTrials {
             if (outage.to().isEmpty()) doubtful.add(outage.resource());
             else doubtful.remove(outage.resource());
         // What the first transition leaves down may come up in a later one.
-        // What needs a promoted instance may be stopped only then.
-        if ((hasPromotable || !among(doubtful).isEmpty())
+        if ((usesOtherHosts || !among(doubtful).isEmpty())
                 && isSettled
                 && running.size() * online.size() <= MOST_TRIED)
             for (PrimitiveState state :

@@ -23,10 +23,10 @@ final class Memory {
     }
 
     static OptionalLong in(List<NameValueBlock> utilization) {
-        for (NameValueBlock block : utilization)
-            for (NameValue pair : block.pairs())
-                if (MemoryAttributes.NAMES.contains(pair.name()))
-                    return LenientParser.integer(pair.value());
+        for (String name : MemoryAttributes.NAMES)
+            for (NameValueBlock block : utilization)
+                for (NameValue pair : block.pairs())
+                    if (pair.name().equals(name)) return LenientParser.integer(pair.value());
         return OptionalLong.empty();
     }
 }

@@ -1,7 +1,6 @@
 package io.systole.control.status;
 
-import io.systole.cib.document.Element;
-import io.systole.control.CibDocument;
+import io.systole.control.Snapshot;
 import io.systole.model.NodeName;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -11,8 +10,9 @@ import java.util.List;
 public record MemoryShortage(NodeName host, long wanted, long free) {
 
     /// Whether the scheduler itself keeps hosts from being overfilled.
-    public static boolean isPrevented(Element document) {
-        return CibDocument.option(document, "placement-strategy")
+    public static boolean isPrevented(Snapshot cluster) {
+        return cluster.observe()
+                .option("placement-strategy")
                 .filter(strategy -> !strategy.equals("default"))
                 .isPresent();
     }
@@ -23,8 +23,8 @@ public record MemoryShortage(NodeName host, long wanted, long free) {
     }
 
     public static List<MemoryShortage> of(
-            Element document, List<HostStatus> hosts, List<PlacedResource> machines) {
-        if (isPrevented(document) || !isKnown(hosts, machines)) return List.of();
+            Snapshot cluster, List<HostStatus> hosts, List<PlacedResource> machines) {
+        if (isPrevented(cluster) || !isKnown(hosts, machines)) return List.of();
         var used = new HashMap<NodeName, Long>();
         for (PlacedResource machine : machines)
             machine.host()

@@ -1,8 +1,10 @@
 package io.systole.control.status;
 
+import io.systole.cib.status.Route;
 import io.systole.control.MigrationProgress;
 import io.systole.control.Wish;
 import io.systole.model.NodeName;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -61,16 +63,26 @@ public record PlacedResource(
     /// @param share of the memory that is copied, from 0 to 1
     /// @param rate  in bytes per second
     /// @param left  estimated seconds to its end
+    /// @param limit seconds after `began` at which the copying times out
     public record Migration(
             NodeName from,
             NodeName to,
             Instant began,
             Optional<Double> share,
             OptionalLong rate,
-            OptionalLong left) {
-
-        Migration since(Instant departure) {
-            return new Migration(from, to, departure, share, rate, left);
+            OptionalLong left,
+            Optional<Long> limit) {
+        static Optional<Migration> of(
+                Optional<Route> route, Instant began, Optional<Duration> limit) {
+            return route.map(it ->
+                    new Migration(
+                            it.source(),
+                            it.target(),
+                            began,
+                            Optional.empty(),
+                            OptionalLong.empty(),
+                            OptionalLong.empty(),
+                            limit.map(Duration::toSeconds)));
         }
 
         Migration with(MigrationProgress progress) {
@@ -80,7 +92,8 @@ public record PlacedResource(
                     began,
                     Optional.of(progress.share()),
                     progress.rate(),
-                    progress.left());
+                    progress.left(),
+                    limit);
         }
     }
 

@@ -7,7 +7,7 @@ import io.systole.cib.config.ResourceDefinition.CloneDefinition;
 import io.systole.cib.config.ResourceDefinition.GroupDefinition;
 import io.systole.cib.config.ResourceDefinition.PrimitiveDefinition;
 import io.systole.cib.document.Element;
-import io.systole.cib.xml.CibReader;
+import io.systole.cib.status.OperationHistories;
 import io.systole.control.ClusterView;
 import io.systole.control.ConfiguredResources;
 import io.systole.control.Drain;
@@ -21,6 +21,7 @@ import io.systole.control.text.HostStateText;
 import io.systole.model.NaturalOrder;
 import io.systole.model.NodeName;
 import io.systole.model.Task;
+import io.systole.scheduler.migrationhistory.MigrationState;
 import io.systole.scheduler.observe.AlarmState;
 import io.systole.scheduler.observe.Observation;
 import io.systole.scheduler.observe.PrimitiveState;
@@ -59,12 +60,12 @@ final class PlacedResources {
         this.view = view;
         this.document = snapshot.document();
         this.now = snapshot.now();
-        var cib = CibReader.understand(document);
+        var cib = snapshot.cib();
         this.progress = progress;
         this.lost = lost;
-        this.machines = new HashSet<>(ConfiguredResources.of(document).machines());
+        this.machines = new HashSet<>(ConfiguredResources.of(cib).machines());
         this.configuration = cib.configuration();
-        this.past = PastOperations.of(document);
+        this.past = new PastOperations(new OperationHistories(cib.status()));
         for (AlarmState alarm : observation.alarms())
             if (alarm instanceof AlarmState.Open open) alarms.put(open.resource(), open);
         for (PrimitiveState state : observation.primitives())
@@ -122,9 +123,7 @@ final class PlacedResources {
         Optional<NodeName> host = hosts.stream().findFirst();
         State state = state(status, hosts);
         Optional<Migration> migration =
-                state == State.MIGRATING
-                        ? past.migration(id, Optional.ofNullable(progress.get(id)))
-                        : Optional.empty();
+                state == State.MIGRATING ? migration(status) : Optional.empty();
         Optional<NodeName> home =
                 Optional.ofNullable(homes.get(group.orElse(id))).filter(it -> !hosts.contains(it));
         found.add(
@@ -146,6 +145,13 @@ final class PlacedResources {
                         status.keptAfterChange()));
     }
 
+    private Optional<Migration> migration(PrimitiveState status) {
+        MigrationState state = status.migration();
+        return state.began()
+                .flatMap(began -> Migration.of(state.route(), began, status.migrationLimit()))
+                .map(it -> Optional.ofNullable(progress.get(status.id())).map(it::with).orElse(it));
+    }
+
     private Optional<String> preference(String id) {
         return view.forgone().stream()
                 .filter(it -> it.resource().equals(id))
@@ -161,13 +167,14 @@ final class PlacedResources {
 
     private State state(PrimitiveState status, List<NodeName> hosts) {
         if (!hosts.isEmpty() && lost.containsAll(hosts)) return State.UNKNOWN;
+        if (status.migration() instanceof MigrationState.Unseen) return State.UNKNOWN;
         if (status.failed()) return State.FAILED;
         return switch (status.pending().map(PrimitiveState.Pending::task).orElse(Task.MONITOR)) {
             case Task.MIGRATE_TO, Task.MIGRATE_FROM -> State.MIGRATING;
             case Task.START -> State.STARTING;
             case Task.STOP -> past.isStopping(status.id(), hosts) ? State.STOPPING : State.RUNNING;
             default -> {
-                if (status.uncertain()) yield State.MIGRATING;
+                if (status.migration().isInDoubt()) yield State.MIGRATING;
                 if (!hosts.isEmpty())
                     yield status.missedAfterChange() ? State.UNKNOWN : State.RUNNING;
                 if (status.disabled()) yield State.DISABLED;
@@ -177,6 +184,8 @@ final class PlacedResources {
     }
 
     private Optional<String> note(PrimitiveState status, State state) {
+        if (status.doubt().isPresent() && !lost.containsAll(status.nodes()))
+            return status.doubt().map(it -> it.because() + ". " + it.advice());
         if (state == State.UNKNOWN
                 && status.missedAfterChange()
                 && !lost.containsAll(status.nodes()))
@@ -184,7 +193,7 @@ final class PlacedResources {
         if (state == State.UNKNOWN)
             return Optional.of(
                     status.nodes().isEmpty() ? "the hosts are being asked" : "its host is lost");
-        if (status.uncertain() && status.pending().isEmpty())
+        if (status.migration().isInDoubt() && status.pending().isEmpty())
             return Optional.of("the hosts are being asked where it runs");
         if (alarms.containsKey(status.id())) return Optional.of(alarms.get(status.id()).tell());
         if (!status.managed()) return Optional.of("the cluster may not act on it");

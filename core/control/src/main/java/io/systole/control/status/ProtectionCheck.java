@@ -11,10 +11,11 @@ import io.systole.control.status.PlacedResource.State;
 import io.systole.control.status.Protection.Level;
 import io.systole.control.text.HostStateText;
 import io.systole.control.text.ShutdownText;
-import io.systole.model.LenientParser;
 import io.systole.model.NodeName;
+import io.systole.scheduler.migrationhistory.Doubt;
 import io.systole.scheduler.observe.AlarmState;
 import io.systole.scheduler.observe.Observation;
+import io.systole.scheduler.observe.PrimitiveState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -30,6 +31,7 @@ final class ProtectionCheck {
     private final Observation observed;
     private final List<HostStatus> hosts;
     private final List<PlacedResource> resources;
+    private final List<PlacedResource> clones;
     private final List<HostFencing> fencing;
 
     ProtectionCheck(
@@ -45,6 +47,8 @@ final class ProtectionCheck {
                 resources.stream()
                         .filter(it -> it.isMachine() || it.kind() == PlacedResource.Kind.SERVICE)
                         .toList();
+        this.clones =
+                resources.stream().filter(it -> it.kind() == PlacedResource.Kind.CLONE).toList();
         this.fencing =
                 HostFencing.of(snapshot, observed.primitives(), snapshot.reports().fencings());
     }
@@ -53,22 +57,25 @@ final class ProtectionCheck {
         if (!CibDocument.isAnyHostOnline(snapshot.document()))
             return atRisk(HostStateText.NOT_JOINED, "Look again in a minute, or on another host.");
         return noRecovery()
+                .or(() -> DelayedRecovery.of(snapshot))
                 .or(this::lostHost)
                 .or(this::schedulerNotice)
                 .or(this::notRunning)
                 .or(this::noFencing)
+                .or(this::shutdown)
                 .orElseGet(this::afterLosses);
     }
 
     // ---- What is wrong now.
 
     private Optional<Protection> noRecovery() {
-        if (!LenientParser.isTrue(snapshot.document().attribute("have-quorum", "1"))
-                && snapshot.quorumLoss() != QuorumLoss.IGNORE)
+        if (!snapshot.cib().hasQuorum() && snapshot.quorumLoss() != QuorumLoss.IGNORE)
             return Optional.of(
                     Protection.of(
                             Level.UNPROTECTED,
-                            "the cluster has no quorum, so it starts nothing",
+                            snapshot.quorumLoss() == QuorumLoss.RESET
+                                    ? "the cluster has no quorum, so SBD resets each host that has lost it"
+                                    : "the cluster has no quorum, so it starts nothing",
                             "Bring back the hosts that are missing."));
         return observed.isInMaintenanceMode()
                 ? Optional.of(
@@ -123,6 +130,14 @@ final class ProtectionCheck {
     }
 
     private Optional<Protection> notRunning() {
+        for (PrimitiveState state : observed.primitives())
+            if (state.doubt().isPresent()) {
+                Doubt doubt = state.doubt().get();
+                return Optional.of(
+                        atRisk(
+                                "%s is in doubt: %s".formatted(state.id(), doubt.because()),
+                                doubt.advice()));
+            }
         List<String> failed = resources(it -> it.state() == State.FAILED);
         if (!failed.isEmpty())
             return Optional.of(atRisk(subject(failed, "has", "have") + " failed", why(failed)));
@@ -160,10 +175,22 @@ final class ProtectionCheck {
         return Optional.empty();
     }
 
+    private Optional<Protection> shutdown() {
+        for (HostStatus host : hosts)
+            if (host.state() == HostStatus.State.SHUTTING_DOWN
+                    && view.host(host.name()) instanceof HostState.ShuttingDown it)
+                return Optional.of(
+                        Protection.of(
+                                Level.IN_MAINTENANCE,
+                                HostStateText.shuttingDown(host.name(), it),
+                                "Don't switch it off before it has left the cluster."));
+        return Optional.empty();
+    }
+
     // ---- What would be wrong after the loss of a host.
 
     private Protection afterLosses() {
-        var trials = new LossTrials(view, fencing, hosts, resources);
+        var trials = new LossTrials(view, fencing, hosts, resources, clones);
         List<HostLoss> losses = trials.all();
         List<NodeName> drained = drained();
         List<NodeName> mayLose =
@@ -233,7 +260,9 @@ final class ProtectionCheck {
                     ifLost(
                             host,
                             missing,
-                            "the quorum would be gone, and "
+                            (snapshot.quorumLoss() == QuorumLoss.RESET
+                                            ? ""
+                                            : "the quorum would be gone, and ")
                                     + ShutdownText.consequence(snapshot.quorumLoss()),
                             "To see the votes: corosync-quorumtool -s");
             case HostLoss.StayDown(var host, var down) ->

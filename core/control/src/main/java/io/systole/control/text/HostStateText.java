@@ -5,6 +5,7 @@ import io.systole.control.Drain;
 import io.systole.control.HostState;
 import io.systole.control.PastFencing;
 import io.systole.model.NodeName;
+import io.systole.scheduler.migrationhistory.Doubt;
 import io.systole.scheduler.observe.PrimitiveState;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -33,6 +34,7 @@ public final class HostStateText {
             case HostState.Draining(var remaining) ->
                     "%s is being drained%s. Still there: %s."
                             .formatted(host, reason, String.join(", ", remaining));
+            case HostState.ShuttingDown it -> shuttingDown(host, it) + ".";
             case HostState.Blocked blocked -> blocked(host, blocked);
             case HostState.Empty(), HostState.Off() when !view.shutdown(host).isHarmless() ->
                     ShutdownText.ofEmpty(host, view.shutdown(host));
@@ -51,6 +53,19 @@ public final class HostStateText {
                                     ? "Its fencing has failed. " + confirmation(host)
                                     : "Repair it, and start Pacemaker there.");
         };
+    }
+
+    /// `xen1 is shutting down; web, db have yet to leave`
+    public static String shuttingDown(NodeName host, HostState.ShuttingDown state) {
+        List<String> remaining = state.remaining();
+        return host
+                + " is shutting down"
+                + (remaining.isEmpty()
+                        ? ""
+                        : "; %s %s yet to leave"
+                                .formatted(
+                                        String.join(", ", remaining),
+                                        remaining.size() == 1 ? "has" : "have"));
     }
 
     /// `xen1 was fenced by xen2 at …`
@@ -77,12 +92,25 @@ public final class HostStateText {
     /// `its migration has failed once to xen1 and 3 times to xen3`
     public static String failed(List<PrimitiveState.FailedMigration> failures) {
         return failures.stream()
-                .map(it -> (it.times() == 1 ? "once" : it.times() + " times") + " to " + it.to())
+                .map(it ->
+                        (it.times() == 1 ? "once" : it.times() + " times")
+                                + " to "
+                                + it.to()
+                                + it.error().map(error -> " (" + error + ")").orElse(""))
                 .collect(Collectors.joining(" and ", "its migration has failed ", ""));
     }
 
     /// `xen1 can NOT be emptied: web stays, for …`
     public static String blocked(NodeName host, HostState.Blocked blocked) {
+        if (blocked.isInDoubt())
+            return "%s %s. %s"
+                    .formatted(
+                            host,
+                            blocked.awaitsMigration() ? "is not empty yet" : "must stay on",
+                            blocked.remaining().stream()
+                                    .flatMap(it -> it.doubt().stream())
+                                    .map(Doubt::tell)
+                                    .collect(Collectors.joining(" ")));
         var reasons = new ArrayList<String>();
         for (HostState.Remaining remaining : blocked.remaining())
             reasons.add(
@@ -93,6 +121,13 @@ public final class HostStateText {
                                     remaining.remedy().isEmpty() || blocked.awaitsRetry()
                                             ? ""
                                             : ". To let it go: " + remaining.remedy()));
+        if (blocked.awaitsRetry() && !blocked.isWorthWaitingFor())
+            return "%s can NOT be emptied: %s. The cluster tries again at %s. To try at once after a repair: systole cleanup %s"
+                    .formatted(
+                            host,
+                            String.join("; ", reasons),
+                            blocked.nextTry().orElseThrow(),
+                            blocked.exhausted().getFirst());
         if (blocked.awaitsRetry())
             return "%s is not empty yet: %s. Next attempt at %s."
                     .formatted(host, String.join("; ", reasons), blocked.nextTry().orElseThrow());

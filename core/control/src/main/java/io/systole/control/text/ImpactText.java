@@ -1,5 +1,6 @@
 package io.systole.control.text;
 
+import io.systole.scheduler.migrationhistory.Doubt;
 import io.systole.scheduler.outage.HeldResource;
 import io.systole.scheduler.outage.ImpactReport;
 import io.systole.scheduler.outage.InterruptionCause;
@@ -34,7 +35,13 @@ public final class ImpactText {
                     "  %s leaves %s; other instances of %s go on\n"
                             .formatted(leaving.resource(), leaving.from(), leaving.service()));
 
+        for (Doubt doubt : impact.doubts())
+            text.append(
+                    "  %s is in doubt: %s\n    next step: %s\n"
+                            .formatted(doubt.resource(), doubt.because(), doubt.remedy()));
         for (HeldResource stay : impact.stays()) {
+            if (impact.doubts().stream().anyMatch(it -> it.resource().equals(stay.resource())))
+                continue;
             text.append("  ").append(stay.tell()).append('\n');
             text.append(ways("to let it go", stay.remedies()));
         }
@@ -43,16 +50,15 @@ public final class ImpactText {
 
     /// `3 resources move live, 0 outages`
     public static String count(ImpactReport impact) {
-        return count(impact.live().size(), impact.outages().size());
+        return count(impact.live().size(), impact.outages().size(), impact.doubts().size());
     }
 
-    public static String count(long live, long outages) {
-        return "%d %s live, %d %s"
-                .formatted(
-                        live,
-                        live == 1 ? "resource moves" : "resources move",
-                        outages,
-                        outages == 1 ? "outage" : "outages");
+    /// While a resource is in doubt, "0 outages" would promise too much.
+    public static String count(long live, long outages, long doubts) {
+        String text = "%d %s live".formatted(live, live == 1 ? "resource moves" : "resources move");
+        if (outages > 0 || doubts == 0)
+            text += ", %d %s".formatted(outages, outages == 1 ? "outage" : "outages");
+        return doubts == 0 ? text : text + ", %d in doubt".formatted(doubts);
     }
 
     private static String tell(ResourceImpact.Outage outage) {

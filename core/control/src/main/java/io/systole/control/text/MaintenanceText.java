@@ -22,6 +22,7 @@ public final class MaintenanceText {
                         .findFirst()
                         .map(Remark::toString)
                         .orElse(state.toString());
+        if (MaintenanceRun.formerBoot(document, host).isPresent()) word = "waiting for its reboot";
         return host
                 + ": "
                 + word
@@ -44,7 +45,9 @@ public final class MaintenanceText {
     /// What to do about a run that will not go on by itself.
     public static Optional<String> next(Element document) {
         return MaintenanceRun.current(document)
-                .filter(host -> !MaintenanceRun.remarks(document, host).isEmpty())
+                .filter(host ->
+                        !MaintenanceRun.remarks(document, host).isEmpty()
+                                && MaintenanceRun.formerBoot(document, host).isEmpty())
                 .map(host ->
                         "To do the work on %s: systole maintenance resume --work COMMAND. To put it back in service without: systole maintenance skip"
                                 .formatted(host));

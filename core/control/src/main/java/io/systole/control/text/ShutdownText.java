@@ -53,6 +53,9 @@ public final class ShutdownText {
     }
 
     private static String count(NodeName host, Shutdown.CostsQuorum cost) {
+        if (cost.isOnlyForSbd())
+            return "Without %s the other host would reset: SBD has no disk, and Corosync has two_node. First add a quorum device or an SBD disk."
+                    .formatted(host);
         List<String> others = cost.others().stream().map(NodeName::value).toList();
         return "Without %s%s the cluster has %d %s and needs %d: %s. First bring %s back into service."
                 .formatted(
@@ -71,6 +74,7 @@ public final class ShutdownText {
             case STOP -> "all VMs would be stopped";
             case FREEZE -> "no VM would be recovered any more";
             case FENCE -> "the other hosts would be fenced";
+            case RESET -> "the other hosts would reset (SBD without a disk)";
             case IGNORE -> "the other hosts would go on";
         };
     }

@@ -4,7 +4,9 @@ import io.systole.control.ClusterView;
 import io.systole.control.HostState;
 import io.systole.control.Snapshot;
 import io.systole.model.NodeName;
+import io.systole.scheduler.migrationhistory.Doubt;
 import io.systole.scheduler.observe.Observation;
+import io.systole.scheduler.observe.PrimitiveState;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
@@ -35,16 +37,28 @@ public final class WaitingText {
                                         .pending()
                                         .map(pending ->
                                                 "%s of %s on %s"
-                                                        .formatted(
-                                                                pending.task(),
-                                                                it.id(),
-                                                                pending.node()))
+                                                                .formatted(
+                                                                        pending.task(),
+                                                                        it.id(),
+                                                                        pending.node())
+                                                        + timeout(it))
                                         .stream())
                         .limit(MOST_NAMED)
                         .collect(Collectors.joining(", "));
+        // The probes of a migration that may still be copying are no news.
+        if (operations.isEmpty()
+                && observed.primitives().stream()
+                        .anyMatch(it -> it.doubt().filter(Doubt::endsByItself).isPresent()))
+            return Optional.empty();
         return Optional.of(
                 operations.isEmpty()
                         ? "Waiting for the cluster to carry out its plan. `systole status` tells what is wrong."
                         : "Waiting for: " + operations + ".");
+    }
+
+    private static String timeout(PrimitiveState state) {
+        return state.migrationLimit()
+                .map(it -> " (timeout %d s)".formatted(it.toSeconds()))
+                .orElse("");
     }
 }

@@ -57,6 +57,7 @@ public final class WhyText {
                         .map(Cause::reason)
                         .noneMatch(it ->
                                 it instanceof Reason.Kept
+                                        || it.isDoubt()
                                         || it instanceof Reason.Blocked
                                         || it instanceof Reason.Unmanaged);
     }

@@ -98,10 +98,11 @@ class WhatHappenedTest {
 
     private List<String> events() {
         var messages =
-                new EventMessages(entries.getFirst().update().document(), entries.getFirst().at());
+                new ClusterEvents(entries.getFirst().update().document(), entries.getFirst().at());
         return entries.stream()
                 .skip(1)
                 .flatMap(it -> messages.after(it.update().document(), it.at()).stream())
+                .map(ClusterEvent::message)
                 .toList();
     }
 

@@ -2,11 +2,11 @@ package io.systole.scheduler.alarm;
 
 import io.systole.cib.config.OperationDefinition;
 import io.systole.cib.status.HistoryEntry;
+import io.systole.model.Behavior;
 import io.systole.model.ExecutionStatus;
 import io.systole.model.ExitCode;
 import io.systole.model.Interval;
 import io.systole.model.LenientParser;
-import io.systole.model.Policy;
 import io.systole.model.Role;
 import io.systole.model.StepNumber.Note.SecondOpinion;
 import io.systole.model.Task;
@@ -52,12 +52,14 @@ public final class AlarmReader {
         this.name = name;
         this.history = history;
         this.expectedExitCode = history.results().getLast().expectedExitCode();
-        this.monitors =
+        var all =
                 resource.operations().stream()
                         .filter(this::watchesPresentRole)
                         .map(OperationDefinition::interval)
                         .distinct()
                         .toList();
+        var asked = all.stream().filter(this::isAsked).toList();
+        this.monitors = asked.isEmpty() ? all : asked;
     }
 
     /// Empty if no monitor has failed, or if its failure counts.
@@ -70,7 +72,7 @@ public final class AlarmReader {
             Node node,
             String name,
             List<HistoryEntry> entries) {
-        if (inventory.policy() != Policy.CONTINUITY) return Optional.empty();
+        if (!inventory.policy().has(Behavior.RETRY_FAILED_MONITOR)) return Optional.empty();
         for (HistoryEntry entry : entries) {
             if (!WatchedHistory.tellsOfAlarm(entry)) continue;
             var history = WatchedHistory.of(entries);
@@ -95,6 +97,21 @@ public final class AlarmReader {
                 && operation.isEnabled()
                 && role != Role.STOPPED
                 && (role == Role.PROMOTED) == (expectedExitCode == ExitCode.PROMOTED);
+    }
+
+    /// A monitor that has a time of its own is left alone unless it has raised an alarm. So is one whose failure would
+    /// reset the host.
+    private boolean isAsked(Interval monitor) {
+        var options =
+                OperationOptions.of(inventory, resource, Task.MONITOR, monitor, Optional.of(node));
+        if (options.failureResetsHost(inventory.options())) return false;
+        boolean isDelayed =
+                options.meta().containsKey("interval-origin")
+                        || !options.meta().getOrDefault("start-delay", "0").equals("0");
+        return !isDelayed
+                || history.failures().stream().anyMatch(it -> it.interval().equals(monitor))
+                || noteOf(monitor).filter(note -> note.alarms() > 0).isPresent()
+                || (number(attribute("last-failure", monitor)) > 0 && hasRaisedAlarm(monitor));
     }
 
     private Optional<Alarm> read() {

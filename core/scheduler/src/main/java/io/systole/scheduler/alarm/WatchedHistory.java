@@ -1,12 +1,12 @@
 package io.systole.scheduler.alarm;
 
 import io.systole.cib.status.HistoryEntry;
+import io.systole.cib.status.HistoryOrder;
 import io.systole.model.ExecutionStatus;
 import io.systole.model.ExitCode;
 import io.systole.model.Interval;
 import io.systole.model.StepNumber.Note;
 import io.systole.model.Task;
-import io.systole.scheduler.migrationhistory.HistoryOrder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -16,7 +16,6 @@ import java.util.Optional;
 /// @param results  oldest first
 /// @param failures those of them that have failed, unless a probe came later
 record WatchedHistory(List<HistoryEntry> results, List<HistoryEntry> failures) {
-
     /// @param entries oldest first
     static WatchedHistory of(List<HistoryEntry> entries) {
         var results = new ArrayList<HistoryEntry>();
@@ -28,7 +27,7 @@ record WatchedHistory(List<HistoryEntry> results, List<HistoryEntry> failures) {
             } else if (changesRole(entry)) {
                 results.clear();
                 failures.clear();
-            } else if (entry.isProbe() && entry.status() != ExecutionStatus.PENDING.code()) {
+            } else if (entry.isProbe() && !entry.isPending()) {
                 failures.clear();
             }
         }
@@ -69,16 +68,8 @@ record WatchedHistory(List<HistoryEntry> results, List<HistoryEntry> failures) {
     }
 
     private static boolean changesRole(HistoryEntry entry) {
-        return switch (entry.task()) {
-            case Task.START,
-                    Task.STOP,
-                    Task.PROMOTE,
-                    Task.DEMOTE,
-                    Task.MIGRATE_TO,
-                    Task.MIGRATE_FROM ->
-                    true;
-            default -> entry.isProbe() && entry.exitCode() == ExitCode.NOT_RUNNING;
-        };
+        return entry.task().changesState()
+                || (entry.isProbe() && entry.exitCode() == ExitCode.NOT_RUNNING);
     }
 
     private static boolean hasSucceeded(HistoryEntry entry) {

@@ -1,6 +1,6 @@
 package io.systole.scheduler.assignment;
 
-import io.systole.model.Policy;
+import io.systole.model.Behavior;
 import io.systole.model.Role;
 import io.systole.scheduler.constraint.Constraints;
 import io.systole.scheduler.inventory.ClusterOptions.PlacementStrategy;
@@ -8,12 +8,11 @@ import io.systole.scheduler.inventory.Group;
 import io.systole.scheduler.inventory.Inventory;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.inventory.Resource;
+import io.systole.scheduler.migrationhistory.MigrationState;
 import io.systole.scheduler.placement.Assignment;
 import io.systole.scheduler.placement.ForgoneMove;
-import io.systole.scheduler.placement.Hold;
 import io.systole.scheduler.placement.ScoreTables;
 import io.systole.scheduler.placement.UtilizationLine;
-import io.systole.scheduler.situation.Activity;
 import io.systole.scheduler.situation.Situation;
 import java.util.List;
 import java.util.Optional;
@@ -40,7 +39,8 @@ public final class Assigner {
                                 new AssignmentContext(
                                         inventory, situation, constraints, scores, mayForgo),
                                 scores);
-        Assignment calm = assigning.apply(_ -> inventory.policy() == Policy.CONTINUITY);
+        Assignment calm =
+                assigning.apply(_ -> inventory.policy().has(Behavior.IGNORE_MERE_PREFERENCES));
         if (calm.forgone().isEmpty()) return calm;
         Set<Primitive> down = withoutNode(inventory, calm);
         if (down.isEmpty()) return calm;
@@ -86,7 +86,7 @@ public final class Assigner {
         var loads = builder.loads();
         for (var node : loads.withReportedCapacity())
             builder.note(new UtilizationLine.Original(node, loads.free(node)));
-        for (Hold hold : scores.holds().all()) builder.hold(hold);
+        scores.holds().all().forEach(builder::hold);
         if (inventory.options().placement() != PlacementStrategy.DEFAULT)
             for (Resource resource : topLevel)
                 resource.forEachPrimitive(primitive -> reserve(primitive, context));
@@ -106,7 +106,7 @@ public final class Assigner {
                 .of(resource)
                 .requiredNode()
                 .filter(_ -> context.builder.nextRole(resource) != Role.STOPPED)
-                .ifPresent(stay -> context.builder.reserve(resource, stay.node()));
+                .ifPresent(node -> context.builder.reserve(resource, node));
     }
 
     private static void assignConnections(List<Resource> topLevel, AssignmentContext context) {
@@ -115,8 +115,8 @@ public final class Assigner {
             var target =
                     context.situation
                             .of(resource)
-                            .partialMigration()
-                            .map(Activity.PartialMigration::target);
+                            .halfDone()
+                            .map(MigrationState.AwaitingArrival::target);
             context.assign(resource, target, AssignmentMode.FINAL);
         }
     }

@@ -53,7 +53,7 @@ final class AssignmentContext {
         this.situation = situation;
         this.constraints = constraints;
         this.builder = new AssignmentBuilder(inventory, situation, constraints, scores);
-        this.rebalancing = Rebalancing.under(inventory.policy(), inventory, situation);
+        this.rebalancing = new Rebalancing(inventory, situation, constraints);
         this.partners = constraints.partners(new Progress());
         this.merePreferences = new MerePreferences(this, mayForgo);
         this.influence = new Influence(builder);

@@ -170,7 +170,10 @@ final class MerePreferences {
     /// What its primaries and its failures say for a node. An address may follow a database by a finite score.
     private static long pull(NodeScores scores, Node node) {
         return scores.contributions(node).stream()
-                .filter(it -> it.cause() == Cause.COLOCATION || it.cause() == Cause.HISTORY)
+                .filter(it ->
+                        it.cause() == Cause.COLOCATION
+                                || it.cause() == Cause.HOLD
+                                || it.cause() == Cause.HISTORY)
                 .mapToLong(it -> it.amount().points())
                 .sum();
     }

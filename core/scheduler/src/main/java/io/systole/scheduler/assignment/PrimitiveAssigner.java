@@ -1,6 +1,6 @@
 package io.systole.scheduler.assignment;
 
-import io.systole.model.Policy;
+import io.systole.model.Behavior;
 import io.systole.model.Role;
 import io.systole.model.Score;
 import io.systole.scheduler.capacity.CapacityCheck;
@@ -14,7 +14,6 @@ import io.systole.scheduler.inventory.ClusterOptions.PlacementStrategy;
 import io.systole.scheduler.inventory.Collective;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
-import io.systole.scheduler.migrationhistory.RequiredNode;
 import io.systole.scheduler.placement.NodeScores;
 import io.systole.scheduler.placement.ScoreContribution.Cause;
 import io.systole.scheduler.placement.ScoreLine;
@@ -119,7 +118,7 @@ final class PrimitiveAssigner {
         } else if (context.inventory.options().stopAll()) {
             builder.placeNowhere(primitive, mode);
         } else {
-            var stay = context.situation.of(primitive).requiredNode().map(RequiredNode::node);
+            var stay = context.situation.of(primitive).requiredNode();
             if (stay.isPresent() && builder.nextRole(primitive) != Role.STOPPED)
                 builder.leaveOn(stay.get(), primitive);
             else choose(primitive, wanted, mode);
@@ -154,7 +153,7 @@ final class PrimitiveAssigner {
     /// it.
     private Optional<Node> hostOfVm(Primitive connection) {
         boolean mayBeOpened =
-                context.inventory.policy() == Policy.CONTINUITY
+                context.inventory.policy().has(Behavior.KEEP_GUEST_NODES)
                         && connection.isConnection()
                         && builder.nextRole(connection) != Role.STOPPED;
         if (!mayBeOpened) return Optional.empty();

@@ -1,80 +1,79 @@
 package io.systole.scheduler.assignment;
 
-import io.systole.model.Policy;
+import io.systole.model.Behavior;
+import io.systole.scheduler.constraint.Constraints;
 import io.systole.scheduler.inventory.ClusterOptions.PlacementStrategy;
 import io.systole.scheduler.inventory.Inventory;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
-import io.systole.scheduler.inventory.Resource;
-import io.systole.scheduler.migrationhistory.RequiredNode.Because;
+import io.systole.scheduler.placement.Utilization;
 import io.systole.scheduler.situation.Situation;
 
 /// Decides whether a running resource without stickiness or preferences should move to an equally good node that is
 /// emptier.
-sealed interface Rebalancing {
-    boolean isWorthwhile(Primitive resource, Node from, Node to);
+final class Rebalancing {
+    private final Inventory inventory;
+    private final Situation situation;
+    private final Constraints constraints;
+    private final boolean isAnyMigrating;
 
-    static Rebalancing under(Policy policy, Inventory inventory, Situation situation) {
-        return switch (policy) {
-            case PACEMAKER -> new Always();
-            case CONTINUITY ->
-                    inventory.topLevel().stream().anyMatch(it -> isMigrating(it, situation))
-                            ? new Never()
-                            : Lasting.of(inventory, situation);
-        };
+    Rebalancing(Inventory inventory, Situation situation, Constraints constraints) {
+        this.constraints = constraints;
+        this.inventory = inventory;
+        this.situation = situation;
+        this.isAnyMigrating =
+                inventory.topLevel().stream()
+                        .flatMap(it -> it.primitives().stream())
+                        .anyMatch(it -> situation.of(it).migration().route().isPresent());
     }
 
-    /// As in Pacemaker, the emptier node always wins, even if the resource has to move.
-    record Always() implements Rebalancing {
-        @Override
-        public boolean isWorthwhile(Primitive resource, Node from, Node to) {
-            return true;
-        }
+    boolean isWorthwhile(Primitive resource, Node from, Node to) {
+        // In Pacemaker the emptier node always wins, even if the resource has to move.
+        if (!inventory.policy().has(Behavior.BALANCE_CALMLY)) return true;
+        // While a resource is migrating, it is unclear which node is emptier. A resource that
+        // moved for balance now would move back after the arrival, and others after it.
+        return !isAnyMigrating
+                && lasts(resource, from, to)
+                && !displaces(resource, to)
+                && !drawsServiceAlong(resource, from);
     }
 
-    /// While a resource is migrating, it is unclear which node is emptier. A resource that moved for balance now would
-    /// move back after the arrival, and others after it.
-    record Never() implements Rebalancing {
-        @Override
-        public boolean isWorthwhile(Primitive resource, Node from, Node to) {
-            return false;
-        }
+    /// Whether something that runs there would have to leave, which would change the balance again.
+    private boolean displaces(Primitive resource, Node node) {
+        return resource.lineage().stream()
+                .flatMap(it -> constraints.withThis(it).stream())
+                .filter(it -> it.score().isMinusInfinity())
+                .flatMap(it -> it.dependent().primitives().stream())
+                .anyMatch(it -> situation.of(it).active().contains(node));
     }
 
-    /// Only if the new balance lasts. With a difference of one, the move would just reverse the difference, and two
-    /// resources could swap places forever.
-    final class Lasting implements Rebalancing {
-        private final PlacementStrategy strategy;
-        private final int[] running;
-
-        private Lasting(PlacementStrategy strategy, int[] running) {
-            this.strategy = strategy;
-            this.running = running;
-        }
-
-        private static Rebalancing of(Inventory inventory, Situation situation) {
-            var running = new int[inventory.nodes().size()];
-            for (Resource resource : inventory.topLevel())
-                resource.forEachPrimitive(primitive ->
-                        situation.of(primitive).active().forEach(node -> running[node.index()]++));
-            return new Lasting(inventory.options().placement(), running);
-        }
-
-        @Override
-        public boolean isWorthwhile(Primitive resource, Node from, Node to) {
-            boolean shiftsLoad =
-                    strategy == PlacementStrategy.BALANCED && !resource.utilization().isEmpty();
-            return shiftsLoad || running[from.index()] - running[to.index()] > 1;
-        }
+    /// Whether a resource beside it would follow by stop and start.
+    private boolean drawsServiceAlong(Primitive resource, Node node) {
+        return resource.lineage().stream()
+                .flatMap(it -> constraints.withThis(it).stream())
+                .filter(it -> it.explicit() && !it.score().isNegative())
+                .flatMap(it -> it.dependent().primitives().stream())
+                .anyMatch(it -> !it.isMigratable() && situation.of(it).active().contains(node));
     }
 
-    private static boolean isMigrating(Resource resource, Situation situation) {
-        if (!(resource instanceof Primitive primitive))
-            return resource.children().stream().anyMatch(it -> isMigrating(it, situation));
-        var activity = situation.of(primitive);
-        return activity.partialMigration().isPresent()
-                || activity.requiredNode()
-                        .filter(it -> it.because() == Because.UNDER_WAY)
-                        .isPresent();
+    /// Whether the new balance lasts: the nodes must differ by more than the resource weighs. Otherwise the move would just
+    /// reverse the difference, and the resource could move back and forth for ever.
+    private boolean lasts(Primitive resource, Node from, Node to) {
+        var need = Utilization.read(resource.utilization());
+        if (inventory.options().placement() != PlacementStrategy.BALANCED || need.isEmpty())
+            return situation.runningOn(from).size() - situation.runningOn(to).size() > 1;
+        // The sum of the squares of the free capacities must fall.
+        var gain = free(to).minus(free(from)).minus(need);
+        return need.byName().keySet().stream()
+                        .mapToLong(name -> (long) need.of(name) * gain.of(name))
+                        .sum()
+                > 0;
+    }
+
+    private Utilization free(Node node) {
+        Utilization free = Utilization.read(node.utilization());
+        for (Primitive resident : situation.runningOn(node))
+            free = free.minus(Utilization.read(resident.utilization()));
+        return free;
     }
 }

@@ -1,5 +1,6 @@
 package io.systole.scheduler.capacity;
 
+import io.systole.model.Behavior;
 import io.systole.model.Policy;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
@@ -49,15 +50,14 @@ public record CapacityCheck(List<Node> tooSmall, Optional<Node> recommended) {
         if (tooSmallForAll.size() < open.size())
             return new CapacityCheck(tooSmallForAll, Optional.empty());
         var recommended =
-                switch (policy) {
-                    case PACEMAKER -> {
-                        var walk = new ArrayList<>(HashTableOrder.of(scores.nodes()));
-                        walk.retainAll(open);
-                        yield firstMostCapable(walk, free);
-                    }
-                    case CONTINUITY -> mostCapable(open, free);
-                };
+                policy.has(Behavior.BALANCE_CALMLY)
+                        ? mostCapable(open, free)
+                        : firstMostCapable(inHashOrder(scores, open), free);
         return new CapacityCheck(tooSmall(open, need, free), recommended);
+    }
+
+    private static List<Node> inHashOrder(NodeScores scores, List<Node> nodes) {
+        return HashTableOrder.of(scores.nodes()).stream().filter(nodes::contains).toList();
     }
 
     private static List<Node> tooSmall(

@@ -79,9 +79,8 @@ final class Copies {
             resources.putIfAbsent(name(primitive), primitive);
             var activity = situation.of(primitive);
             for (Node node : activity.active()) copy(primitive, node, activity.role());
-            if (activity.isLocationUncertain())
-                for (Node node : activity.requiredNode().orElseThrow().nodesToProbe())
-                    copy(primitive, node, Role.STARTED);
+            for (Node node : activity.migration().possibleNodes())
+                copy(primitive, node, Role.STARTED);
         }
         graph.steps().forEach(this::add);
     }

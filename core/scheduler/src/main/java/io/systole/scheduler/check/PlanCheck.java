@@ -1,5 +1,6 @@
 package io.systole.scheduler.check;
 
+import io.systole.model.Task;
 import io.systole.scheduler.check.Copies.Copy;
 import io.systole.scheduler.check.Requirements.Kind;
 import io.systole.scheduler.check.Requirements.Requirement;
@@ -60,7 +61,8 @@ public final class PlanCheck {
     private void keeps(Copy user, Requirement need, List<Copy> used) {
         if (!user.isUp(need.whenPromoted()) || !mayGoOn(user)) return;
         for (Copy copy : used) {
-            if (!copy.isUp(need.promoted())) continue;
+            if (!copy.isUp(need.promoted()) || (need.promoted() && isFailedPromotion(copy)))
+                continue;
             copy.down(need.promoted())
                     .filter(step -> isMissed(copy, step, user, need, used))
                     .filter(_ -> !mustStop(copy))
@@ -72,6 +74,18 @@ public final class PlanCheck {
                                             user.node.name(),
                                             need.constraint())));
         }
+    }
+
+    /// It counts as promoted so that it gets demoted, but it has never served anyone in that role.
+    private boolean isFailedPromotion(Copy copy) {
+        return situation.histories().stream()
+                .filter(it -> it.resource() == copy.resource && it.node() == copy.node)
+                .flatMap(it -> it.entries().reversed().stream())
+                .filter(it -> !it.task().equals(Task.NOTIFY))
+                .findFirst()
+                .filter(it ->
+                        it.task().equals(Task.PROMOTE) && situation.of(copy.resource).failed())
+                .isPresent();
     }
 
     /// Without quorum or its ticket it may be started elsewhere at any moment.
@@ -130,9 +144,21 @@ public final class PlanCheck {
         };
     }
 
-    private static boolean usesOnlyLocalCopy(Copy user, Requirement need, List<Copy> used) {
-        return user.departure().isEmpty()
-                && beside(user, used).stream().anyMatch(it -> it.isUp(need.promoted()));
+    private boolean usesOnlyLocalCopy(Copy user, Requirement need, List<Copy> used) {
+        return beside(user, used).stream().anyMatch(it -> it.isUp(need.promoted()))
+                && (user.departure().isEmpty() || arrivesBesideLastingCopy(user, need, used));
+    }
+
+    private boolean arrivesBesideLastingCopy(Copy user, Requirement need, List<Copy> used) {
+        return copies.of(Requirements.idOf(user.resource)).stream()
+                .filter(it -> it.resource == user.resource && it.arrival().isPresent())
+                .anyMatch(target ->
+                        beside(target, used).stream()
+                                .anyMatch(it ->
+                                        it.down(need.promoted()).isEmpty()
+                                                && order.precedes(
+                                                        it.up(need.promoted()),
+                                                        target.arrival().orElseThrow())));
     }
 
     private void startsWhenReady(Copy user, Requirement need, List<Copy> used) {

@@ -1,6 +1,7 @@
 package io.systole.scheduler.colocation;
 
 import io.systole.scheduler.constraint.Colocation;
+import io.systole.scheduler.inventory.Clone;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.inventory.Resource;
 import io.systole.scheduler.placement.Placements;
@@ -20,6 +21,9 @@ public final class Influence {
     /// @param primary the instance of the primary in question
     public boolean moves(Colocation colocation, Resource primary) {
         if (!colocation.influence() && placements.isActive(primary)) return false;
+        // It stays where it is, so the instances on other nodes need not make way for it.
+        if (primary.top() instanceof Clone && placements.isHeld(colocation.dependent()))
+            return false;
         return !isBundleConnection(colocation.dependent())
                 || !placements.runsWithoutFailure(primary);
     }

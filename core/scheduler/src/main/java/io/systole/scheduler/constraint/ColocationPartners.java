@@ -164,7 +164,7 @@ public final class ColocationPartners {
         }
 
         private boolean isIn(Collective inner) {
-            return subject == inner || inner.isAncestorOf(subject);
+            return inner.includes(subject);
         }
 
         private List<Colocation> own(Resource resource) {

@@ -1,5 +1,6 @@
 package io.systole.scheduler.constraint;
 
+import io.systole.model.Task;
 import io.systole.model.TaskName;
 import io.systole.scheduler.inventory.Resource;
 import java.util.List;
@@ -30,7 +31,20 @@ public sealed interface Ordering {
         LEAVE_BEFORE_COME
     }
 
-    record Event(Resource resource, TaskName task) {}
+    record Event(Resource resource, TaskName task) {
+        public boolean comesUp() {
+            return task.equals(Task.START) || task.equals(Task.PROMOTE);
+        }
+
+        public boolean goesDown() {
+            return task.equals(Task.STOP) || task.equals(Task.DEMOTE);
+        }
+
+        /// The same task for each primitive of the resource.
+        public List<Event> parts() {
+            return resource.primitives().stream().map(part -> new Event(part, task)).toList();
+        }
+    }
 
     record Pair(String constraintId, Event first, Event then, Force force) implements Ordering {}
 

@@ -4,6 +4,7 @@ import io.systole.model.Interval;
 import io.systole.model.TaskName;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
+import io.systole.scheduler.migrationhistory.ChangeDoubt;
 import java.util.Optional;
 
 /// A difference between what runs and what is configured, in terms of what must be done about it.
@@ -30,6 +31,17 @@ public sealed interface Difference {
 
     /// The new parameters seem to name something else: the resource must stop there and can't migrate.
     record Replaced(Primitive resource, Node node) implements Difference {}
+
+    /// The check has not found it, but the agent may not have looked: it is not restarted, and can't migrate.
+    record Doubted(Primitive resource, Node node, ChangeDoubt doubt) implements Difference {}
+
+    /// The monitor that a [ChangeDoubt] has started is no longer needed, and its only record is a failure.
+    record FailedConfirmation(Cancel cancel) implements Difference {
+        @Override
+        public Primitive resource() {
+            return cancel.resource();
+        }
+    }
 
     /// The agent can load its new parameters without a restart.
     record ReloadNeeded(Primitive resource, Node node) implements Difference {}

@@ -40,7 +40,9 @@ public final class Drift {
         this.open = List.copyOf(open);
         this.agentChanged = agentChanged;
         for (Difference difference : differences) {
-            if (difference instanceof Difference.Replaced) replaced.add(difference.resource());
+            if (difference instanceof Difference.Replaced
+                    || difference instanceof Difference.Doubted)
+                replaced.add(difference.resource());
             if (difference instanceof Difference.CheckNeeded) unchecked.add(difference.resource());
         }
     }
@@ -62,7 +64,7 @@ public final class Drift {
         return agentChanged.contains(resource);
     }
 
-    /// Whether its new parameters seem to name something else than what runs.
+    /// Whether its new parameters may name something else than what runs.
     public boolean isReplaced(Primitive resource) {
         return replaced.contains(resource);
     }

@@ -1,11 +1,16 @@
 package io.systole.scheduler.drift;
 
 import io.systole.cib.status.HistoryEntry;
+import io.systole.cib.status.HistoryOrder;
+import io.systole.model.Behavior;
 import io.systole.model.ExecutionStatus;
+import io.systole.model.Interval;
 import io.systole.model.Task;
 import io.systole.scheduler.inventory.Node;
+import io.systole.scheduler.inventory.OperationOptions;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.migrationhistory.ChangeCheck;
+import io.systole.scheduler.migrationhistory.ChangeDoubt;
 import io.systole.scheduler.situation.OperationHistory;
 import io.systole.scheduler.situation.Situation;
 import java.util.ArrayList;
@@ -21,15 +26,6 @@ public final class KeptChanges {
 
     KeptChanges(Situation situation) {
         this.situation = situation;
-    }
-
-    /// Whether it has `on-change=keep`. No monitor shows that a fence device, a connection or a container of a bundle
-    /// fits its parameters.
-    public static boolean areWantedFor(Primitive resource) {
-        return resource.meta("on-change").filter("keep"::equalsIgnoreCase).isPresent()
-                && !resource.isFenceDevice()
-                && !resource.isConnection()
-                && !resource.isBundled();
     }
 
     /// @param compare the differences of one entry by Pacemaker's rules
@@ -51,15 +47,58 @@ public final class KeptChanges {
         if (!found.isEmpty() && found.stream().anyMatch(KeptChanges::isRestart))
             // The recurring monitors go on with the old parameters until the answer is there.
             return mayKeep(resource) ? List.of(ask(resource, node, 1)) : found;
-        if (asked < 0) return found;
+        if (asked < 0) {
+            if (hasOnlyFailedConfirmation(resource, history))
+                found.add(
+                        new Difference.ClearFailures(
+                                resource, node, "the new guest has started", Optional.empty()));
+            return found;
+        }
         HistoryEntry answer = entries.get(asked);
         int question = ChangeCheck.question(answer);
-        if (question == ChangeCheck.REMINDER || ChangeCheck.confirms(answer)) return found;
-        if (answer.status() == ExecutionStatus.PENDING.code())
-            return List.of(ask(resource, node, question));
+        if (question == ChangeCheck.REMINDER || ChangeCheck.confirms(answer)) {
+            found.addAll(endOfConfirmation(resource, history));
+            return found;
+        }
+        if (answer.isPending()) return List.of(ask(resource, node, question));
         if (answer.status() == ExecutionStatus.TIMED_OUT.code())
             return List.of(ask(resource, node, question + 1));
-        return List.of(new Difference.Replaced(resource, node));
+        return List.of(
+                situation
+                        .of(resource)
+                        .changeDoubt()
+                        .filter(_ -> !situation.of(resource).failed())
+                        .map(doubt ->
+                                doubt.stage() == ChangeDoubt.Stage.WITHDRAWN
+                                        ? ask(resource, node, question + 1)
+                                        : new Difference.Doubted(resource, node, doubt))
+                        .orElseGet(() -> new Difference.Replaced(resource, node)));
+    }
+
+    /// The stop has ended that monitor, but its "not running" would stay in `crm_mon`.
+    private boolean hasOnlyFailedConfirmation(Primitive resource, OperationHistory history) {
+        return history.record().entries().stream()
+                        .anyMatch(it -> it.isLastFailure() && ChangeDoubt.isConfirmation(it))
+                && situation.ownFailCount(resource, history.node()) == 0;
+    }
+
+    /// Pacemaker's tools and its scheduler would take its failure for one of the VM.
+    private static List<Difference> endOfConfirmation(
+            Primitive resource, OperationHistory history) {
+        String reason = "the changed parameters are accepted";
+        var entries =
+                history.record().entries().stream().filter(ChangeDoubt::isConfirmation).toList();
+        boolean hasOnlyFailed = entries.stream().allMatch(HistoryEntry::isLastFailure);
+        var steps = new ArrayList<Difference>(0);
+        for (HistoryEntry entry : HistoryOrder.sorted(entries).reversed()) {
+            var cancel = ReloadOrRestart.cancel(resource, history.node(), entry, reason);
+            steps.add(hasOnlyFailed ? new Difference.FailedConfirmation(cancel) : cancel);
+            if (entry.isLastFailure())
+                steps.add(
+                        new Difference.ClearFailures(
+                                resource, history.node(), reason, Optional.empty()));
+        }
+        return steps;
     }
 
     private Difference ask(Primitive resource, Node node, int question) {
@@ -91,14 +130,23 @@ public final class KeptChanges {
 
     boolean mayKeep(Primitive resource) {
         var activity = situation.of(resource);
-        return switch (situation.inventory().policy()) {
-            case PACEMAKER -> false;
-            case CONTINUITY ->
-                    areWantedFor(resource)
-                            && activity.managed()
-                            && !activity.failed()
-                            && !activity.startPending();
-        };
+        return situation.inventory().policy().has(Behavior.KEEP_AFTER_CHANGE)
+                && ChangeCheck.isWantedFor(resource)
+                && activity.active().stream()
+                        .allMatch(node -> isCheckHarmless(situation, resource, node))
+                && activity.managed()
+                && !activity.failed()
+                && !activity.startPending();
+    }
+
+    /// Whether a check only looks, whatever it finds.
+    public static boolean isCheckHarmless(Situation situation, Primitive resource, Node node) {
+        var inventory = situation.inventory();
+        return !resource.agent()
+                        .overwritesDefinition(situation.parameters(resource, Optional.of(node)))
+                && !OperationOptions.of(
+                                inventory, resource, Task.MONITOR, Interval.ONCE, Optional.of(node))
+                        .failureResetsHost(inventory.options());
     }
 
     /// The host would find that guest running, and the former one would run on unwatched.

@@ -1,6 +1,6 @@
 package io.systole.scheduler.explain;
 
-import io.systole.model.Policy;
+import io.systole.model.Behavior;
 import io.systole.model.Role;
 import io.systole.model.Task;
 import io.systole.scheduler.constraint.Colocation;
@@ -11,8 +11,10 @@ import io.systole.scheduler.inventory.OnDrain;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.inventory.Resource;
 import io.systole.scheduler.placement.Assignment;
+import io.systole.scheduler.placement.DirectedMove;
 import io.systole.scheduler.placement.Hold;
 import io.systole.scheduler.placement.HoldReason;
+import io.systole.scheduler.placement.Pin;
 import io.systole.scheduler.plan.MoveKind;
 import io.systole.scheduler.plan.PlannedAction;
 import io.systole.scheduler.plan.PlannedInput;
@@ -150,25 +152,29 @@ final class CauseSearch {
 
     /// Empty unless it is held.
     List<Cause> kept(Primitive primitive) {
-        Hold hold = assignment.holds().of(primitive).orElse(null);
+        Pin hold = assignment.holds().of(primitive).orElse(null);
         if (hold == null) return List.of();
         var why = ask(Topic.HOLD, primitive, Optional.empty(), () -> held(hold));
         return List.of(kept(hold, why));
     }
 
-    private static Cause kept(Hold hold, List<Cause> why) {
+    private static Cause kept(Pin hold, List<Cause> why) {
         String name = hold.resource().plainName();
         return new Reason.Kept(
-                        name, hold.node().name(), List.of(hold.because()), hold.isTemporary())
+                        name,
+                        hold.node().name(),
+                        List.of(hold.because()),
+                        hold instanceof DirectedMove)
                 .from(why);
     }
 
-    private List<Cause> held(Hold hold) {
-        Primitive sake = hold.reason().sake().orElse(hold.resource());
-        if (hold.reason() == HoldReason.Plain.DRAIN_STAY)
+    private List<Cause> held(Pin hold) {
+        Primitive sake = hold.relatedResource().orElse(hold.resource());
+        if (hold instanceof Hold it && it.reason() == HoldReason.Plain.DRAIN_STAY)
             return OwnCauses.setting(sake, "on-drain");
-        if (sake != hold.resource() && !(hold.reason() instanceof HoldReason.Spares))
-            return fate(sake);
+        if (hold instanceof Hold it && it.reason() == HoldReason.Plain.CANCELLED) return List.of();
+        boolean spares = hold instanceof Hold it && it.reason() instanceof HoldReason.Spares;
+        if (sake != hold.resource() && !spares) return fate(sake);
         return decided.without(hold).stream()
                 .map(earlier ->
                         new Reason.Spared(earlier.outcome(sake))
@@ -279,8 +285,8 @@ final class CauseSearch {
         if (!found.stream().map(Cause::reason).allMatch(NodeObstacles::isPreference))
             found.removeIf(it -> NodeObstacles.isPreference(it.reason()));
         if (required.isPresent() && home.equals(place)) {
-            var reason = new HoldReason.Migration(required.get().because());
-            var hold = new Hold(primitive, required.get().node(), Hold.Strength.KEEP_NODE, reason);
+            var reason = new HoldReason.Migration(situation.of(primitive).migration());
+            var hold = new Hold(primitive, required.get(), Hold.Strength.KEEP_NODE, reason);
             found.add(kept(hold, List.of()));
         }
         return found;
@@ -306,7 +312,7 @@ final class CauseSearch {
                 found.add(
                         new Reason.PromotedOnce(name, clone.baseId(), ResourceLink.of(colocation))
                                 .end());
-        if (decided.inventory.policy() == Policy.CONTINUITY
+        if (decided.inventory.policy().has(Behavior.HOLD_WITHOUT_CONSENT)
                 && primitive.onDrain() == OnDrain.RELOCATE)
             found.add(new Reason.MayRelocate(name).end());
         return found;

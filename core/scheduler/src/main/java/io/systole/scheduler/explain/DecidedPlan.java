@@ -13,7 +13,7 @@ import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.inventory.Resource;
 import io.systole.scheduler.outage.ImpactAnalysis;
 import io.systole.scheduler.placement.Assignment;
-import io.systole.scheduler.placement.Hold;
+import io.systole.scheduler.placement.Pin;
 import io.systole.scheduler.plan.ActionPlan;
 import io.systole.scheduler.plan.PlannedAction;
 import io.systole.scheduler.situation.Situation;
@@ -75,7 +75,7 @@ final class DecidedPlan {
     }
 
     /// The last plan without this hold, which shows what it prevents. None for a hold that depends on no plan.
-    Optional<DecidedPlan> without(Hold hold) {
+    Optional<DecidedPlan> without(Pin hold) {
         return rounds.stream()
                 .takeWhile(round -> !round.assignment().holds().all().contains(hold))
                 .reduce((_, later) -> later)

@@ -148,13 +148,19 @@ public final class Explanation {
         var search = new CauseSearch(decided());
         var causes = new ArrayList<>(search.of(primitive));
         causes.addAll(search.delays(primitive));
-        if (drift.isReplaced(primitive))
-            causes.add(new Reason.ChangeNotKept(primitive.plainName()).end());
+        var doubt = situation.of(primitive).changeDoubt().filter(_ -> !drift.needsCheck(primitive));
+        String name = primitive.plainName();
+        if (doubt.isPresent())
+            causes.addFirst(
+                    doubt.get()
+                            .rejection()
+                            .<Reason>map(words -> new Reason.ChangeRejected(name, words))
+                            .orElseGet(() -> new Reason.ChangeKept(name, false))
+                            .end());
+        else if (drift.isReplaced(primitive)) causes.add(new Reason.ChangeNotKept(name).end());
         else if ((drift.needsCheck(primitive) || situation.of(primitive).keptAfterChange())
                 && !decided().outcome(primitive).disturbed())
-            causes.add(
-                    new Reason.ChangeKept(primitive.plainName(), !drift.needsCheck(primitive))
-                            .end());
+            causes.add(new Reason.ChangeKept(name, !drift.needsCheck(primitive)).end());
         causes.addAll(new Pitfalls(decided()).of(primitive));
         for (Alarm alarm : situation.alarms())
             if (alarm.resource() == primitive

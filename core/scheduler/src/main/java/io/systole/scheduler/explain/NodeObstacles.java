@@ -12,6 +12,7 @@ import io.systole.scheduler.inventory.OnDrain;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.inventory.Resource;
 import io.systole.scheduler.placement.Assignment;
+import io.systole.scheduler.placement.BanReason;
 import io.systole.scheduler.placement.Holds;
 import io.systole.scheduler.placement.Utilization;
 import io.systole.scheduler.placement.UtilizationLine;
@@ -115,6 +116,7 @@ final class NodeObstacles {
                             new Reason.NoRoom(name, node.name(), shortages(resource, node))
                                     .from(newcomers(resource, node)));
             case COLOCATION, PARTNER -> isFit ? partners(resource, node, banned) : List.of();
+            case HOLD -> isFit ? held(resource, node, banned) : List.of();
             case INSTANCE -> isFit ? instances(resource, node) : List.of();
             case NOT_FOR_REMOTE_NODES, BUNDLE ->
                     List.of(new Reason.NoNodeForIt(name, node.name(), node.isInsideBundle()).end());
@@ -213,6 +215,19 @@ final class NodeObstacles {
                 : ofAll;
     }
 
+    private List<Cause> held(Resource resource, Node node, Reason.Banned banned) {
+        var found = new ArrayList<Cause>();
+        for (Holds.Ban ban : assignment.holds().bans()) {
+            if (ban.resource() != resource || ban.node() != node) continue;
+            if (ban.reason() instanceof BanReason.Shutdown)
+                found.add(
+                        new Reason.NotLive(resource.plainName(), ban.reason().describe(), false)
+                                .end());
+            ban.reason().relatedResource().map(search::kept).ifPresent(found::addAll);
+        }
+        return found.isEmpty() ? List.of(banned.end()) : found;
+    }
+
     // ---- Colocations.
 
     private List<Cause> partners(Resource resource, Node node, Reason.Banned banned) {
@@ -233,17 +248,6 @@ final class NodeObstacles {
                                 ? primary(resource, node, colocation)
                                 : dependent(resource, node, colocation));
         }
-        for (Holds.Ban ban : assignment.holds().bans())
-            if (ban.resource() == resource && ban.node() == node)
-                found.addAll(
-                        ban.because() == resource
-                                ? List.of(
-                                        new Reason.NotLive(
-                                                        resource.plainName(),
-                                                        "no other node is ready for it, and a shutdown can't wait",
-                                                        false)
-                                                .end())
-                                : search.kept(ban.because()));
         return found.isEmpty() && !leadsBack ? List.of(banned.end()) : found;
     }
 

@@ -14,7 +14,9 @@ import io.systole.scheduler.inventory.Inventory;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.inventory.Resource;
+import io.systole.scheduler.migrationhistory.MigrationState;
 import io.systole.scheduler.placement.Assignment;
+import io.systole.scheduler.situation.Doubts;
 import io.systole.scheduler.situation.FailedOperation;
 import io.systole.scheduler.situation.FencingReason;
 import io.systole.scheduler.situation.NodeCondition;
@@ -46,6 +48,18 @@ final class OwnCauses {
     List<Cause> of(Primitive primitive) {
         String name = primitive.plainName();
         var activity = situation.of(primitive);
+        String detail =
+                Doubts.of(situation, primitive)
+                        .map(it -> it.fact() + ". " + it.advice())
+                        .orElse("");
+        if (activity.migration() instanceof MigrationState.Unseen unseen)
+            return List.of(
+                    new Reason.UnseenOnTarget(name, unseen.target().name(), detail)
+                            .from(failures(primitive, unseen.target())));
+        if (activity.migration() instanceof MigrationState.StillCopying it)
+            return List.of(
+                    new Reason.StillCopying(name, it.source().name(), it.target().name(), detail)
+                            .end());
         if (activity.isLocationUncertain()) return List.of(new Reason.InDoubt(name).end());
         var found = new ArrayList<Cause>();
         if (primitive.isRemoved()) found.add(new Reason.Removed(name).end());
@@ -152,8 +166,7 @@ final class OwnCauses {
             for (Node node : activity.active()) found.addAll(failures(primitive, node));
         if (activity.failed() && found.isEmpty()) found.addAll(failures(primitive));
         var nodes = DecidedPlan.names(activity.active());
-        boolean migrates =
-                activity.partialMigration().isPresent() || activity.requiredNode().isPresent();
+        boolean migrates = activity.halfDone().isPresent() || activity.requiredNode().isPresent();
         if (nodes.size() > 1 && !migrates)
             found.add(new Reason.ActiveTwice(primitive.plainName(), nodes).end());
         return found;
@@ -260,6 +273,7 @@ final class OwnCauses {
     private List<Cause> behind(FencingReason reason, Node node) {
         return switch (reason) {
             case FencingReason.Failed(var resource) -> failures(resource, node);
+            case FencingReason.FailedUnderWatchdog(var resource) -> failures(resource, node);
             case FencingReason.OfNode.NO_QUORUM -> quorum();
             case FencingReason.OfNode.NEVER_SEEN -> List.of(option("startup-fencing", "true"));
             case FencingReason.OfNode _, FencingReason.Active _ -> List.of();

@@ -107,6 +107,13 @@ public sealed interface Reason {
 
     record InDoubt(String resource) implements Reason {}
 
+    /// Its migration has timed out, and both hosts report it.
+    record StillCopying(String resource, NodeName node, NodeName otherNode, String detail)
+            implements Reason {}
+
+    /// It has migrated to a node whose agent can't look for it.
+    record UnseenOnTarget(String resource, NodeName node, String detail) implements Reason {}
+
     /// @param detail the agent's words
     record AskedAgain(String resource, NodeName node, String detail) implements Reason {}
 
@@ -121,6 +128,11 @@ public sealed interface Reason {
 
     /// In spite of `on-change=keep`, nothing shows that the new parameters name what runs.
     record ChangeNotKept(String resource) implements Reason {}
+
+    /// Its agent fails with the changed parameters, so it is neither restarted nor migrated.
+    ///
+    /// @param detail the agent's words
+    record ChangeRejected(String resource, String detail) implements Reason {}
 
     /// @param unset only `allow-migrate` is missing
     record NotLive(String resource, String detail, boolean unset) implements Reason {}
@@ -292,5 +304,12 @@ public sealed interface Reason {
         ROOM_LOAD_NAME,
         LOAD_NAME,
         NAME
+    }
+
+    /// Whether it is unknown where the resource runs, so that no change of the configuration helps.
+    default boolean isDoubt() {
+        return this instanceof InDoubt
+                || this instanceof StillCopying
+                || this instanceof UnseenOnTarget;
     }
 }

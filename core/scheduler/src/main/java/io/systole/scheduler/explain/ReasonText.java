@@ -18,6 +18,8 @@ final class ReasonText {
         return switch (reason) {
             case Reason.NodeUnfit it ->
                     it.node() + state(it) + it.detail().map(": "::concat).orElse("");
+            case Reason.Banned(var name, var node, var by) when by.kind() == ScorePart.Kind.HOLD ->
+                    "%s may not run on %s now: %s".formatted(name, node, by.name());
             case Reason.Banned(var name, var node, var by) ->
                     by.kind() == ScorePart.Kind.HISTORY
                             ? "%s may not run on %s until it is cleaned up".formatted(name, node)
@@ -87,6 +89,10 @@ final class ReasonText {
             case Reason.InDoubt(var name) ->
                     "a migration of %s has failed, and where it runs is still being found out"
                             .formatted(name);
+            case Reason.StillCopying it ->
+                    "%s is left alone: %s".formatted(it.resource(), it.detail());
+            case Reason.UnseenOnTarget it ->
+                    "%s is blocked: %s".formatted(it.resource(), it.detail());
             case Reason.ActiveTwice it ->
                     it.resource() + " is active in more than one place: " + list(it.nodes());
             case Reason.ChangeKept(var name, var confirmed) ->
@@ -95,6 +101,9 @@ final class ReasonText {
                                     + " has not been started since its parameters were changed (on-change=keep)"
                             : "the parameters of %s were changed, and it goes on if its host finds it running with them (on-change=keep)"
                                     .formatted(name);
+            case Reason.ChangeRejected(var name, var detail) ->
+                    "the agent fails with the changed parameters of %s (%s), so it is not restarted or migrated. Correct the parameters or the file they name, without a clean-up"
+                            .formatted(name, detail);
             case Reason.ChangeNotKept(var name) ->
                     "on-change=keep does not help: the new parameters of %s may name something else than what runs"
                             .formatted(name);

@@ -32,7 +32,8 @@ public record ScorePart(Kind kind, String by, Score points) {
         PROMOTION("promotion score"),
         INSTANCE("other instances of the clone"),
         ROLE("shall be stopped"),
-        CAPACITY("not enough capacity");
+        CAPACITY("not enough capacity"),
+        HOLD("not in this transition");
 
         private final String words;
 
@@ -51,7 +52,7 @@ public record ScorePart(Kind kind, String by, Score points) {
         if (by.equals(HEALTH)) return "node health";
         if (kind == Kind.PARTNER && by.equals("#group-members"))
             return "score of a later member of the group";
-        if (kind == Kind.MIGRATION) return by;
+        if (kind == Kind.MIGRATION || kind == Kind.HOLD) return by;
         if (by.isEmpty() || kind == Kind.INSTANCE || kind == Kind.ROLE) return kind.words;
         return by.startsWith("#")
                 ? kind.words + " (" + by.substring(1).replace('-', ' ') + ")"

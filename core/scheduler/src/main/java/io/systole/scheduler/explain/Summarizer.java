@@ -1,5 +1,6 @@
 package io.systole.scheduler.explain;
 
+import io.systole.model.Behavior;
 import io.systole.model.Role;
 import io.systole.model.Task;
 import io.systole.scheduler.explain.ResourceChange.Verb;
@@ -176,10 +177,9 @@ final class Summarizer {
 
         /// Classically a move is over when others may rely on it; but it has been made when it has arrived.
         private Optional<PlannedAction> endOfMove(Optional<PlannedAction> arrive) {
-            return switch (situation.inventory().policy()) {
-                case PACEMAKER -> start;
-                case CONTINUITY -> arrive;
-            };
+            return situation.inventory().policy().has(Behavior.MIGRATE_IN_PARALLEL)
+                    ? arrive
+                    : start;
         }
 
         private void tellNewRole() {

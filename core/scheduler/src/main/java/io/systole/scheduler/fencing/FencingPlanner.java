@@ -2,6 +2,7 @@ package io.systole.scheduler.fencing;
 
 import static io.systole.scheduler.plan.ActionOrder.side;
 
+import io.systole.model.Behavior;
 import io.systole.model.Task;
 import io.systole.scheduler.inventory.ClusterOptions;
 import io.systole.scheduler.inventory.Node;
@@ -69,7 +70,8 @@ public final class FencingPlanner {
             } else if (node.isClusterNode()
                     && condition.online()
                     && condition.shuttingDown()
-                    && !assignment.holds().existOn(node)) {
+                    && !assignment.holds().existOn(node)
+                    && !awaitsArrival(node)) {
                 Action shutdown = shutDown(node);
                 if (isCoordinator) coordinatorDown = Optional.of(shutdown);
                 else shutdowns.add(shutdown);
@@ -82,6 +84,13 @@ public final class FencingPlanner {
     /// The node is evacuated before it is fenced, and a resource can't leave it yet.
     private boolean waitsForEvacuation(Node node) {
         return assignment.of(node).isBeingEvacuated() && assignment.holds().existOn(node);
+    }
+
+    /// The plan finishes a migration to the node, and so has no stop there that the shutdown could wait for.
+    private boolean awaitsArrival(Node node) {
+        if (!situation.inventory().policy().has(Behavior.WAIT_BEFORE_SHUTDOWN)) return false;
+        return situation.inventory().all().stream()
+                .anyMatch(it -> situation.of(it).isMigratingTo(node));
     }
 
     private boolean anyManaged() {
@@ -147,10 +156,9 @@ public final class FencingPlanner {
     /// Pacemaker waits for one stop. But a VM that is stopped on two hosts may run on either, and resources inside may
     /// start elsewhere only after both stops.
     private List<Action> stopsOf(Primitive vm) {
-        return switch (situation.inventory().policy()) {
-            case PACEMAKER -> draft.newest(vm, Task.STOP).stream().toList();
-            case CONTINUITY -> draft.all(vm, Task.STOP);
-        };
+        return situation.inventory().policy().has(Behavior.KEEP_GUEST_NODES)
+                ? draft.all(vm, Task.STOP)
+                : draft.newest(vm, Task.STOP).stream().toList();
     }
 
     /// All resources leave the node before it shuts down. One that can't be stopped keeps the node up.

@@ -1,10 +1,6 @@
 package io.systole.scheduler.graph;
 
 import io.systole.model.LenientParser;
-import io.systole.model.StepNumber;
-import io.systole.model.StepNumber.Note;
-import io.systole.scheduler.migrationhistory.ChangeCheck;
-import io.systole.scheduler.plan.MigrationMeta;
 import io.systole.transition.Step;
 import io.systole.transition.TransitionGraph;
 import io.systole.transition.TransitionGraph.Synapse;
@@ -14,7 +10,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 
 /// Adapts a transition graph to Pacemaker's own controller.
@@ -69,7 +64,7 @@ public final class ControllerGraph {
         header.put("transition_id", Integer.toString(transition));
         // The name of `fencing-timeout` until Pacemaker 3.0.1.
         header.put("stonith-timeout", header.getOrDefault("fencing-timeout", "60s"));
-        for (Step step : graph.stepsById().values()) numbers.put(step.id(), numberOf(step));
+        for (Step step : graph.stepsById().values()) numbers.put(step.id(), step.notedId());
         List<Synapse> synapses = graph.synapses().stream().map(this::translate).toList();
         return new TransitionGraph(
                 header, synapses, graph.hopeless().stream().map(this::translate).toList());
@@ -91,24 +86,5 @@ public final class ControllerGraph {
 
     private int numberOf(int id) {
         return numbers.getOrDefault(id, id);
-    }
-
-    private static int numberOf(Step step) {
-        Note note =
-                number(step, MigrationMeta.FAILURES)
-                        .<Note>map(Note.MigrationFailures::new)
-                        .or(() -> number(step, MigrationMeta.CHECK).map(Note.ArrivalCheck::new))
-                        .or(() -> number(step, ChangeCheck.NAME).map(Note.ChangeCheck::new))
-                        .or(() ->
-                                number(step, MigrationMeta.REPEATED_PROBE)
-                                        .map(_ -> new Note.RepeatedProbe()))
-                        .or(step::secondOpinion)
-                        .orElse(Note.NONE);
-        var number = new StepNumber(step.id(), note);
-        return (number(step, ChangeCheck.KEPT).isPresent() ? number.kept() : number).written();
-    }
-
-    private static Optional<Integer> number(Step step, String meta) {
-        return step.meta(meta.replace('-', '_')).map(text -> LenientParser.atLeast(text, 0));
     }
 }

@@ -1,5 +1,6 @@
 package io.systole.scheduler.graph;
 
+import io.systole.model.Behavior;
 import io.systole.model.Task;
 import io.systole.scheduler.placement.Assignment;
 import io.systole.scheduler.plan.ActionPlan;
@@ -31,10 +32,9 @@ public final class GraphWriter {
         this.steps = new StepWriter(situation, assignment);
         // With the highest priority a step would begin although one that it waits for has failed.
         this.priorityLimit =
-                switch (situation.inventory().policy()) {
-                    case PACEMAKER -> Integer.MAX_VALUE;
-                    case CONTINUITY -> TransitionRun.HIGHEST_PRIORITY - 1;
-                };
+                situation.inventory().policy().has(Behavior.MIGRATE_BY_PRIORITY)
+                        ? TransitionRun.HIGHEST_PRIORITY - 1
+                        : Integer.MAX_VALUE;
     }
 
     public static TransitionGraph write(

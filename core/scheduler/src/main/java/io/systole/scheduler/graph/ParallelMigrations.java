@@ -1,5 +1,6 @@
 package io.systole.scheduler.graph;
 
+import io.systole.model.Behavior;
 import io.systole.model.LenientParser;
 import io.systole.scheduler.situation.Situation;
 import java.util.Optional;
@@ -16,10 +17,9 @@ final class ParallelMigrations {
     static Optional<String> perNode(Situation situation) {
         var set = situation.inventory().options().raw("migration-limit");
         var limit =
-                switch (situation.inventory().policy()) {
-                    case PACEMAKER -> set;
-                    case CONTINUITY -> Optional.of(set.orElse(DEFAULT_LIMIT));
-                };
+                situation.inventory().policy().has(Behavior.MIGRATE_IN_PARALLEL)
+                        ? Optional.of(set.orElse(DEFAULT_LIMIT))
+                        : set;
         return limit.filter(text -> LenientParser.integer(text).orElse(-1) > 0);
     }
 }

@@ -30,8 +30,7 @@ final class RemoteRoutes {
         if (now.isEmpty()) return later;
         if (later.isEmpty() || now.equals(later)) return now;
         boolean resumes =
-                connection.launcher().isEmpty()
-                        && situation.of(connection).partialMigration().isPresent();
+                connection.launcher().isEmpty() && situation.of(connection).halfDone().isPresent();
         return goesBefore(taskOf(action)) && !resumes ? now : later;
     }
 

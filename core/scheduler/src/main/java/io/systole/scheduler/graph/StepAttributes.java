@@ -1,5 +1,6 @@
 package io.systole.scheduler.graph;
 
+import io.systole.model.Task;
 import io.systole.scheduler.inventory.Bundle;
 import io.systole.scheduler.inventory.Clone;
 import io.systole.scheduler.inventory.Collective;
@@ -7,6 +8,7 @@ import io.systole.scheduler.inventory.Group;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.inventory.Resource;
+import io.systole.scheduler.migrationhistory.Convergence;
 import io.systole.scheduler.placement.Assignment;
 import io.systole.scheduler.plan.PlannedAction;
 import io.systole.scheduler.situation.Situation;
@@ -35,6 +37,8 @@ final class StepAttributes {
         attributes.put("crm_feature_set", FEATURE_SET);
         action.ownParameters().forEach(attributes::putIfAbsent);
         parameters(action, attributes);
+        if (action.is(Task.MIGRATE_TO))
+            action.primitive().ifPresent(vm -> addThrottle(vm, attributes));
         action.meta().forEach((name, value) -> putMeta(attributes, name, value, false));
         if (addressed && action.node().isPresent()) {
             Node node = action.node().get();
@@ -58,6 +62,12 @@ final class StepAttributes {
                                 name.equals("addr") && value.equals("#uname")
                                         ? addressOf(resource, value)
                                         : value));
+    }
+
+    private void addThrottle(Primitive vm, Map<String, String> parameters) {
+        Convergence.of(situation.inventory().policy(), vm, parameters)
+                .migrateOptions(parameters)
+                .ifPresent(it -> parameters.put("migrate_options", it));
     }
 
     /// Without an address of its own, a bundle's connection uses that of the node on which the container runs.

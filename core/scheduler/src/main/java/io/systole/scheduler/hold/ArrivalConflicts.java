@@ -6,29 +6,26 @@ import io.systole.scheduler.constraint.Colocation;
 import io.systole.scheduler.inventory.ClusterOptions.PlacementStrategy;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
-import io.systole.scheduler.inventory.Resource;
 import io.systole.scheduler.placement.Utilization;
 import io.systole.scheduler.plan.ActionPlan;
 import io.systole.scheduler.plan.Deadlock;
+import io.systole.scheduler.plan.PlanPaths;
 import io.systole.scheduler.plan.PlannedAction;
-import io.systole.scheduler.plan.PlannedInput;
 import io.systole.scheduler.situation.Situation;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 
 /// Finds arrivals on a node that other resources have yet to leave. A migrating VM needs capacity on both nodes, and
 /// resources that must not run together must not meet on the way either.
 final class ArrivalConflicts {
     private final Situation situation;
     private final ActionPlan plan;
+    private final PlanPaths paths;
     private final RunningResources running;
     private final boolean weighs;
     private final Map<Node, List<PlannedAction>> arrivals = new HashMap<>();
@@ -36,6 +33,7 @@ final class ArrivalConflicts {
     ArrivalConflicts(Situation situation, ActionPlan plan, RunningResources running) {
         this.situation = situation;
         this.plan = plan;
+        this.paths = new PlanPaths(plan);
         this.running = running;
         this.weighs = situation.inventory().options().placement() != PlacementStrategy.DEFAULT;
         for (PlannedAction action : plan.chosen())
@@ -70,7 +68,7 @@ final class ArrivalConflicts {
         Primitive arriving = arrival.primitive().orElseThrow();
         var leaving = leaving(node, arriving);
         if (leaving.isEmpty()) return List.of();
-        var earlier = earlier(arrival);
+        var earlier = paths.upTo(List.of(arrival));
         var late = new ArrayList<Primitive>();
         leaving.forEach((resident, stop) -> {
             if (!earlier.contains(stop)) late.add(resident);
@@ -91,16 +89,6 @@ final class ArrivalConflicts {
                     leaving.put(resident, action);
         }
         return leaving;
-    }
-
-    private Set<PlannedAction> earlier(PlannedAction action) {
-        var earlier = new HashSet<PlannedAction>();
-        Deque<PlannedAction> open = new ArrayDeque<>(List.of(action));
-        while (!open.isEmpty()) {
-            for (PlannedInput input : plan.inputs(open.poll()))
-                if (input.isTaken() && earlier.add(input.action())) open.add(input.action());
-        }
-        return earlier;
     }
 
     /// Counts the resources that stay, those that leave too late, and all that arrive.
@@ -133,14 +121,10 @@ final class ArrivalConflicts {
                     colocation.score().isMinusInfinity()
                             && colocation.dependentRole() == Role.UNKNOWN
                             && colocation.primaryRole() == Role.UNKNOWN
-                            && (isPart(other, colocation.primary())
-                                    || isPart(other, colocation.dependent()));
+                            && (colocation.primary().includes(other)
+                                    || colocation.dependent().includes(other));
             if (about) return true;
         }
         return false;
-    }
-
-    private static boolean isPart(Primitive resource, Resource whole) {
-        return whole == resource || whole.isAncestorOf(resource);
     }
 }

@@ -4,10 +4,11 @@ import io.systole.model.Score;
 import io.systole.scheduler.inventory.Clone;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
+import io.systole.scheduler.need.ServingInstances;
 import io.systole.scheduler.outage.Interruption;
 import io.systole.scheduler.outage.Justification;
 import io.systole.scheduler.placement.Assignment;
-import io.systole.scheduler.placement.Hold;
+import io.systole.scheduler.placement.BanReason;
 import io.systole.scheduler.placement.Holds.Ban;
 import io.systole.scheduler.situation.Situation;
 import java.util.Optional;
@@ -31,12 +32,10 @@ final class ArrivalWithItsInstance implements HoldRule {
     public Optional<Prevention> prevent(Interruption interruption) {
         boolean isForShutdown =
                 interruption.justification() != Justification.FORCED
-                        && review.shutdowns().isShuttingDown(interruption.from());
+                        && situation.of(interruption.from()).shuttingDown();
         boolean applies = isForShutdown || interruption.justification() == Justification.UNASKED;
-        // A resource with a temporary target goes there, whatever keeps others away.
-        boolean hasTemporaryTarget =
-                review.holds().of(interruption.resource()).filter(Hold::isTemporary).isPresent();
-        return applies && !hasTemporaryTarget
+        // A ban has no effect on a directed move.
+        return applies && !review.holds().moves(interruption.resource())
                 ? otherTarget(interruption).map(Prevention::by)
                 : Optional.empty();
     }
@@ -50,12 +49,13 @@ final class ArrivalWithItsInstance implements HoldRule {
                         && resource.parent().isEmpty()
                         && situation.of(interruption.from()).isDrained()
                         && target.filter(node -> node != interruption.from()).isPresent();
-        if (!mayChoose || !(root.top() instanceof Clone clone)) return Optional.empty();
+        if (!mayChoose || !(root.top() instanceof Clone)) return Optional.empty();
         if (assignment.scores(resource).of(target.get()).isInfinity()) return Optional.empty();
         for (Node node : assignment.preferredNodes(resource)) {
             boolean isOther = node != target.get() && node != interruption.from();
-            if (isOther && isOpen(resource, node) && serves(clone, root, node))
-                return Optional.of(new Ban(resource, target.get(), root));
+            if (isOther && isOpen(resource, node) && keepsInstance(node, root))
+                return Optional.of(
+                        new Ban(resource, target.get(), new BanReason.InstanceNotReady(root)));
         }
         return Optional.empty();
     }
@@ -67,17 +67,11 @@ final class ArrivalWithItsInstance implements HoldRule {
                 && assignment.of(node).isUsable();
     }
 
-    private boolean serves(Clone clone, Primitive like, Node node) {
-        var serves = new boolean[1];
-        clone.forEachPrimitive(instance -> {
-            var activity = situation.of(instance);
-            serves[0] |=
-                    instance.baseId().equals(like.baseId())
-                            && activity.active().size() == 1
-                            && activity.active().getFirst() == node
-                            && !activity.failed()
-                            && assignment.node(instance).filter(node::equals).isPresent();
-        });
-        return serves[0];
+    private boolean keepsInstance(Node node, Primitive like) {
+        var serving = review.serving();
+        return ServingInstances.interchangeableWith(like).stream()
+                .anyMatch(it ->
+                        serving.isReadyOn(it, node)
+                                && assignment.node(it).equals(Optional.of(node)));
     }
 }

@@ -25,10 +25,10 @@ final class AvailableNodes {
     private final Set<Primitive> relocated = new HashSet<>();
     private final Map<Node, Utilization> rooms = new HashMap<>();
 
-    AvailableNodes(Situation situation, Assignment assignment, RunningResources running) {
-        this.situation = situation;
-        this.assignment = assignment;
-        this.running = running;
+    AvailableNodes(PlanReview review) {
+        this.situation = review.situation();
+        this.assignment = review.assignment();
+        this.running = review.running();
     }
 
     boolean isOpen(Primitive resource, Node node) {
@@ -98,9 +98,7 @@ final class AvailableNodes {
                     colocation.primary() == resource
                             ? colocation.dependent()
                             : colocation.primary();
-            var found = new boolean[1];
-            other.forEachPrimitive(primitive -> found[0] |= countsOn(primitive, node));
-            if (found[0]) return true;
+            if (other.primitives().stream().anyMatch(it -> countsOn(it, node))) return true;
         }
         return false;
     }

@@ -1,10 +1,10 @@
 package io.systole.scheduler.hold;
 
 import io.systole.scheduler.inventory.Primitive;
-import io.systole.scheduler.placement.Assignment;
 import io.systole.scheduler.placement.Hold;
 import io.systole.scheduler.placement.HoldReason;
 import io.systole.scheduler.placement.Holds;
+import io.systole.scheduler.placement.Pin;
 import io.systole.scheduler.plan.ActionPlan;
 import io.systole.scheduler.plan.Deadlock;
 import io.systole.scheduler.plan.DeadlockDetector;
@@ -12,30 +12,31 @@ import io.systole.scheduler.situation.Situation;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 
 /// Resolves deadlocks and arrival conflicts: decides which resource moves to a temporary target, or stays.
-final class DeadlockResolver {
-
-    private final Situation situation;
-    private final RunningResources running;
-
-    DeadlockResolver(Situation situation, RunningResources running) {
-        this.situation = situation;
-        this.running = running;
+record DeadlockResolver(
+        Situation situation,
+        RunningResources running,
+        Holds holds,
+        TemporaryTargets temporaryTargets) {
+    static Prevention extend(PlanReview review, Prevention found) {
+        var targets = new TemporaryTargets(review, new AvailableNodes(review));
+        var resolver =
+                new DeadlockResolver(review.situation(), review.running(), review.holds(), targets);
+        return found.withPins(resolver.resolve(review.analysis().plan()));
     }
 
     /// A resource that cannot move as planned moves to a temporary target, or stays. If several wait for one another,
     /// one of them is enough.
-    List<Hold> resolve(ActionPlan plan, Assignment assignment) {
-        var wanted = new ArrayList<Hold>();
-        var temporaryTargets = new TemporaryTargets(situation, assignment, plan, running);
+    private List<Pin> resolve(ActionPlan plan) {
+        var wanted = new ArrayList<Pin>();
         for (Deadlock deadlock : DeadlockDetector.of(plan)) {
             switch (deadlock) {
-                case Deadlock.Loop(var members) ->
-                        moveOrHold(members, temporaryTargets, assignment, wanted);
+                case Deadlock.Loop(var members) -> moveOrHold(members).ifPresent(wanted::add);
                 case Deadlock.Impossible(var members) -> {
                     for (Primitive member : members)
-                        if (isFree(member, assignment) && mayStay(member))
+                        if (isFree(member) && mayStay(member))
                             wanted.add(running.hold(member, HoldReason.Plain.WAITS_IN_VAIN));
                 }
                 case Deadlock.Conflict _ -> {}
@@ -45,14 +46,14 @@ final class DeadlockResolver {
         var moving = new HashSet<Primitive>();
         for (var conflict : new ArrivalConflicts(situation, plan, running).find()) {
             if (conflict.residents().stream().anyMatch(moving::contains)) continue;
-            moveOrHold(List.of(conflict.arriving()), temporaryTargets, assignment, wanted);
+            moveOrHold(List.of(conflict.arriving())).ifPresent(wanted::add);
             moving.add(conflict.arriving());
         }
         return wanted;
     }
 
-    private boolean isFree(Primitive resource, Assignment assignment) {
-        return running.canBeHeld(resource) && assignment.holds().of(resource).isEmpty();
+    private boolean isFree(Primitive resource) {
+        return running.canBeHeld(resource) && holds.of(resource).isEmpty();
     }
 
     private boolean mayStay(Primitive resource) {
@@ -60,33 +61,18 @@ final class DeadlockResolver {
                 .noneMatch(node -> situation.of(node).shuttingDown());
     }
 
-    private void moveOrHold(
-            List<Primitive> members,
-            TemporaryTargets temporaryTargets,
-            Assignment assignment,
-            List<Hold> wanted) {
-        var free = members.stream().filter(member -> isFree(member, assignment)).toList();
-        if (free.isEmpty()) holdInsteadOfWaiting(members, assignment.holds(), wanted);
-        if (free.isEmpty()) return;
-        for (Primitive member : free) {
-            var temporaryTarget = temporaryTargets.of(member);
-            if (temporaryTarget.isEmpty()) continue;
-            wanted.add(temporaryTarget.get());
-            return;
-        }
-        free.stream()
-                .filter(this::mayStay)
-                .findFirst()
-                .map(member -> running.hold(member, HoldReason.Plain.DEADLOCK))
-                .ifPresent(wanted::add);
+    private Optional<? extends Pin> moveOrHold(List<Primitive> members) {
+        var free = members.stream().filter(this::isFree).toList();
+        // If waiting on a third node doesn't resolve the deadlock, one that was to wait stays.
+        if (free.isEmpty()) return holdOne(members.stream().filter(holds::moves).toList());
+        var move = free.stream().flatMap(it -> temporaryTargets.of(it).stream()).findFirst();
+        return move.isPresent() ? move : holdOne(free);
     }
 
-    /// If that doesn't resolve the deadlock, a resource that was to wait on a third node stays.
-    private void holdInsteadOfWaiting(List<Primitive> members, Holds holds, List<Hold> wanted) {
-        for (Primitive member : members) {
-            if (holds.of(member).filter(Hold::isTemporary).isEmpty() || !mayStay(member)) continue;
-            wanted.add(running.hold(member, HoldReason.Plain.DEADLOCK));
-            return;
-        }
+    private Optional<Hold> holdOne(List<Primitive> candidates) {
+        return candidates.stream()
+                .filter(this::mayStay)
+                .findFirst()
+                .map(it -> running.hold(it, HoldReason.Plain.DEADLOCK));
     }
 }

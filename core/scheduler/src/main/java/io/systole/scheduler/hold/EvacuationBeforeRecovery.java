@@ -1,6 +1,7 @@
 package io.systole.scheduler.hold;
 
 import io.systole.model.Role;
+import io.systole.model.Task;
 import io.systole.scheduler.constraint.Colocation;
 import io.systole.scheduler.constraint.ConstraintIndex;
 import io.systole.scheduler.constraint.OnMove;
@@ -8,12 +9,11 @@ import io.systole.scheduler.inventory.Clone;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.inventory.Resource;
+import io.systole.scheduler.need.ServingInstances;
 import io.systole.scheduler.outage.ImpactAnalysis;
 import io.systole.scheduler.outage.Interruption;
 import io.systole.scheduler.placement.Assignment;
-import io.systole.scheduler.placement.Hold;
-import io.systole.scheduler.placement.Hold.Strength;
-import io.systole.scheduler.placement.HoldReason;
+import io.systole.scheduler.placement.DirectedMove;
 import io.systole.scheduler.situation.Situation;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -36,20 +36,26 @@ final class EvacuationBeforeRecovery {
     private final ConstraintIndex constraintIndex;
     private final AvailableNodes nodes;
     private final RunningResources running;
+    private final ServingInstances serving;
 
-    EvacuationBeforeRecovery(PlanReview review) {
+    private EvacuationBeforeRecovery(PlanReview review) {
         this.situation = review.situation();
         this.assignment = review.assignment();
         this.analysis = review.analysis();
         this.constraintIndex = review.constraints();
         this.running = review.running();
-        this.nodes = new AvailableNodes(situation, assignment, running);
+        this.serving = review.serving();
+        this.nodes = new AvailableNodes(review);
     }
 
-    List<Hold> holds() {
+    static Prevention extend(PlanReview review, Prevention found) {
+        return found.withPins(new EvacuationBeforeRecovery(review).moves());
+    }
+
+    private List<DirectedMove> moves() {
         var stopped = stoppedInstances();
         if (stopped.isEmpty()) return List.of();
-        var holds = new ArrayList<Hold>();
+        var moves = new ArrayList<DirectedMove>();
         for (Resource resource : situation.inventory().topLevel()) {
             if (!(resource instanceof Primitive vm) || !situation.of(vm).isActive()) continue;
             Node home = situation.of(vm).active().getFirst();
@@ -57,10 +63,10 @@ final class EvacuationBeforeRecovery {
             stopped.getOrDefault(home, List.of()).stream()
                     .filter(instance -> uses(vm, instance))
                     .findFirst()
-                    .flatMap(instance -> hold(vm, home, instance))
-                    .ifPresent(holds::add);
+                    .flatMap(instance -> move(vm, home, instance))
+                    .ifPresent(moves::add);
         }
-        return holds;
+        return moves;
     }
 
     private Map<Node, List<Primitive>> stoppedInstances() {
@@ -99,14 +105,13 @@ final class EvacuationBeforeRecovery {
                 && constraintIndex.onMove(instance, vm) != OnMove.KEEP;
     }
 
-    private Optional<Hold> hold(Primitive vm, Node home, Primitive instance) {
+    private Optional<DirectedMove> move(Primitive vm, Node home, Primitive instance) {
         var used = clonesUsed(vm, home);
         for (Node node : assignment.preferredNodes(vm)) {
             if (node == home || !nodes.isOpen(vm, node)) continue;
             if (!used.stream().allMatch(clone -> staysHealthyOn(node, clone, home))) continue;
             nodes.reserve(vm, node);
-            return Optional.of(
-                    new Hold(vm, node, Strength.TEMPORARY, new HoldReason.Evades(instance, home)));
+            return Optional.of(new DirectedMove(vm, node, new DirectedMove.Evades(instance, home)));
         }
         return Optional.empty();
     }
@@ -121,30 +126,17 @@ final class EvacuationBeforeRecovery {
 
     /// Whether all members of an instance stay up there, in the role that the VM uses on its node.
     private boolean staysHealthyOn(Node node, Clone clone, Node home) {
-        boolean promoted = hasPromoted(clone, home);
-        for (Resource instance : clone.children()) {
-            var healthy = new boolean[] {true};
-            instance.forEachPrimitive(part -> healthy[0] &= staysHealthyOn(node, part, promoted));
-            if (healthy[0]) return true;
-        }
-        return false;
+        boolean promoted = !serving.now(clone, Task.PROMOTE, List.of(home)).isEmpty();
+        return clone.children().stream()
+                .anyMatch(instance ->
+                        instance.primitives().stream()
+                                .allMatch(part -> staysHealthyOn(node, part, promoted)));
     }
 
     private boolean staysHealthyOn(Node node, Primitive part, boolean promoted) {
-        var activity = situation.of(part);
-        return activity.active().equals(List.of(node))
-                && !activity.failed()
-                && !activity.blocked()
+        return serving.isReadyOn(part, node)
+                && !situation.of(part).blocked()
                 && !analysis.interrupts(part)
                 && (!promoted || assignment.nextRole(part) == Role.PROMOTED);
-    }
-
-    private boolean hasPromoted(Clone clone, Node home) {
-        var promoted = new boolean[1];
-        clone.forEachPrimitive(part ->
-                promoted[0] |=
-                        situation.of(part).active().contains(home)
-                                && assignment.currentRole(part) == Role.PROMOTED);
-        return promoted[0];
     }
 }

@@ -6,9 +6,12 @@ import io.systole.scheduler.inventory.Bundle;
 import io.systole.scheduler.inventory.Clone;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.inventory.Resource;
+import io.systole.scheduler.migrationhistory.MigrationState;
 import io.systole.scheduler.placement.Hold;
 import io.systole.scheduler.placement.HoldReason;
+import io.systole.scheduler.placement.Pin;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Deque;
 import java.util.LinkedHashMap;
@@ -18,25 +21,42 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /// Adds holds for everything that must run with the held resources, and does.
-final class HeldCompanions {
-    private final RunningResources running;
-
-    HeldCompanions(RunningResources running) {
-        this.running = running;
+record HeldCompanions(RunningResources running) {
+    static Prevention extend(PlanReview review, Prevention found) {
+        return new Prevention(
+                new HeldCompanions(review.running()).addTo(found.pins()), found.bans());
     }
 
-    List<Hold> addTo(Collection<Hold> holds) {
-        var all = new LinkedHashMap<Primitive, Hold>();
-        Deque<Hold> open = new ArrayDeque<>(holds);
+    List<Pin> addTo(Collection<? extends Pin> pins) {
+        var all = new LinkedHashMap<Primitive, Pin>();
+        Deque<Pin> open = new ArrayDeque<>(pins);
         while (!open.isEmpty()) {
-            Hold hold = open.poll();
-            if (all.putIfAbsent(hold.resource(), hold) != null) continue;
+            Pin pin = open.poll();
+            if (all.putIfAbsent(pin.resource(), pin) != null || !(pin instanceof Hold hold))
+                continue;
             companions(hold)
                     .forEach((partner, rule) -> {
                         if (!all.containsKey(partner)) open.add(holdWith(hold, partner, rule));
                     });
         }
         return List.copyOf(all.values());
+    }
+
+    /// What must run with a VM that can't move. Clone instances are left out: they stay only if the plan would take them away.
+    List<Hold> queuedBehind(Primitive vm, MigrationState state) {
+        var waiting =
+                new Hold(
+                        vm,
+                        state.node().orElseThrow(),
+                        Hold.Strength.KEEP_NODE,
+                        new HoldReason.Migration(state));
+        var holds = new ArrayList<Hold>();
+        companions(waiting)
+                .forEach((partner, rule) -> {
+                    if (!(partner.top() instanceof Clone) && !running.settlesMigration(partner))
+                        holds.add(holdWith(waiting, partner, rule));
+                });
+        return holds;
     }
 
     private static Hold holdWith(Hold hold, Primitive partner, String rule) {
@@ -49,7 +69,7 @@ final class HeldCompanions {
 
     /// The resources on the same node that must run with it, with the id of the constraint.
     private Map<Primitive, String> companions(Hold hold) {
-        if (hold.isTemporary()) return Map.of();
+
         var companions = new LinkedHashMap<Primitive, String>();
         for (Primitive part : restOfReplica(hold.resource()))
             if (isHeldBy(hold, part)) companions.put(part, part.topIncludingBundle().id());
@@ -57,7 +77,7 @@ final class HeldCompanions {
             if (!colocation.score().isInfinity()) continue;
             if (isOneOfSeveral(hold.resource(), colocation)) continue;
             for (Resource end : List.of(colocation.primary(), colocation.dependent())) {
-                if (isWithin(hold.resource(), end)) continue;
+                if (end.includes(hold.resource())) continue;
                 end.forEachPrimitive(partner -> {
                     if (isHeldBy(hold, partner))
                         companions.put(
@@ -97,11 +117,7 @@ final class HeldCompanions {
         return colocation.primary() instanceof Clone clone
                 && clone.isAncestorOf(held)
                 && !clone.options().notifies()
-                && !isWithin(held, colocation.dependent())
+                && !colocation.dependent().includes(held)
                 && colocation.primaryRole() != Role.PROMOTED;
-    }
-
-    private static boolean isWithin(Primitive resource, Resource end) {
-        return end == resource || end.isAncestorOf(resource);
     }
 }

@@ -13,9 +13,9 @@ import io.systole.scheduler.inventory.Group;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.inventory.Resource;
-import io.systole.scheduler.migrationhistory.RequiredNode;
 import io.systole.scheduler.need.Need;
 import io.systole.scheduler.need.Needs;
+import io.systole.scheduler.need.ServingInstances;
 import io.systole.scheduler.placement.Hold;
 import io.systole.scheduler.placement.Hold.Strength;
 import io.systole.scheduler.placement.HoldReason;
@@ -41,21 +41,27 @@ final class NeededResources {
     private final PlanReview review;
     private final Situation situation;
     private final Needs needs;
+    private final ServingInstances serving;
     private final Map<Primitive, List<PlannedAction>> actions = new HashMap<>();
     private final Map<Primitive, Hold> found = new LinkedHashMap<>();
     private final ArrayDeque<Primitive> open = new ArrayDeque<>();
 
-    NeededResources(PlanReview review, Needs needs) {
+    private NeededResources(PlanReview review) {
         this.review = review;
         this.situation = review.situation();
-        this.needs = needs;
+        this.needs = review.needs();
+        this.serving = review.serving();
         for (PlannedAction action : review.analysis().plan().chosen())
             action.primitive()
                     .ifPresent(
                             it -> actions.computeIfAbsent(it, _ -> new ArrayList<>()).add(action));
     }
 
-    List<Hold> holds() {
+    static Prevention extend(PlanReview review, Prevention earlier) {
+        return earlier.withPins(new NeededResources(review).holds());
+    }
+
+    private List<Hold> holds() {
         if (actions.keySet().stream().noneMatch(it -> goesDown(it, true))) return List.of();
         for (Resource resource : situation.inventory().all())
             if (resource instanceof Primitive primitive) open.add(primitive);
@@ -66,9 +72,11 @@ final class NeededResources {
                 for (Need need : needs.of(user))
                     if (!need.whenPromoted() || staysPromoted(user))
                         for (Primitive lost : lostOn(node, need)) hold(lost, user, node);
-            if (has(user, Task.MIGRATE_FROM)) holdInstancesElsewhere(user);
-            // A minimum is needed wherever the resource migrates to.
-            if (has(user, Task.MIGRATE_FROM)) review.assignment().node(user).ifPresent(nodes::add);
+            if (has(user, Task.MIGRATE_FROM)) {
+                holdInstancesElsewhere(user);
+                // A minimum is needed wherever the resource migrates to.
+                review.assignment().node(user).ifPresent(nodes::add);
+            }
             for (Node node : nodes)
                 for (var minimum : needs.minimaOf(user))
                     for (Resource lost : lostOf(minimum))
@@ -91,9 +99,7 @@ final class NeededResources {
     private Set<Node> remainsOn(Primitive user) {
         var activity = situation.of(user);
         var nodes = new LinkedHashSet<>(activity.active());
-        activity.requiredNode()
-                .filter(RequiredNode::forbidsActions)
-                .ifPresent(it -> nodes.addAll(it.nodesToProbe()));
+        nodes.addAll(activity.migration().possibleNodes());
         nodes.removeIf(node -> !situation.of(node).isClean());
         if (!found.containsKey(user))
             for (PlannedAction action : actions.getOrDefault(user, List.of()))
@@ -108,37 +114,38 @@ final class NeededResources {
 
     /// The parts of the needed resource that serve this node and would go down.
     private List<Primitive> lostOn(Node node, Need need) {
-        var up = partsUp(need.resource(), need.promoted());
-        var beside = up.stream().filter(it -> situation.of(it).active().contains(node)).toList();
-        List<Primitive> used =
+        var up = partsUp(need.resource(), need.promoted()).stream();
+        Stream<Primitive> used =
                 switch (need.kind()) {
                     // A colocation does not forbid a restart in place.
                     case COLOCATION ->
-                            beside.stream().filter(it -> !comesBack(it, node, need)).toList();
-                    case ORDERING -> {
-                        if (!(need.resource() instanceof Clone
-                                || need.resource() instanceof Bundle)) yield up;
-                        var byMember =
-                                up.stream()
-                                        .collect(
-                                                groupingBy(
-                                                        Primitive::baseId,
-                                                        LinkedHashMap::new,
-                                                        toList()));
-                        var kinds =
-                                need.resource() instanceof Clone ? byMember.values() : List.of(up);
-                        yield kinds.stream()
-                                .flatMap(instances -> inUse(instances, beside, need))
-                                .toList();
-                    }
+                            up.filter(it ->
+                                    situation.of(it).active().contains(node)
+                                            && !comesBack(it, node, need));
+                    case ORDERING ->
+                            switch (need.resource()) {
+                                case Clone _ ->
+                                        byMember(up)
+                                                .flatMap(instances -> inUse(instances, node, need));
+                                case Bundle _ -> inUse(up.toList(), node, need);
+                                case Primitive _, Group _ -> up;
+                            };
                 };
-        return used.stream().filter(it -> goesDown(it, need.promoted())).toList();
+        return used.filter(it -> goesDown(it, need.promoted())).toList();
     }
 
-    /// The instance on the node. Without one any is enough, so one is needed only if none would last.
-    private Stream<Primitive> inUse(List<Primitive> instances, List<Primitive> beside, Need need) {
-        if (instances.stream().anyMatch(beside::contains))
-            return instances.stream().filter(beside::contains);
+    /// In a cloned group, only instances of the same member can replace each other.
+    private static Stream<List<Primitive>> byMember(Stream<Primitive> parts) {
+        return parts
+                .collect(groupingBy(Primitive::baseId, LinkedHashMap::new, toList()))
+                .values()
+                .stream();
+    }
+
+    /// If any instance is enough, one is needed only if none would last.
+    private Stream<Primitive> inUse(List<Primitive> instances, Node node, Need need) {
+        var used = serving.among(instances, List.of(node));
+        if (used.isLocal()) return used.instances().stream();
         boolean noneLasts = instances.stream().allMatch(it -> goesDown(it, need.promoted()));
         return instances.reversed().stream()
                 .filter(review.running()::isWell)
@@ -217,22 +224,16 @@ final class NeededResources {
     private void hold(Primitive needed, Primitive user, Node node) {
         if (!review.running().isWell(needed) || review.running().mustStop(needed)) return;
         if (runsOnFailed(needed, new HashSet<>())) return;
-        boolean isHeld = review.holds().of(needed).filter(it -> !it.isTemporary()).isPresent();
+        boolean isHeld = review.holds().holdOf(needed).isPresent();
 
-        found.put(
-                needed,
-                new Hold(
-                        needed,
-                        review.running().node(needed),
-                        isHeld ? Strength.KEEP_RUNNING : Strength.KEEP_NODE,
-                        new HoldReason.NeededBy(
-                                user,
-                                node,
-                                situation.of(user).isLocationUncertain(),
-                                has(user, Task.MIGRATE_FROM)
-                                        && review.assignment()
-                                                .node(user)
-                                                .equals(Optional.of(node)))));
+        var strength = isHeld ? Strength.KEEP_RUNNING : Strength.KEEP_NODE;
+        boolean arrives =
+                has(user, Task.MIGRATE_FROM)
+                        && review.assignment().node(user).equals(Optional.of(node));
+        var reason =
+                new HoldReason.NeededBy(
+                        user, node, situation.of(user).isLocationUncertain(), arrives);
+        found.put(needed, review.running().hold(needed, strength, reason));
         open.add(needed);
     }
 }

@@ -4,10 +4,9 @@ import io.systole.model.Task;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.inventory.Resource;
+import io.systole.scheduler.migrationhistory.MigrationState;
 import io.systole.scheduler.outage.ImpactAnalysis;
-import io.systole.scheduler.outage.Interruption;
-import io.systole.scheduler.placement.Assignment;
-import io.systole.scheduler.placement.HoldReason;
+import io.systole.scheduler.placement.BanReason;
 import io.systole.scheduler.placement.Holds;
 import io.systole.scheduler.plan.ActionPlan;
 import io.systole.scheduler.plan.PlannedAction;
@@ -15,44 +14,13 @@ import io.systole.scheduler.situation.Situation;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 
 /// Nodes that shut down: nothing may keep them from it for ever.
 ///
 /// Whatever ends by itself is waited for: unfinished migrations and starts, the pause after a failed migration, and
 /// answers about where a resource runs.
-final class NodeShutdowns {
-    private final Situation situation;
-
-    NodeShutdowns(Situation situation) {
-        this.situation = situation;
-    }
-
-    boolean isShuttingDown(Node node) {
-        return situation.of(node).shuttingDown();
-    }
-
-    /// Why a resource can't leave such a node in this transition: an earlier migration must be completed first, or all
-    /// other nodes are avoided for a while after a failed one.
-    Optional<HoldReason> reasonToWait(Interruption interruption, Assignment assignment) {
-        Primitive resource = interruption.resource();
-        boolean isKept =
-                isShuttingDown(interruption.from())
-                        && assignment.holds().of(resource).isEmpty()
-                        && assignment
-                                .node(resource)
-                                .filter(interruption.from()::equals)
-                                .isPresent();
-        if (!isKept) return Optional.empty();
-        var activity = situation.of(resource);
-        if (activity.requiredNode().isPresent())
-            return activity.requiredNode().map(stay -> new HoldReason.Migration(stay.because()));
-        return activity.avoided().isEmpty()
-                ? Optional.empty()
-                : Optional.of(HoldReason.Plain.RETRY);
-    }
-
+record NodeShutdowns(Situation situation) {
     /// The holds, without those of resources that would stay on such a node although there is nothing to wait for; for
     /// example two VMs that would have to swap places. They are stopped there, and the next plan starts them where it
     /// can.
@@ -61,15 +29,26 @@ final class NodeShutdowns {
         Set<PlannedAction> possible = null;
         for (Node node : situation.inventory().nodes()) {
             boolean leaves =
-                    node.isClusterNode() && isShuttingDown(node) && situation.of(node).isClean();
-            if (!leaves) continue;
+                    node.isClusterNode()
+                            && situation.of(node).shuttingDown()
+                            && situation.of(node).isClean();
+            if (!leaves || isWorthWaitingFor(node)) continue;
             if (possible == null) possible = possible(analysis);
             for (Primitive resource : situation.runningOn(node))
                 if (isManaged(resource) && !leaves(resource, node, analysis.plan(), possible))
                     stuck.add(resource);
         }
-        if (stuck.isEmpty() || isAnythingUnsettled()) return holds;
+        if (stuck.isEmpty()) return holds;
         return holds.without(stuck).with(List.of(), bans(stuck));
+    }
+
+    /// What has been released is not held again.
+    static Holds withoutReleased(Holds holds) {
+        return holds.without(
+                holds.bans().stream()
+                        .filter(it -> it.reason() instanceof BanReason.Shutdown)
+                        .map(Holds.Ban::resource)
+                        .toList());
     }
 
     private boolean isManaged(Primitive resource) {
@@ -92,16 +71,22 @@ final class NodeShutdowns {
         return false;
     }
 
-    private boolean isAnythingUnsettled() {
+    /// Whether something may change that lets the resources of the node leave live. A VM elsewhere that is blocked or has used up its
+    /// attempts does not count.
+    private boolean isWorthWaitingFor(Node node) {
         for (Resource resource : situation.inventory().all()) {
             if (!(resource instanceof Primitive)) continue;
             var activity = situation.of(resource);
-            boolean ends =
+            MigrationState state = activity.migration();
+            boolean isUnsettled =
                     activity.requiredNode().isPresent()
                             || activity.startPending()
                             || activity.pending().isPresent()
                             || !activity.avoided().isEmpty();
-            if (ends) return true;
+            boolean lasts =
+                    state instanceof MigrationState.Unseen
+                            || state instanceof MigrationState.GivenUp;
+            if (isUnsettled && (!lasts || activity.active().contains(node))) return true;
         }
         return false;
     }
@@ -110,7 +95,7 @@ final class NodeShutdowns {
         var bans = new ArrayList<Holds.Ban>();
         for (Primitive resource : resources)
             for (Node node : situation.inventory().nodes())
-                bans.add(new Holds.Ban(resource, node, resource));
+                bans.add(new Holds.Ban(resource, node, new BanReason.Shutdown()));
         return bans;
     }
 }

@@ -5,27 +5,24 @@ import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.inventory.Resource;
 import io.systole.scheduler.placement.Assignment;
+import io.systole.scheduler.placement.BanReason;
 import io.systole.scheduler.placement.Hold;
 import io.systole.scheduler.placement.Holds;
+import io.systole.scheduler.placement.Pin;
 import io.systole.scheduler.situation.Situation;
 import java.util.ArrayList;
 import java.util.List;
 
 /// Finds nodes that other resources must avoid because of held ones.
-final class PlacementBans {
-    private final Situation situation;
-    private final Assignment assignment;
-    private final RunningResources running;
-
-    PlacementBans(Situation situation, Assignment assignment, RunningResources running) {
-        this.situation = situation;
-        this.assignment = assignment;
-        this.running = running;
+record PlacementBans(Situation situation, Assignment assignment, RunningResources running) {
+    static Prevention extend(PlanReview review, Prevention found) {
+        var bans = new PlacementBans(review.situation(), review.assignment(), review.running());
+        return found.withBans(bans.of(found.addedTo(review.holds())));
     }
 
-    List<Holds.Ban> of(Holds holds) {
+    private List<Holds.Ban> of(Holds holds) {
         var bans = new ArrayList<Holds.Ban>();
-        for (Hold hold : holds.all())
+        for (Pin hold : holds.all())
             for (Colocation colocation : running.colocations(hold.resource())) {
                 if (colocation.score().isMinusInfinity()) keepOff(colocation, hold, bans);
                 if (isStartedElsewhere(colocation, hold))
@@ -35,23 +32,26 @@ final class PlacementBans {
     }
 
     /// Resources that must not run with the held one, and would move to its node.
-    private void keepOff(Colocation colocation, Hold hold, List<Holds.Ban> bans) {
+    private void keepOff(Colocation colocation, Pin hold, List<Holds.Ban> bans) {
         for (Resource end : List.of(colocation.primary(), colocation.dependent())) {
-            if (end == hold.resource() || end.isAncestorOf(hold.resource())) continue;
+            if (end.includes(hold.resource())) continue;
             end.forEachPrimitive(other -> {
                 boolean comes =
                         assignment.node(other).filter(hold.node()::equals).isPresent()
                                 && !situation.of(other).active().contains(hold.node());
-                if (comes) bans.add(new Holds.Ban(other, hold.node(), hold.resource()));
+                if (comes)
+                    bans.add(
+                            new Holds.Ban(
+                                    other, hold.node(), new BanReason.Excluded(hold.resource())));
             });
         }
     }
 
     /// The held resource must run with another, which is down and would start on another node, although it could start
     /// here.
-    private boolean isStartedElsewhere(Colocation colocation, Hold hold) {
+    private boolean isStartedElsewhere(Colocation colocation, Pin hold) {
         return colocation.score().isInfinity()
-                && !hold.isTemporary()
+                && hold instanceof Hold
                 && colocation.dependent() == hold.resource()
                 && colocation.primary() instanceof Primitive primary
                 && !situation.of(primary).isActive()
@@ -60,10 +60,12 @@ final class PlacementBans {
                 && !assignment.scores(primary).of(hold.node()).isNegative();
     }
 
-    private List<Holds.Ban> allBut(Node only, Primitive resource, Hold hold) {
+    private List<Holds.Ban> allBut(Node only, Primitive resource, Pin hold) {
         return situation.inventory().nodes().stream()
                 .filter(node -> node != only)
-                .map(node -> new Holds.Ban(resource, node, hold.resource()))
+                .map(node ->
+                        new Holds.Ban(
+                                resource, node, new BanReason.NeededElsewhere(hold.resource())))
                 .toList();
     }
 }

@@ -1,22 +1,30 @@
 package io.systole.scheduler.hold;
 
 import io.systole.scheduler.constraint.ConstraintIndex;
+import io.systole.scheduler.need.Needs;
+import io.systole.scheduler.need.ServingInstances;
 import io.systole.scheduler.outage.ImpactAnalysis;
 import io.systole.scheduler.placement.Assignment;
 import io.systole.scheduler.placement.Holds;
 import io.systole.scheduler.situation.Situation;
 
-/// What a [HoldRule] may see: a plan, and what it would interrupt.
+/// What a [HoldPhase] may see: a plan, and what it would interrupt.
 record PlanReview(
         Situation situation,
         ConstraintIndex constraints,
         RunningResources running,
-        NodeShutdowns shutdowns,
-        Assignment assignment,
+        Needs needs,
         ImpactAnalysis analysis) {
+    Assignment assignment() {
+        return analysis.assignment();
+    }
+
+    ServingInstances serving() {
+        return new ServingInstances(situation, assignment());
+    }
 
     /// The holds under which the plan was made.
     Holds holds() {
-        return assignment.holds();
+        return assignment().holds();
     }
 }

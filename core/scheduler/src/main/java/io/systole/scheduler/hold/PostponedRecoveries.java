@@ -8,6 +8,7 @@ import io.systole.scheduler.need.Need;
 import io.systole.scheduler.need.Needs;
 import io.systole.scheduler.plan.ActionPlan;
 import io.systole.scheduler.plan.MoveKind;
+import io.systole.scheduler.plan.PlanPaths;
 import io.systole.scheduler.plan.PlannedAction;
 import io.systole.scheduler.situation.Situation;
 import java.util.LinkedHashSet;
@@ -46,19 +47,7 @@ public final class PostponedRecoveries {
                     if (isOrderedBeneath(other, user, action.node().orElseThrow(), needs)
                             && other.primitive().filter(running::mustStop).isEmpty())
                         postponed.add(other);
-        boolean grows = !postponed.isEmpty();
-        while (grows)
-            grows =
-                    postponed.addAll(
-                            plan.chosen().stream()
-                                    .filter(action ->
-                                            plan.inputs(action).stream()
-                                                    .anyMatch(it ->
-                                                            it.isTaken()
-                                                                    && postponed.contains(
-                                                                            it.action())))
-                                    .toList());
-        return postponed;
+        return postponed.isEmpty() ? postponed : new PlanPaths(plan).from(postponed);
     }
 
     private static boolean showsThatItStays(

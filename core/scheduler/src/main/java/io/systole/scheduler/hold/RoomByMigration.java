@@ -7,9 +7,8 @@ import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.inventory.Resource;
 import io.systole.scheduler.outage.Interruption;
-import io.systole.scheduler.placement.Hold;
-import io.systole.scheduler.placement.Hold.Strength;
-import io.systole.scheduler.placement.HoldReason;
+import io.systole.scheduler.placement.DirectedMove;
+import io.systole.scheduler.placement.Pin;
 import io.systole.scheduler.placement.Utilization;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -21,15 +20,7 @@ import java.util.Optional;
 ///
 /// Moves one other VM at most, and only one that must run with nothing but clones. Afterwards both fit where they are, so
 /// neither moves back.
-final class RoomByMigration implements HoldRule {
-    private final PlanReview review;
-    private final AvailableNodes nodes;
-
-    RoomByMigration(PlanReview review, AvailableNodes nodes) {
-        this.review = review;
-        this.nodes = nodes;
-    }
-
+record RoomByMigration(PlanReview review, AvailableNodes nodes) implements HoldRule {
     @Override
     public Optional<Prevention> prevent(Interruption interruption) {
         Primitive resource = interruption.resource();
@@ -43,8 +34,8 @@ final class RoomByMigration implements HoldRule {
     }
 
     /// For those that are down, and lack nothing else. The highest priority comes first.
-    List<Hold> forStopped() {
-        var holds = new ArrayList<Hold>();
+    List<Pin> forStopped() {
+        var holds = new ArrayList<Pin>();
         if (review.situation().inventory().options().placement()
                 == ClusterOptions.PlacementStrategy.DEFAULT) return holds;
         for (Resource resource : review.assignment().topLevel())
@@ -66,7 +57,7 @@ final class RoomByMigration implements HoldRule {
                 && firsts.stream().map(Primitive::baseId).allMatch(placed::contains);
     }
 
-    private List<Hold> makeRoom(Primitive resource) {
+    private List<Pin> makeRoom(Primitive resource) {
         if (!isFree(resource)) return List.of();
         var residents =
                 review.situation().inventory().nodes().stream()
@@ -88,13 +79,9 @@ final class RoomByMigration implements HoldRule {
             nodes.relocate(other, third.get());
             nodes.relocate(resource, target);
             return List.of(
-                    new Hold(
-                            other,
-                            third.get(),
-                            Strength.TEMPORARY,
-                            new HoldReason.MakesRoom(resource, target)),
-                    new Hold(
-                            resource, target, Strength.TEMPORARY, new HoldReason.TakesRoom(other)));
+                    new DirectedMove(
+                            other, third.get(), new DirectedMove.MakesRoom(resource, target)),
+                    new DirectedMove(resource, target, new DirectedMove.TakesRoom(other)));
         }
         return List.of();
     }

@@ -8,6 +8,7 @@ import io.systole.scheduler.inventory.Group;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.inventory.Resource;
+import io.systole.scheduler.migrationhistory.MigrationState;
 import io.systole.scheduler.placement.Hold;
 import io.systole.scheduler.placement.Hold.Strength;
 import io.systole.scheduler.placement.HoldReason;
@@ -17,15 +18,7 @@ import java.util.LinkedHashSet;
 import java.util.Set;
 
 /// What the rules of this package ask of a running resource: whether and where it can be held, and what it is colocated with.
-final class RunningResources {
-    private final Situation situation;
-    private final Constraints constraints;
-
-    RunningResources(Situation situation, Constraints constraints) {
-        this.situation = situation;
-        this.constraints = constraints;
-    }
-
+record RunningResources(Situation situation, Constraints constraints) {
     /// It is well, and meant to run.
     boolean canBeHeld(Primitive resource) {
         return isWell(resource) && resource.targetRole() != Role.STOPPED && !resource.isRemoved();
@@ -34,8 +27,7 @@ final class RunningResources {
     /// It has not failed, runs on one node or migrates to another, and is managed.
     boolean isWell(Primitive resource) {
         Activity activity = situation.of(resource);
-        boolean isSomewhere =
-                activity.active().size() == 1 || activity.partialMigration().isPresent();
+        boolean isSomewhere = activity.active().size() == 1 || activity.halfDone().isPresent();
         if (!isSomewhere || activity.failed() || isInContainer(resource)) return false;
         if (followsFailedMember(resource)) return false;
         if (!activity.managed() || activity.blocked() || constraints.isFrozen(resource))
@@ -69,24 +61,31 @@ final class RunningResources {
     /// The node on which it can be held. During a migration that is the target, because the migration is completed first.
     Node node(Primitive resource) {
         var activity = situation.of(resource);
-        return activity.partialMigration()
-                .map(Activity.PartialMigration::target)
+        return activity.halfDone()
+                .map(MigrationState.AwaitingArrival::target)
                 .orElseGet(() -> activity.active().getFirst());
     }
 
+    /// Its own migration decides where it must be.
+    boolean settlesMigration(Primitive resource) {
+        return situation.of(resource).settlesMigration();
+    }
+
     Hold hold(Primitive resource, HoldReason reason) {
-        return new Hold(resource, node(resource), Strength.KEEP_NODE, reason);
+        return hold(resource, Strength.KEEP_NODE, reason);
+    }
+
+    Hold hold(Primitive resource, Strength strength, HoldReason reason) {
+        return new Hold(resource, node(resource), strength, reason);
     }
 
     /// The colocations of the resource and its parents, in either role.
     Set<Colocation> colocations(Primitive resource) {
         var all = new LinkedHashSet<Colocation>();
-        Resource at = resource;
-        while (true) {
+        for (Resource at : resource.lineage()) {
             all.addAll(constraints.thisWith(at));
             all.addAll(constraints.withThis(at));
-            if (at.parent().isEmpty()) return all;
-            at = at.parent().get();
         }
+        return all;
     }
 }

@@ -4,57 +4,62 @@ import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.OnDrain;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.inventory.Resource;
-import io.systole.scheduler.migrationhistory.RequiredNode.Because;
+import io.systole.scheduler.migrationhistory.CancelledMigrations;
+import io.systole.scheduler.migrationhistory.MigrationState;
 import io.systole.scheduler.placement.Hold;
 import io.systole.scheduler.placement.Hold.Strength;
 import io.systole.scheduler.placement.HoldReason;
 import io.systole.scheduler.situation.Situation;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /// Holds that do not depend on a plan:
 ///
-/// - Resources with `on-drain=stay` on a drained node.
+/// - Resources on a drained node that have `on-drain=stay`, or whose migration was cancelled.
+/// - VMs whose agent may reject their changed parameters: they could neither migrate nor start.
+/// - Resources that must run with a VM that can't move for now.
 /// - Resources that migrate to a node which is to be emptied and fenced, or have just done so. The migration is
 ///   completed and cleaned up before they leave.
-final class StandingHolds {
-
-    private final Situation situation;
-    private final NodeShutdowns shutdowns;
-    private final RunningResources running;
-
-    StandingHolds(Situation situation, NodeShutdowns shutdowns, RunningResources running) {
-        this.running = running;
-        this.situation = situation;
-        this.shutdowns = shutdowns;
-    }
-
+record StandingHolds(Situation situation, RunningResources running) {
     List<Hold> find() {
         var holds = new ArrayList<Hold>();
         for (Resource resource : situation.inventory().all()) {
             if (!(resource instanceof Primitive primitive)) continue;
-            if (isToBeTidiedUp(primitive) && !mayWaitInACircle(primitive))
-                holds.add(
-                        hold(
-                                primitive,
-                                Strength.KEEP_NODE,
-                                new HoldReason.Migration(Because.CLEAN_UP)));
+            var activity = situation.of(primitive);
+            MigrationState migration = activity.migration();
+            if (isToBeTidiedUp(primitive) && !mayWaitInACircle(primitive)) {
+                var arrived = new MigrationState.Arrived(running.node(primitive));
+                holds.add(running.hold(primitive, new HoldReason.Migration(arrived)));
+            }
+            if (activity.settlesMigration() && migration.isWaiting())
+                holds.addAll(new HeldCompanions(running).queuedBehind(primitive, migration));
             if (isArriving(primitive))
                 holds.add(
-                        hold(
+                        running.hold(
                                 primitive,
                                 Strength.KEEP_RUNNING,
-                                new HoldReason.Migration(Because.HALF_DONE)));
-            if (primitive.onDrain() != OnDrain.STAY || !running.canBeHeld(primitive)) continue;
-            Node node = running.node(primitive);
-            if (situation.of(node).isDrained() && !shutdowns.isShuttingDown(node))
-                holds.add(hold(primitive, Strength.KEEP_NODE, HoldReason.Plain.DRAIN_STAY));
+                                new HoldReason.Migration(migration)));
+            if (activity.changeDoubt().isPresent() && mayStay(primitive))
+                holds.add(running.hold(primitive, HoldReason.Plain.CHANGE_IN_DOUBT));
+            staysInDrain(primitive).ifPresent(reason -> holds.add(running.hold(primitive, reason)));
         }
         return holds;
     }
 
-    private Hold hold(Primitive resource, Strength strength, HoldReason reason) {
-        return new Hold(resource, running.node(resource), strength, reason);
+    private Optional<HoldReason> staysInDrain(Primitive resource) {
+        if (!mayStay(resource) || !situation.of(running.node(resource)).isDrained())
+            return Optional.empty();
+        if (resource.onDrain() == OnDrain.STAY) return Optional.of(HoldReason.Plain.DRAIN_STAY);
+        Node node = running.node(resource);
+        boolean isCancelled =
+                CancelledMigrations.includes(node, resource)
+                        && !situation.of(node).isBeingEvacuated();
+        return isCancelled ? Optional.of(HoldReason.Plain.CANCELLED) : Optional.empty();
+    }
+
+    private boolean mayStay(Primitive resource) {
+        return running.canBeHeld(resource) && !situation.of(running.node(resource)).shuttingDown();
     }
 
     /// Two nodes must not wait for each other's fencing. The first of them goes without waiting.
@@ -83,7 +88,7 @@ final class StandingHolds {
                 && activity.managed()
                 && !activity.failed()
                 && activity.active().size() == 2
-                && activity.partialMigration()
+                && activity.halfDone()
                         .filter(move -> answers(move.source()))
                         .filter(move -> situation.of(move.target()).isBeingEvacuated())
                         .isPresent();

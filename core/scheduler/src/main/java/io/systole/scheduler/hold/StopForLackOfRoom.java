@@ -8,60 +8,62 @@ import io.systole.scheduler.placement.Hold;
 import io.systole.scheduler.placement.Hold.Strength;
 import io.systole.scheduler.placement.HoldReason;
 import io.systole.scheduler.placement.Utilization;
+import java.util.Comparator;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
 /// Prevents that a VM is stopped because no node has room for it. It stays, and the reason names the node that lacks least.
-final class StopForLackOfRoom implements HoldRule {
-    private final PlanReview review;
-    private final AvailableNodes nodes;
-
-    StopForLackOfRoom(PlanReview review, AvailableNodes nodes) {
-        this.review = review;
-        this.nodes = nodes;
-    }
-
+record StopForLackOfRoom(PlanReview review, AvailableNodes nodes) implements HoldRule {
     @Override
     public Optional<Prevention> prevent(Interruption interruption) {
-        return hold(interruption).map(Prevention::by);
-    }
-
-    private boolean applies(Interruption interruption) {
-        return interruption.justification() == Justification.UNASKED
-                && interruption.hasNoPlace()
-                && review.running().canBeHeld(interruption.resource());
-    }
-
-    private Optional<Hold> hold(Interruption interruption) {
         Primitive resource = interruption.resource();
-        if (!applies(interruption)) return Optional.empty();
-        if (!review.situation().of(interruption.from()).isDrained())
-            return nodes.lacksOnlyRoom(resource, interruption.from())
-                    ? Optional.of(
-                            new Hold(
-                                    resource,
-                                    interruption.from(),
-                                    Strength.KEEP_NODE,
-                                    HoldReason.Plain.ROOM_TAKEN))
+        Node from = interruption.from();
+        boolean applies =
+                ((interruption.justification() == Justification.UNASKED
+                                        && interruption.hasNoPlace())
+                                || isDisplacedByStarts(interruption))
+                        && review.running().canBeHeld(resource);
+        if (!applies) return Optional.empty();
+        return reason(resource, from)
+                .map(it -> Prevention.by(new Hold(resource, from, Strength.KEEP_NODE, it)));
+    }
+
+    /// A service does not give its room to what starts with no higher priority. For a VM it may move, but not stay down.
+    private boolean isDisplacedByStarts(Interruption interruption) {
+        var situation = review.situation();
+        Node node = interruption.from();
+        if (situation.of(node).isDrained()
+                || !(interruption.hasNoPlace() || interruption.isRelocation())) return false;
+        int priority = interruption.resource().top().priority();
+        var arriving =
+                situation.inventory().topLevel().stream()
+                        .flatMap(it -> it.primitives().stream())
+                        .filter(it -> review.assignment().node(it).filter(node::equals).isPresent())
+                        .filter(it -> !situation.of(it).active().contains(node))
+                        .toList();
+        return !arriving.isEmpty()
+                && arriving.stream()
+                        .allMatch(it ->
+                                !situation.of(it).isActive()
+                                        && it.top().priority() <= priority
+                                        && (interruption.hasNoPlace() || !it.agent().isMachine()));
+    }
+
+    private Optional<? extends HoldReason> reason(Primitive resource, Node from) {
+        if (!review.situation().of(from).isDrained())
+            return nodes.lacksOnlyRoom(resource, from)
+                    ? Optional.of(HoldReason.Plain.ROOM_TAKEN)
                     : Optional.empty();
-        Optional<Hold> hold = Optional.empty();
-        long least = Long.MAX_VALUE;
-        for (Node node : review.situation().inventory().nodes()) {
-            if (!nodes.lacksOnlyRoom(resource, node)) continue;
-            var missing = missing(resource, node);
-            long sum = missing.values().stream().mapToLong(Integer::longValue).sum();
-            if (missing.isEmpty() || sum >= least) continue;
-            least = sum;
-            hold =
-                    Optional.of(
-                            new Hold(
-                                    resource,
-                                    interruption.from(),
-                                    Strength.KEEP_NODE,
-                                    new HoldReason.LacksRoom(node, missing)));
-        }
-        return hold;
+        return review.situation().inventory().nodes().stream()
+                .filter(node -> nodes.lacksOnlyRoom(resource, node))
+                .map(node -> new HoldReason.LacksRoom(node, missing(resource, node)))
+                .filter(it -> !it.missing().isEmpty())
+                .min(Comparator.comparingLong(StopForLackOfRoom::total));
+    }
+
+    private static long total(HoldReason.LacksRoom lack) {
+        return lack.missing().values().stream().mapToLong(Integer::longValue).sum();
     }
 
     private SortedMap<String, Integer> missing(Primitive resource, Node node) {

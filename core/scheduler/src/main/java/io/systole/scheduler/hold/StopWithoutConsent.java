@@ -12,13 +12,7 @@ import java.util.Optional;
 
 /// Prevents interruptions that no setting allows. Holds the resource with which the interruption begins, or else the
 /// interrupted one.
-final class StopWithoutConsent implements HoldRule {
-    private final PlanReview review;
-
-    StopWithoutConsent(PlanReview review) {
-        this.review = review;
-    }
-
+record StopWithoutConsent(PlanReview review) implements HoldRule {
     @Override
     public Optional<Prevention> prevent(Interruption interruption) {
         if (interruption.justification() != Justification.UNASKED) return Optional.empty();
@@ -34,17 +28,9 @@ final class StopWithoutConsent implements HoldRule {
                         && review.running().canBeHeld(root)
                         && !isAnotherReplica(root, interruption.resource())
                         && review.holds().of(root).isEmpty();
-        return holdsRoot
-                ? Optional.of(Prevention.by(holdRoot(root, interruption)))
-                : hold(interruption, rootMoves).map(Prevention::by);
-    }
-
-    private Hold holdRoot(Primitive root, Interruption interruption) {
-        return new Hold(
-                root,
-                review.running().node(root),
-                Strength.KEEP_NODE,
-                new HoldReason.Spares(interruption.resource()));
+        if (!holdsRoot) return hold(interruption, rootMoves).map(Prevention::by);
+        var reason = new HoldReason.Spares(interruption.resource());
+        return Optional.of(Prevention.by(review.running().hold(root, reason)));
     }
 
     /// If holding it on its node was not enough, the next hold also exempts it from orderings.
@@ -52,17 +38,14 @@ final class StopWithoutConsent implements HoldRule {
         Primitive resource = interruption.resource();
         var holds = review.holds();
         boolean mayStay =
-                !review.shutdowns().isShuttingDown(interruption.from())
+                !review.situation().of(interruption.from()).shuttingDown()
                         || interruption.cause().kind().endsByItself();
         if (!mayStay || !review.running().canBeHeld(resource) || holds.keepsRunning(resource))
             return Optional.empty();
         boolean isHeld = holds.of(resource).isPresent();
+        var strength = isHeld || !rootMoves ? Strength.KEEP_RUNNING : Strength.KEEP_NODE;
         return Optional.of(
-                new Hold(
-                        resource,
-                        review.running().node(resource),
-                        isHeld || !rootMoves ? Strength.KEEP_RUNNING : Strength.KEEP_NODE,
-                        new HoldReason.Spares(resource)));
+                review.running().hold(resource, strength, new HoldReason.Spares(resource)));
     }
 
     /// The resource uses the replica of a bundle on its own node, and this is one on another node.

@@ -45,7 +45,7 @@ final class BundleBuilder {
                                 builder.options(definition, null, meta, layout.unique(), false),
                                 layout.perHost()));
         new Expansion(bundle, layout).expand();
-        bundle.setOrigin(inventoryBuilder.nodes().size(), false);
+        bundle.setOrigin(inventoryBuilder.nodes().size());
         return Optional.of(bundle);
     }
 

@@ -1,5 +1,6 @@
 package io.systole.scheduler.inventory;
 
+import io.systole.cib.config.BundleReplicas;
 import io.systole.cib.config.ResourceDefinition.BundleDefinition;
 import io.systole.model.LenientParser;
 import java.util.ArrayList;
@@ -36,25 +37,19 @@ record BundleLayout(
     static BundleLayout of(BundleDefinition definition) {
         var container = definition.container();
         var network = definition.network().orElse(Map.of());
-        int promotedMax =
-                LenientParser.atLeast(legacy(container, "promoted-max", "masters").orElse("0"), 0);
-        int wanted =
-                container.containsKey("replicas") || promotedMax == 0
-                        ? LenientParser.atLeast(container.getOrDefault("replicas", "1"), 1)
-                        : promotedMax;
-        int replicas = Math.min(wanted, BundleDefinition.MOST_REPLICAS);
+        var replicas = BundleReplicas.of(container, network);
         int written = LenientParser.atLeast(container.getOrDefault("replicas-per-host", "1"), 1);
         var first = Optional.ofNullable(network.get("ip-range-start"));
         var controlPort = Optional.ofNullable(network.get("control-port"));
         boolean corrected = controlPort.isPresent() && first.isEmpty();
         return new BundleLayout(
                 definition,
-                promotedMax,
-                wanted,
-                replicas,
+                replicas.promotedMax(),
+                replicas.wanted(),
+                replicas.count(),
                 corrected ? 1 : written,
                 written > 1,
-                addresses(first, replicas),
+                replicas.addresses(),
                 controlPort,
                 ports(definition, controlPort.orElse(DEFAULT_PORT)),
                 mounts(definition));
@@ -79,41 +74,6 @@ record BundleLayout(
 
     Optional<String> container(String attribute) {
         return Optional.ofNullable(definition.container().get(attribute));
-    }
-
-    private static Optional<String> legacy(
-            Map<String, String> attributes, String name, String legacyName) {
-        return Optional.ofNullable(attributes.getOrDefault(name, attributes.get(legacyName)));
-    }
-
-    private static List<String> addresses(Optional<String> first, int replicas) {
-        var addresses = new ArrayList<String>();
-        var next = first;
-        while (next.isPresent() && addresses.size() < replicas) {
-            addresses.add(next.get());
-            next = after(next.get());
-        }
-        return List.copyOf(addresses);
-    }
-
-    /// The next IPv4 address; empty after the last one of a range, or if this is not an IPv4 address.
-    static Optional<String> after(String address) {
-        String[] parts = address.split("\\.", -1);
-        if (parts.length != 4) return Optional.empty();
-        int[] octets = new int[4];
-        for (int i = 0; i < 4; i++) {
-            var number = LenientParser.integer(parts[i]);
-            if (number.isEmpty()) return Optional.empty();
-            octets[i] = Math.clamp(number.getAsLong(), -1, 1000);
-        }
-        if (octets[3] > 253) {
-            if (octets[2] > 253) return Optional.empty();
-            octets[2]++;
-            octets[3] = 1;
-        } else {
-            octets[3]++;
-        }
-        return Optional.of("%d.%d.%d.%d".formatted(octets[0], octets[1], octets[2], octets[3]));
     }
 
     private static List<Port> ports(BundleDefinition definition, String controlPort) {

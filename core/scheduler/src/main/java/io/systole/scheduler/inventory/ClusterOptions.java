@@ -1,5 +1,6 @@
 package io.systole.scheduler.inventory;
 
+import io.systole.cib.config.Sbd;
 import io.systole.model.Interval;
 import io.systole.model.Score;
 import java.time.Duration;
@@ -23,6 +24,7 @@ public record ClusterOptions(
         boolean fencingEnabled,
         String fencingAction,
         boolean haveWatchdog,
+        Sbd sbd,
         boolean concurrentFencing,
         boolean startupFencing,
         boolean fenceRemoteWithoutQuorum,

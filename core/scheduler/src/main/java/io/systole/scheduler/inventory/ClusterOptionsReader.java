@@ -2,6 +2,7 @@ package io.systole.scheduler.inventory;
 
 import io.systole.cib.Cib;
 import io.systole.cib.config.NameValueTable;
+import io.systole.cib.config.Sbd;
 import io.systole.cib.rule.RuleContext;
 import io.systole.model.Interval;
 import io.systole.model.LenientParser;
@@ -47,6 +48,7 @@ final class ClusterOptionsReader {
                 fencing,
                 text("fencing-action", "stonith-action").filter("off"::equals).orElse("reboot"),
                 flag("have-watchdog", false),
+                Sbd.of(cib.root()),
                 flag("concurrent-fencing", cib.pacemaker().fencesConcurrentlyByDefault()),
                 flag("startup-fencing", true),
                 flag("fence-remote-without-quorum", false),

@@ -32,7 +32,6 @@ public final class InventoryBuilder {
     private final OperationTable operations;
     private final ResourceBuilder builder;
     private final List<CopyLimit> copyLimits = new ArrayList<>();
-    private boolean readingHistory;
 
     private InventoryBuilder(Cib cib, Instant now, Policy policy) {
         this.cib = cib;
@@ -52,7 +51,6 @@ public final class InventoryBuilder {
     static InventoryBuilder open(Cib cib, Instant now, Policy policy) {
         var inventoryBuilder = new InventoryBuilder(cib, now, policy);
         inventoryBuilder.readConfiguration();
-        inventoryBuilder.readingHistory = true;
         return inventoryBuilder;
     }
 
@@ -267,7 +265,7 @@ public final class InventoryBuilder {
 
     /// Must be called for every new resource.
     <R extends Resource> R register(R resource) {
-        resource.setOrigin(nodes.size(), readingHistory);
+        resource.setOrigin(nodes.size());
         resources.add(resource);
         return resource;
     }

@@ -1,5 +1,6 @@
 package io.systole.scheduler.inventory;
 
+import io.systole.cib.config.Sbd;
 import io.systole.model.Interval;
 import io.systole.model.Role;
 import io.systole.model.Task;
@@ -93,6 +94,11 @@ public final class OperationOptions {
                                 resetsRemote
                                         ? OnFail.RESET_REMOTE
                                         : OnFail.withoutSetting(task, fencingEnabled)));
+    }
+
+    /// Whether SBD would reset the host within seconds of a failure, whatever the plan makes of that failure.
+    public boolean failureResetsHost(ClusterOptions cluster) {
+        return cluster.sbd() == Sbd.WATCHDOG_ONLY && onFail(true) == OnFail.FENCE;
     }
 
     private Optional<OnFail> configured() {

@@ -26,7 +26,6 @@ public abstract sealed class Resource permits Primitive, Collective {
     private final boolean removed;
     private Options options;
     private int nodesAtCreation;
-    private boolean foundInHistory;
 
     /// Options of every kind of resource, resolved from its own and inherited meta-attributes and the defaults.
     ///
@@ -176,11 +175,6 @@ public abstract sealed class Resource permits Primitive, Collective {
         return nodesAtCreation;
     }
 
-    /// Whether it was added while history was read: a removed resource, or an instance beyond the maximum.
-    public boolean isFoundInHistory() {
-        return foundInHistory;
-    }
-
     /// Direct children in configuration order. For a bundle: container, IP address and connection of each replica, then
     /// its clone.
     public abstract List<Resource> children();
@@ -215,6 +209,11 @@ public abstract sealed class Resource permits Primitive, Collective {
         return false;
     }
 
+    /// Whether the other is this resource or one of its descendants.
+    public boolean includes(Resource other) {
+        return other == this || isAncestorOf(other);
+    }
+
     /// Calls the action for every primitive at or below this resource, depth first.
     public void forEachPrimitive(Consumer<Primitive> action) {
         if (this instanceof Primitive primitive) action.accept(primitive);
@@ -240,9 +239,8 @@ public abstract sealed class Resource permits Primitive, Collective {
         options = newOptions;
     }
 
-    void setOrigin(int nodesSoFar, boolean whileReadingHistory) {
+    void setOrigin(int nodesSoFar) {
         nodesAtCreation = nodesSoFar;
-        foundInHistory = whileReadingHistory;
     }
 
     @Override

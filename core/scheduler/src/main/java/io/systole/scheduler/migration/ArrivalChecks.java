@@ -2,9 +2,12 @@ package io.systole.scheduler.migration;
 
 import static io.systole.scheduler.plan.ActionOrder.side;
 
-import io.systole.model.Policy;
+import io.systole.model.Behavior;
+import io.systole.model.Interval;
 import io.systole.model.Task;
+import io.systole.scheduler.inventory.Inventory;
 import io.systole.scheduler.inventory.Node;
+import io.systole.scheduler.inventory.OperationOptions;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.migrationhistory.ArrivalCheck;
 import io.systole.scheduler.plan.Action;
@@ -25,13 +28,23 @@ public final class ArrivalChecks {
     private ArrivalChecks() {}
 
     public static void plan(
-            PlanDraft draft, Primitive resource, MoveKind move, Activity activity, Policy policy) {
-        switch (policy) {
-            case PACEMAKER -> {}
-            case CONTINUITY ->
-                    ArrivalCheck.of(resource)
-                            .ifPresent(check -> plan(draft, resource, move, activity, check));
-        }
+            PlanDraft draft,
+            Primitive resource,
+            MoveKind move,
+            Activity activity,
+            Inventory inventory) {
+        if (inventory.policy().has(Behavior.CHECK_AFTER_MIGRATION))
+            ArrivalCheck.of(resource)
+                    .filter(_ -> isHarmless(inventory, resource))
+                    .ifPresent(check -> plan(draft, resource, move, activity, check));
+    }
+
+    /// Whether its result neither replaces that of the migration nor can reset the host.
+    private static boolean isHarmless(Inventory inventory, Primitive resource) {
+        return inventory.cib().pacemaker().recordsMigrationsSeparately()
+                && !OperationOptions.of(
+                                inventory, resource, Task.MONITOR, Interval.ONCE, Optional.empty())
+                        .failureResetsHost(inventory.options());
     }
 
     private static void plan(

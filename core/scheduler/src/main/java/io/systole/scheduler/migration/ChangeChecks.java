@@ -1,12 +1,15 @@
 package io.systole.scheduler.migration;
 
 import io.systole.model.ExitCode;
+import io.systole.model.Interval;
 import io.systole.model.Role;
 import io.systole.model.Task;
 import io.systole.scheduler.drift.Drift;
 import io.systole.scheduler.inventory.Node;
+import io.systole.scheduler.inventory.OperationOptions;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.migrationhistory.ChangeCheck;
+import io.systole.scheduler.migrationhistory.ChangeDoubt;
 import io.systole.scheduler.plan.Action;
 import io.systole.scheduler.plan.ActionOrder;
 import io.systole.scheduler.plan.Necessity;
@@ -15,6 +18,7 @@ import io.systole.scheduler.plan.PlanDraft;
 import io.systole.scheduler.situation.Situation;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 
 /// Plans the [ChangeCheck], and passes on from step to step that a resource has not been started since its change.
 public final class ChangeChecks {
@@ -29,6 +33,25 @@ public final class ChangeChecks {
         Action check = check(draft, situation, resource, node, question);
         for (Task then : List.of(Task.MIGRATE_TO, Task.PROMOTE, Task.DEMOTE, Task.STOP))
             draft.order(ActionOrder.side(check), ActionOrder.side(resource, then), OrderFlag.PLAIN);
+    }
+
+    /// Starts the recurring monitor that settles a [ChangeDoubt].
+    public static void confirm(
+            PlanDraft draft, Situation situation, Primitive resource, Node node, int question) {
+        var probe =
+                OperationOptions.of(
+                        situation.inventory(),
+                        resource,
+                        Task.MONITOR,
+                        Interval.ONCE,
+                        Optional.of(node));
+        Action monitor = draft.another(resource, Task.MONITOR, ChangeDoubt.INTERVAL, node);
+        monitor.setMeta(ChangeCheck.NAME, Integer.toString(question));
+        monitor.setMeta("timeout", Long.toString(probe.timeout().toMillis()));
+        monitor.setMeta("start-delay", "0");
+        // It is expected to fail, which must neither leave it pending nor be counted.
+        monitor.setMeta("record-pending", "false");
+        monitor.setMeta("on-fail", "ignore");
     }
 
     static Action check(

@@ -2,6 +2,7 @@ package io.systole.scheduler.migration;
 
 import static io.systole.scheduler.plan.ActionOrder.side;
 
+import io.systole.model.Behavior;
 import io.systole.model.Policy;
 import io.systole.model.Task;
 import io.systole.model.TaskName;
@@ -12,6 +13,7 @@ import io.systole.scheduler.plan.MoveKind;
 import io.systole.scheduler.plan.Necessity;
 import io.systole.scheduler.plan.OrderFlag;
 import io.systole.scheduler.plan.PlanDraft;
+import io.systole.scheduler.situation.Activity;
 
 /// Plans a live migration: `migrate_to` on the source, `migrate_from` on the target, the stop that cleans up the
 /// source, and a pseudo-start for actions that wait until the resource is up on the target.
@@ -21,22 +23,29 @@ public final class LiveMigrationActions {
     private final PlanDraft draft;
     private final Primitive resource;
     private final MoveKind.Live move;
-    private final int failures;
+    private final Activity activity;
     private final Policy policy;
 
     private LiveMigrationActions(
-            PlanDraft draft, Primitive resource, MoveKind.Live move, int failures, Policy policy) {
+            PlanDraft draft,
+            Primitive resource,
+            MoveKind.Live move,
+            Activity activity,
+            Policy policy) {
         this.draft = draft;
         this.resource = resource;
         this.move = move;
-        this.failures = failures;
+        this.activity = activity;
         this.policy = policy;
     }
 
-    /// @param failures how many live migrations to the same node have failed in a row
     public static void plan(
-            PlanDraft draft, Primitive resource, MoveKind.Live move, int failures, Policy policy) {
-        new LiveMigrationActions(draft, resource, move, failures, policy).plan();
+            PlanDraft draft,
+            Primitive resource,
+            MoveKind.Live move,
+            Activity activity,
+            Policy policy) {
+        new LiveMigrationActions(draft, resource, move, activity, policy).plan();
     }
 
     private void plan() {
@@ -84,12 +93,12 @@ public final class LiveMigrationActions {
         action.setMigratable(true);
         action.setMeta("migrate_source", move.from().name().value());
         action.setMeta("migrate_target", move.to().name().value());
-        MigrationTimeout.under(policy).setOn(action, resource, failures);
-        switch (policy) {
-            case PACEMAKER -> {}
-            case CONTINUITY ->
-                    action.setMeta(MigrationMeta.FAILURES, Integer.toString(failures + 1));
-        }
+        MigrationTimeout.setOn(
+                action, policy, resource, activity.migrationFailuresInARow(move.to()));
+        if (policy.has(Behavior.PROBE_AFTER_FAILED_MIGRATION))
+            action.setMeta(
+                    MigrationMeta.FAILURES,
+                    Integer.toString(activity.migrationFailures(move.to()) + 1));
         return action;
     }
 }

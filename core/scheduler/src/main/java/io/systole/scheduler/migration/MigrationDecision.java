@@ -1,10 +1,11 @@
 package io.systole.scheduler.migration;
 
-import io.systole.model.Policy;
+import io.systole.model.Behavior;
 import io.systole.model.Role;
 import io.systole.scheduler.drift.Drift;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
+import io.systole.scheduler.migrationhistory.MigrationState;
 import io.systole.scheduler.placement.Assignment;
 import io.systole.scheduler.plan.MoveKind;
 import io.systole.scheduler.plan.MoveKind.Hindrance;
@@ -37,7 +38,7 @@ public final class MigrationDecision {
         if (stays) return MoveKind.NONE;
         var hindrance = hindrance(resource, activity, from.get(), to.get(), drift);
         if (hindrance.isPresent()) return new MoveKind.Cold(from.get(), to.get(), hindrance.get());
-        return activity.partialMigration()
+        return activity.halfDone()
                 .map(partial -> resume(activity, partial, from.get(), to.get()))
                 .orElseGet(() -> new MoveKind.Live(from.get(), to.get(), false));
     }
@@ -45,7 +46,7 @@ public final class MigrationDecision {
     /// An unfinished migration is resumed only to its original target, and only if the resource is active on no other
     /// node.
     private static MoveKind resume(
-            Activity activity, Activity.PartialMigration partial, Node from, Node to) {
+            Activity activity, MigrationState.AwaitingArrival partial, Node from, Node to) {
         boolean canResume =
                 activity.active().size() == 2 && from == partial.source() && to == partial.target();
         return canResume
@@ -73,13 +74,13 @@ public final class MigrationDecision {
     }
 
     private boolean isGivenUp(Node from) {
-        return situation.inventory().policy() == Policy.CONTINUITY
+        return situation.inventory().policy().has(Behavior.PROBE_AFTER_FAILED_MIGRATION)
                 && situation.of(from).shuttingDown();
     }
 
     /// A migration that is already under way to a node is finished before that node is evacuated and fenced.
     private boolean isUnderWay(Activity activity, Node to) {
         return assignment.of(to).isBeingEvacuated()
-                && activity.partialMigration().filter(move -> move.target() == to).isPresent();
+                && activity.halfDone().filter(move -> move.target() == to).isPresent();
     }
 }

@@ -3,16 +3,15 @@ package io.systole.scheduler.migration;
 import static java.util.stream.Collectors.groupingBy;
 
 import io.systole.cib.status.HistoryEntry;
-import io.systole.model.ExecutionStatus;
+import io.systole.cib.status.HistoryOrder;
 import io.systole.model.Task;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.inventory.Resource;
-import io.systole.scheduler.migrationhistory.HistoryOrder;
-import io.systole.scheduler.migrationhistory.MigrationTraces;
 import io.systole.scheduler.plan.Action;
 import io.systole.scheduler.plan.Necessity;
 import io.systole.scheduler.plan.PlanDraft;
+import io.systole.scheduler.probe.Discovery;
 import io.systole.scheduler.situation.OperationHistory;
 import io.systole.scheduler.situation.Situation;
 import java.util.ArrayList;
@@ -24,13 +23,16 @@ import java.util.List;
 /// Pacemaker's controller keeps them until a clean-up. Until then its tools show the resource as failed, or as running
 /// in several places, and its scheduler would restart it. After the deletion the resource is probed again, and nothing
 /// is interrupted. All nodes delete their histories at once, because half of a migration would be misread.
+///
+/// Nothing is deleted unless it will be learned again: where no probe follows, a running VM would count as stopped.
 public final class MigrationHistoryCleanup {
     private MigrationHistoryCleanup() {}
 
     /// To be called when nothing else is to be done.
     ///
     /// @return the deletions, and what [RememberedParameters] adds to them
-    public static List<Action> planDeletions(PlanDraft draft, Situation situation) {
+    public static List<Action> planDeletions(PlanDraft draft, Discovery discovery) {
+        Situation situation = discovery.situation();
         var deletions = new ArrayList<Action>();
         var histories =
                 situation.histories().stream().collect(groupingBy(OperationHistory::resource));
@@ -39,7 +41,7 @@ public final class MigrationHistoryCleanup {
                     deletions.addAll(
                             planDeletions(
                                     draft,
-                                    situation,
+                                    discovery,
                                     primitive,
                                     histories.getOrDefault(primitive, List.of()))));
         return List.copyOf(deletions);
@@ -47,12 +49,14 @@ public final class MigrationHistoryCleanup {
 
     private static List<Action> planDeletions(
             PlanDraft draft,
-            Situation situation,
+            Discovery discovery,
             Primitive resource,
             List<OperationHistory> histories) {
+        Situation situation = discovery.situation();
         var activity = situation.of(resource);
         boolean isSettled =
                 activity.managed()
+                        && activity.changeDoubt().isEmpty()
                         && activity.pending().isEmpty()
                         && activity.requiredNode().isEmpty()
                         && activity.avoided().isEmpty();
@@ -60,8 +64,12 @@ public final class MigrationHistoryCleanup {
         var remembered = new RememberedParameters(situation, resource, histories);
         var actions = new ArrayList<Action>();
         // It is unknown which of several anonymous instances has migrated.
-        if (resource.isUnique())
-            for (Node node : nodesToForget(situation, histories, remembered.outdated()))
+        List<Node> nodes =
+                resource.isUnique()
+                        ? nodesToForget(situation, histories, remembered.outdated())
+                        : List.of();
+        if (nodes.stream().allMatch(node -> discovery.isProbed(resource, node)))
+            for (Node node : nodes)
                 actions.add(draft.obtain(resource, Task.DELETE, node, Necessity.REQUIRED));
         remembered.planReminder(draft, actions).ifPresent(actions::add);
         return actions;
@@ -93,8 +101,8 @@ public final class MigrationHistoryCleanup {
 
     private static boolean hasBrokenMigration(List<HistoryEntry> entries) {
         for (HistoryEntry entry : entries) {
-            if (!isMigration(entry) || entry.status() == ExecutionStatus.PENDING.code()) continue;
-            if (!MigrationTraces.succeeded(entry)) return true;
+            if (!isMigration(entry) || entry.isPending()) continue;
+            if (!entry.succeeded()) return true;
             if (entry.task().equals(Task.MIGRATE_TO) && !isFinished(entry, entries)) return true;
         }
         return false;
@@ -121,7 +129,7 @@ public final class MigrationHistoryCleanup {
     private static boolean isFinished(HistoryEntry migrateTo, List<HistoryEntry> entries) {
         return entries.stream()
                 .filter(entry -> HistoryOrder.isNewer(entry, migrateTo))
-                .filter(MigrationTraces::succeeded)
+                .filter(HistoryEntry::succeeded)
                 .anyMatch(entry ->
                         switch (entry.task()) {
                             case Task.STOP, Task.START, Task.MIGRATE_FROM -> true;

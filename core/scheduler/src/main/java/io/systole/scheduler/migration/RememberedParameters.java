@@ -33,9 +33,11 @@ final class RememberedParameters {
         this.resource = resource;
         var activity = situation.of(resource);
         boolean applies =
-                (activity.keptAfterChange() || KeptChanges.areWantedFor(resource))
+                (activity.keptAfterChange() || ChangeCheck.isWantedFor(resource))
                         && activity.active().size() == 1
                         && !activity.failed()
+                        && KeptChanges.isCheckHarmless(
+                                situation, resource, activity.active().getFirst())
                         && histories.stream()
                                 .filter(it -> activity.active().contains(it.node()))
                                 .noneMatch(this::awaitsRestart);

@@ -1,7 +1,6 @@
 package io.systole.scheduler.migrationhistory;
 
 import io.systole.cib.status.HistoryEntry;
-import io.systole.model.ExecutionStatus;
 import io.systole.model.LenientParser;
 import io.systole.model.StepNumber.Note;
 import io.systole.model.Task;
@@ -18,7 +17,7 @@ import java.util.Optional;
 /// | `on-migration-check-fail` | `alert` | `alert`: the failure is reported and nothing is stopped; `restart`: the resource is recovered |
 ///
 /// The check is a `monitor` with the meta-attribute `migration_check`. Its result is distinguished from that of a probe
-/// by the step number ([StepNumber]) or by its attribute `migration-check`. If it finds that nothing runs at all, that
+/// by the step number ([StepNumber]). If it finds that nothing runs at all, that
 /// counts like the result of any other monitor.
 ///
 /// The check is also made if the resource only seems to have arrived, because it runs on the target and not on the
@@ -27,7 +26,7 @@ import java.util.Optional;
 ///
 /// @param level greater than 0
 public record ArrivalCheck(int level, Answer answer) {
-    /// The meta-attribute, and the attribute of the result.
+    /// The meta-attribute.
     public static final String NAME = "migration-check";
 
     /// What a failed check leads to.
@@ -62,7 +61,7 @@ public record ArrivalCheck(int level, Answer answer) {
     }
 
     public static boolean isResult(HistoryEntry entry) {
-        return entry.attribute(NAME).isPresent() || entry.note() instanceof Note.ArrivalCheck;
+        return entry.note() instanceof Note.ArrivalCheck;
     }
 
     /// The entries without results of such checks.
@@ -79,10 +78,10 @@ public record ArrivalCheck(int level, Answer answer) {
     public static boolean isDue(List<HistoryEntry> entries) {
         boolean due = false;
         for (HistoryEntry entry : entries) {
-            if (entry.status() == ExecutionStatus.PENDING.code()) continue;
+            if (entry.isPending()) continue;
             due =
                     switch (entry.task()) {
-                        case Task.MIGRATE_FROM -> MigrationTraces.succeeded(entry);
+                        case Task.MIGRATE_FROM -> entry.succeeded();
                         case Task.START, Task.STOP, Task.MIGRATE_TO -> false;
                         case Task.MONITOR ->
                                 due && !isResult(entry) && !ChangeCheck.isResult(entry);

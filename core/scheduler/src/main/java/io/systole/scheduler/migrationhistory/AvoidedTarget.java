@@ -1,10 +1,20 @@
 package io.systole.scheduler.migrationhistory;
 
+import io.systole.cib.status.HistoryEntry;
 import io.systole.scheduler.inventory.Node;
 import java.time.Instant;
+import java.util.Optional;
 
 /// A target that is avoided for some time because live migration of a resource to it has failed.
 ///
 /// @param failures number of failures in a row
 /// @param isOver   the time has passed, so the target may be tried again
-public record AvoidedTarget(Node target, int failures, Instant until, boolean isOver) {}
+/// @param hasMigratedSince the resource has migrated to another node since the last of these failures
+/// @param lastFailure missing once an attempt to another target has replaced it
+public record AvoidedTarget(
+        Node target,
+        int failures,
+        Instant until,
+        boolean isOver,
+        boolean hasMigratedSince,
+        Optional<HistoryEntry> lastFailure) {}

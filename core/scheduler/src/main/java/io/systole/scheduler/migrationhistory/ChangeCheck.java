@@ -1,9 +1,10 @@
 package io.systole.scheduler.migrationhistory;
 
 import io.systole.cib.status.HistoryEntry;
+import io.systole.cib.status.HistoryOrder;
 import io.systole.model.ExitCode;
-import io.systole.model.LenientParser;
-import io.systole.model.StepNumber;
+import io.systole.model.StepNumber.Note;
+import io.systole.scheduler.inventory.Primitive;
 import java.util.List;
 
 /// The monitor that asks a host once for a running resource with its changed parameters (`on-change=keep`).
@@ -12,7 +13,7 @@ import java.util.List;
 /// last start or probe that ended as expected. So the check expects "running": after any other answer the stop
 /// still reaches what was started.
 public final class ChangeCheck {
-    /// The meta-attribute of the step, and the attribute of a simulated result: the number of the question.
+    /// The meta-attribute of the step: the number of the question.
     public static final String NAME = "change-check";
 
     /// The same for each step of a resource that has not been started since its parameters changed.
@@ -23,17 +24,22 @@ public final class ChangeCheck {
 
     private ChangeCheck() {}
 
+    /// Whether it has `on-change=keep`. No monitor shows that a fence device, a connection or a container of a bundle
+    /// fits its parameters.
+    public static boolean isWantedFor(Primitive resource) {
+        return resource.meta("on-change").filter("keep"::equalsIgnoreCase).isPresent()
+                && !resource.isFenceDevice()
+                && !resource.isConnection()
+                && !resource.isBundled();
+    }
+
     /// The number of the question that the entry answers; [#REMINDER] if it answers none.
     public static int question(HistoryEntry entry) {
-        return StepNumber.noteIn(step(entry)) instanceof StepNumber.Note.ChangeCheck(int question)
-                ? question
-                : LenientParser.atLeast(entry.attribute(NAME, "0"), REMINDER);
+        return entry.note() instanceof Note.ChangeCheck(int question) ? question : REMINDER;
     }
 
     public static boolean isResult(HistoryEntry entry) {
-        return entry.isProbe()
-                && (entry.attribute(NAME).isPresent()
-                        || StepNumber.noteIn(step(entry)) instanceof StepNumber.Note.ChangeCheck);
+        return entry.isProbe() && entry.note() instanceof Note.ChangeCheck;
     }
 
     /// A failed check stays as the last failure, also when a probe has replaced the restart that followed it.
@@ -47,16 +53,11 @@ public final class ChangeCheck {
         return entries;
     }
 
-    /// Whether the operation was made after a change, and before the next start.
-    public static boolean isKept(HistoryEntry entry) {
-        return StepNumber.isKept(step(entry)) || entry.attribute(KEPT).isPresent();
-    }
-
     /// Whether a probe has found the resource running with changed parameters.
     public static boolean confirms(HistoryEntry entry) {
         return entry.isProbe()
-                && isKept(entry)
-                && NodeReport.isCompleted(entry)
+                && entry.isAfterKeptChange()
+                && entry.isCompleted()
                 && NodeReport.ofExitCode(entry) == ProbeAnswer.RUNS;
     }
 
@@ -69,7 +70,7 @@ public final class ChangeCheck {
         var last = entries.getLast();
         return isResult(last)
                 && question(last) != REMINDER
-                && NodeReport.isCompleted(last)
+                && last.isCompleted()
                 && NodeReport.ofExitCode(last) != ProbeAnswer.RUNS;
     }
 
@@ -82,11 +83,6 @@ public final class ChangeCheck {
         return last.isProbe()
                 && last.exitCode() == ExitCode.NOT_RUNNING
                 && last.expectedExitCode() != ExitCode.NOT_RUNNING
-                && isKept(last);
-    }
-
-    private static long step(HistoryEntry entry) {
-        var key = entry.transitionKey();
-        return key.isPresent() ? key.get().action() : 0;
+                && last.isAfterKeptChange();
     }
 }

@@ -1,7 +1,10 @@
 package io.systole.scheduler.migrationhistory;
 
 import io.systole.cib.status.HistoryEntry;
+import io.systole.cib.status.HistoryOrder;
+import io.systole.cib.status.OperationHistories;
 import io.systole.model.ExecutionStatus;
+import io.systole.model.StepNumber;
 import io.systole.model.Task;
 import java.util.List;
 import java.util.Optional;
@@ -21,7 +24,10 @@ public final class FailedProbe {
     ///
     /// @param isReachable whether a node can be probed, so that its history counts
     public static boolean isOnlyEvidence(
-            String host, String resource, StatusIndex status, Predicate<String> isReachable) {
+            String host,
+            String resource,
+            OperationHistories status,
+            Predicate<String> isReachable) {
         if (status.isUneventful(resource)) return false;
         var entries = status.entries(host, resource);
         return isFailedProbeOrStop(latest(entries))
@@ -29,23 +35,21 @@ public final class FailedProbe {
                 && status.nodes().stream()
                         .filter(other -> !other.equalsIgnoreCase(host))
                         .filter(isReachable)
-                        .anyMatch(other -> isRunning(latest(status.entries(other, resource))));
+                        .anyMatch(other -> runsOn(status.entries(other, resource)));
     }
 
     /// It migrated away, and only the stop that cleans up afterwards failed.
     private static boolean hasLeftBefore(List<HistoryEntry> entries) {
-        var last = latest(entries);
-        var earlier = entries.stream().filter(entry -> !isSameOperation(entry, last)).toList();
-        return last.filter(entry -> entry.task().equals(Task.STOP)).isPresent()
-                && latest(earlier)
-                        .filter(entry -> entry.task().equals(Task.MIGRATE_TO))
-                        .filter(MigrationTraces::succeeded)
-                        .isPresent();
-    }
-
-    /// A failure is recorded twice: as the last operation, and as the last failure.
-    private static boolean isSameOperation(HistoryEntry entry, Optional<HistoryEntry> other) {
-        return other.filter(it -> it.callId() == entry.callId()).isPresent();
+        // A failure is recorded twice: as the last operation, and as the last failure.
+        return latest(entries)
+                .filter(last -> last.task().equals(Task.STOP))
+                .flatMap(stop ->
+                        latest(
+                                entries.stream()
+                                        .filter(it -> it.callId() != stop.callId())
+                                        .toList()))
+                .filter(entry -> entry.task().equals(Task.MIGRATE_TO) && entry.succeeded())
+                .isPresent();
     }
 
     private static Optional<HistoryEntry> latest(List<HistoryEntry> entries) {
@@ -53,18 +57,8 @@ public final class FailedProbe {
     }
 
     private static boolean isRelevant(HistoryEntry entry) {
-        return NodeReport.isCompleted(entry)
-                && switch (entry.task()) {
-                    case Task.START,
-                            Task.STOP,
-                            Task.PROMOTE,
-                            Task.DEMOTE,
-                            Task.MONITOR,
-                            Task.MIGRATE_TO,
-                            Task.MIGRATE_FROM ->
-                            true;
-                    default -> false;
-                };
+        return entry.isCompleted()
+                && (entry.task().changesState() || entry.task().equals(Task.MONITOR));
     }
 
     private static boolean impliesStart(HistoryEntry entry) {
@@ -82,9 +76,12 @@ public final class FailedProbe {
                 .isPresent();
     }
 
-    /// A successful `migrate_to` counts, too: the resource is on its way to where it will run.
-    private static boolean isRunning(Optional<HistoryEntry> latest) {
-        return latest.filter(FailedProbe::runs).isPresent();
+    /// A successful `migrate_to` counts, too: the resource is on its way to where it will run. A probe that was repeated
+    /// because the other host has lost its history does not: it may have found the paused copy of a failed migration.
+    private static boolean runsOn(List<HistoryEntry> entries) {
+        return latest(entries)
+                .filter(it -> runs(it) && !(it.note() instanceof StepNumber.Note.RepeatedProbe))
+                .isPresent();
     }
 
     private static boolean runs(HistoryEntry entry) {

@@ -1,5 +1,6 @@
 package io.systole.scheduler.migrationhistory;
 
+import io.systole.cib.status.RecordedMigration;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -40,15 +41,15 @@ public record MigratedResource(String name, List<String> hosts, boolean removed)
     }
 
     /// Whether both ends of the migration report on the same instance.
-    boolean isSameOnBothEnds(MigrationAttempt attempt) {
+    boolean isSameOnBothEnds(RecordedMigration attempt) {
         return isSingle() || (hosts.size() > 1 && hosts.stream().allMatch(attempt::isEnd));
     }
 
-    boolean isAffectedBy(MigrationAttempt attempt) {
+    boolean isAffectedBy(RecordedMigration attempt) {
         return isSingle() || hosts.stream().anyMatch(attempt::isEnd);
     }
 
-    boolean isAffectedBy(MigrationAttempt attempt, String node) {
+    boolean isAffectedBy(RecordedMigration attempt, String node) {
         return isSingle() || attempt.isEnd(node);
     }
 }

@@ -1,31 +1,28 @@
 package io.systole.scheduler.migrationhistory;
 
 import io.systole.cib.status.HistoryEntry;
-import io.systole.model.LenientParser;
+import io.systole.cib.status.OperationHistories;
+import io.systole.cib.status.RecordedMigration;
 import io.systole.model.StepNumber.Note;
+import io.systole.model.Task;
 import io.systole.scheduler.inventory.InventoryBuilder;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 
 /// Decides how long a target is avoided after live migrations to it have failed, separately for each resource and
 /// target.
 ///
 /// The number of failures in a row is part of step numbers ([StepNumber]) and thereby of the history. It is in the
 /// entries of the migration and of the probe of the target after it. The probe's entry remains when another target is
-/// tried. A failed operation without this number counts as one failure.
-public final class MigrationBackoff {
-    private final StatusIndex status;
-    private final InventoryBuilder inventoryBuilder;
-
-    public MigrationBackoff(StatusIndex status, InventoryBuilder inventoryBuilder) {
-        this.status = status;
-        this.inventoryBuilder = inventoryBuilder;
-    }
-
+/// tried. A failed operation without this number counts as one failure. An attempt that `systoled` has aborted for other
+/// work, or on request, does not count.
+public record MigrationBackoff(OperationHistories status, InventoryBuilder inventoryBuilder) {
     /// Targets to which the last migration has failed, in natural name order. The end of each pause is recorded as an
     /// instant at which results may change.
     ///
@@ -34,19 +31,40 @@ public final class MigrationBackoff {
         if (status.isUneventful(name)) return List.of();
         var options = MigrationOptions.of(resource);
         var failed = new ArrayList<AvoidedTarget>();
-        var all = attempts(name);
+        var all =
+                status.migrations(name).stream().filter(RecordedMigration::namesBothNodes).toList();
         for (Node target : inventoryBuilder.nodes()) {
             var attempts =
                     all.isEmpty()
                             ? all
                             : all.stream().filter(it -> it.goesTo(target.name().value())).toList();
             long last = lastFailure(name, target, attempts);
-            if (last <= 0 || lastSuccess(attempts) > last) continue;
-            int failures = failures(name, target, attempts);
-            Instant until = Instant.ofEpochSecond(last).plus(backOff(options, failures));
-            boolean isOver = !inventoryBuilder.now().isBefore(until);
+            if (last <= 0 || Math.max(lastSuccess(attempts), lastStart(name)) > last) continue;
+            Optional<RecordedMigration> latest =
+                    attempts.stream()
+                            .filter(RecordedMigration::hasFailed)
+                            .max(Comparator.comparingLong(it -> it.entry().end()));
+            boolean wasAborted = latest.filter(it -> it.entry().wasAborted()).isPresent();
+            int failures =
+                    wasAborted
+                            ? notedFailures(latest.get().entry()) - 1
+                            : failures(name, target, attempts);
+            if (failures <= 0) continue;
+            // The backoff had ended when the aborted attempt began.
+            Instant until =
+                    wasAborted
+                            ? latest.get().entry().began()
+                            : Instant.ofEpochSecond(last).plus(backOff(options, failures));
+            boolean isOver = wasAborted || !inventoryBuilder.now().isBefore(until);
             if (!isOver) inventoryBuilder.changes().at(until);
-            failed.add(new AvoidedTarget(target, failures, until, isOver));
+            failed.add(
+                    new AvoidedTarget(
+                            target,
+                            failures,
+                            until,
+                            isOver,
+                            lastSuccess(all) > last,
+                            latest.filter(_ -> !wasAborted).map(RecordedMigration::entry)));
         }
         return List.copyOf(failed);
     }
@@ -58,11 +76,10 @@ public final class MigrationBackoff {
         return backOff.compareTo(options.longestBackOff()) < 0 ? backOff : options.longestBackOff();
     }
 
-    private int failures(String name, Node target, List<MigrationAttempt> attempts) {
+    private int failures(String name, Node target, List<RecordedMigration> attempts) {
         int failures = 1;
-        for (MigrationAttempt attempt : attempts)
-            if (MigrationAttempt.hasFailed(attempt.last()))
-                failures = Math.max(failures, notedFailures(attempt.last()));
+        for (RecordedMigration attempt : attempts)
+            if (attempt.hasFailed()) failures = Math.max(failures, notedFailures(attempt.entry()));
         for (HistoryEntry probe : failureProbes(target, name))
             failures = Math.max(failures, notedFailures(probe));
         return failures;
@@ -80,41 +97,32 @@ public final class MigrationBackoff {
         return entry.note() instanceof Note.MigrationFailures(int inARow) ? inARow : 0;
     }
 
-    private long lastFailure(String name, Node target, List<MigrationAttempt> attempts) {
+    private long lastFailure(String name, Node target, List<RecordedMigration> attempts) {
         long last = 0;
-        for (MigrationAttempt attempt : attempts) {
-            if (MigrationAttempt.hasFailed(attempt.last()))
-                last = Math.max(last, end(attempt.last()));
+        for (RecordedMigration attempt : attempts) {
+            if (attempt.hasFailed()) last = Math.max(last, attempt.entry().end());
         }
         for (HistoryEntry probe : failureProbes(target, name))
             last = Math.max(last, probe.lastChange());
         return last;
     }
 
-    /// The recorded time is that of the operation's beginning.
-    private static long end(HistoryEntry entry) {
-        long milliseconds = LenientParser.integer(entry.attribute("exec-time", "")).orElse(0);
-        return entry.lastChange() + Math.max(0, milliseconds) / 1000;
-    }
-
-    private static long lastSuccess(List<MigrationAttempt> attempts) {
+    private static long lastSuccess(List<RecordedMigration> attempts) {
         long last = 0;
-        for (MigrationAttempt attempt : attempts) {
-            if (!attempt.isDeparture() && MigrationTraces.succeeded(attempt.last()))
-                last = Math.max(last, attempt.last().lastChange());
+        for (RecordedMigration attempt : attempts) {
+            if (!attempt.isDeparture() && attempt.entry().succeeded())
+                last = Math.max(last, attempt.entry().lastChange());
         }
         return last;
     }
 
-    /// Only attempts that name both nodes.
-    private List<MigrationAttempt> attempts(String name) {
-        if (!status.hasMigrated(name)) return List.of();
-        var attempts = new ArrayList<MigrationAttempt>();
-        for (String host : status.nodes())
-            for (HistoryEntry entry : status.entries(host, name))
-                MigrationAttempt.of(entry, host)
-                        .filter(MigrationAttempt::namesBothNodes)
-                        .ifPresent(attempts::add);
-        return attempts;
+    /// A resource that was started anew begins with a clean record.
+    private long lastStart(String name) {
+        return status.nodes().stream()
+                .flatMap(host -> status.entries(host, name).stream())
+                .filter(it -> it.task().equals(Task.START) && it.succeeded())
+                .mapToLong(HistoryEntry::lastChange)
+                .max()
+                .orElse(0);
     }
 }

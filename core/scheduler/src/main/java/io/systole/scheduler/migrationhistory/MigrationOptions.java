@@ -2,6 +2,7 @@ package io.systole.scheduler.migrationhistory;
 
 import io.systole.model.Interval;
 import io.systole.model.LenientParser;
+import io.systole.scheduler.inventory.OperationOptions;
 import io.systole.scheduler.inventory.Primitive;
 import java.time.Duration;
 import java.util.Optional;
@@ -29,6 +30,15 @@ public record MigrationOptions(int attempts, Duration backOff, Duration longestB
                 attempts < 1 ? ATTEMPTS : attempts,
                 time(resource, "migration-backoff").orElse(BACK_OFF),
                 time(resource, "migration-backoff-max").orElse(LONGEST));
+    }
+
+    /// Whether `on-fail` of `migrate_to` or `migrate_from` asks for nothing special. (RESET_REMOTE is only the default for
+    /// connections.)
+    public static boolean leavesFailureToPolicy(OperationOptions operation) {
+        return switch (operation.onFail(true)) {
+            case IGNORE, RESTART, RESET_REMOTE -> true;
+            case DEMOTE, RESTART_CONTAINER, BAN, BLOCK, STOP, STANDBY, FENCE -> false;
+        };
     }
 
     private static Optional<Duration> time(Primitive resource, String name) {

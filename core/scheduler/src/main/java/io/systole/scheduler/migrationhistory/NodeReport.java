@@ -1,7 +1,9 @@
 package io.systole.scheduler.migrationhistory;
 
 import io.systole.cib.status.HistoryEntry;
-import io.systole.model.ExecutionStatus;
+import io.systole.cib.status.HistoryOrder;
+import io.systole.cib.status.OperationHistories;
+import io.systole.cib.status.RecordedMigration;
 import io.systole.model.ExitCode;
 import io.systole.model.Task;
 import java.util.List;
@@ -9,37 +11,34 @@ import java.util.Optional;
 
 /// What one node has recorded of a resource after a migration attempt.
 final class NodeReport {
-    private final MigrationAttempt attempt;
+    private final RecordedMigration attempt;
     private final String host;
     private final List<HistoryEntry> entries;
     private final Optional<HistoryEntry> ownEntry;
 
     NodeReport(
-            MigrationAttempt attempt, String host, StatusIndex status, MigratedResource subject) {
+            RecordedMigration attempt,
+            String host,
+            OperationHistories status,
+            MigratedResource subject) {
         this.attempt = attempt;
         this.host = host;
         this.entries = status.entries(host, subject.name());
         this.ownEntry =
                 host.equalsIgnoreCase(attempt.host())
-                        ? Optional.of(attempt.last())
-                        : attempt.namesBothNodes() && attempt.leaves(host)
-                                ? new MigrationTraces(
-                                                status, subject.name(), ArrivalMatching.BY_AGE)
-                                        .departure(attempt.source().get(), attempt.target().get())
-                                : Optional.empty();
+                        ? Optional.of(attempt.entry())
+                        : attempt.route()
+                                .filter(_ -> attempt.leaves(host))
+                                .flatMap(route -> status.departure(subject.name(), route));
     }
 
     /// Whether another start or migration has begun there since, so that the attempt no longer matters.
     boolean isSettled() {
-        for (HistoryEntry entry : entries) {
-            boolean begins =
-                    switch (entry.task()) {
-                        case Task.START, Task.MIGRATE_TO, Task.MIGRATE_FROM -> true;
-                        default -> false;
-                    };
-            if (begins && isLater(entry) && !isArrival(entry)) return true;
-        }
-        return false;
+        return entries.stream().anyMatch(it -> isStart(it) && isLater(it) && !isArrival(it));
+    }
+
+    private static boolean isStart(HistoryEntry entry) {
+        return entry.task().equals(Task.START) || entry.task().isMigration();
     }
 
     private boolean isArrival(HistoryEntry entry) {
@@ -49,7 +48,7 @@ final class NodeReport {
     /// Whether it has certainly arrived there, even if the departure failed.
     boolean hasArrived() {
         for (HistoryEntry entry : entries)
-            if (isArrival(entry) && MigrationTraces.succeeded(entry) && isLater(entry)) return true;
+            if (isArrival(entry) && entry.succeeded() && isLater(entry)) return true;
         return false;
     }
 
@@ -60,43 +59,47 @@ final class NodeReport {
                 && entries.stream()
                         .noneMatch(entry ->
                                 ArrivalCheck.isResult(entry)
-                                        && isCompleted(entry)
+                                        && entry.isCompleted()
                                         && isLater(entry));
     }
 
     boolean hasMigratedOn() {
         for (HistoryEntry entry : entries)
-            if (entry.task().equals(Task.MIGRATE_TO)
-                    && MigrationTraces.succeeded(entry)
-                    && isLater(entry)) return true;
+            if (entry.task().equals(Task.MIGRATE_TO) && entry.succeeded() && isLater(entry))
+                return true;
         return false;
     }
 
     boolean hasStopped() {
         for (HistoryEntry entry : entries)
-            if (entry.task().equals(Task.STOP)
-                    && MigrationTraces.succeeded(entry)
-                    && isLater(entry)) return true;
+            if (entry.task().equals(Task.STOP) && entry.succeeded() && isLater(entry)) return true;
         return false;
     }
 
     /// Whether any operation has completed there since, so that the state needn't be concluded from the migration.
     boolean hasNewerResult() {
-        return entries.stream().anyMatch(entry -> isAnswer(entry) || isCompletedStart(entry));
-    }
-
-    private boolean isCompletedStart(HistoryEntry entry) {
-        return switch (entry.task()) {
-            case Task.START, Task.MIGRATE_TO, Task.MIGRATE_FROM ->
-                    isCompleted(entry) && isLater(entry);
-            default -> false;
-        };
+        return entries.stream()
+                .anyMatch(it -> isAnswer(it) || (isStart(it) && it.isCompleted() && isLater(it)));
     }
 
     ProbeAnswer answer() {
         return HistoryOrder.newest(entries, this::isAnswer)
                 .map(NodeReport::meaning)
                 .orElseGet(() -> hasArrived() ? ProbeAnswer.RUNS : ProbeAnswer.OPEN);
+    }
+
+    /// When it last answered, in epoch seconds; 0 if it has not.
+    long answeredAt() {
+        return HistoryOrder.newest(entries, this::isAnswer)
+                .map(HistoryEntry::lastChange)
+                .orElse(0L);
+    }
+
+    /// It has sent the resource away, and has not run the stop that ends a migration.
+    boolean lacksStop() {
+        return ownEntry.filter(it -> it.task().equals(Task.MIGRATE_TO) && it.succeeded())
+                        .isPresent()
+                && !hasStopped();
     }
 
     /// A recurring monitor that reports a failure is no answer, because the failure may have happened later.
@@ -108,17 +111,12 @@ final class NodeReport {
                             !entry.interval().isRecurring() || meaning(entry) == ProbeAnswer.RUNS;
                     default -> false;
                 };
-        return answers && isCompleted(entry) && isLater(entry);
-    }
-
-    static boolean isCompleted(HistoryEntry entry) {
-        return entry.status() != ExecutionStatus.PENDING.code()
-                && entry.status() != ExecutionStatus.CANCELLED.code();
+        return answers && entry.isCompleted() && isLater(entry);
     }
 
     static ProbeAnswer meaning(HistoryEntry entry) {
         if (entry.task().equals(Task.STOP))
-            return MigrationTraces.succeeded(entry) ? ProbeAnswer.ABSENT : ProbeAnswer.FAILED;
+            return entry.succeeded() ? ProbeAnswer.ABSENT : ProbeAnswer.FAILED;
         // Whatever it answers, what was started with the former parameters still runs.
         return ChangeCheck.isResult(entry) ? ProbeAnswer.RUNS : ofExitCode(entry);
     }
@@ -138,7 +136,7 @@ final class NodeReport {
             return false;
         if (ownEntry.isPresent() && !HistoryOrder.isNewer(entry, ownEntry.get())) return false;
         if (host.equalsIgnoreCase(attempt.host())) return true;
-        int order = HistoryOrder.compareAcrossNodes(entry, attempt.last());
+        int order = HistoryOrder.compareAcrossNodes(entry, attempt.entry());
         return ownEntry.isPresent() ? order >= 0 : order > 0;
     }
 }

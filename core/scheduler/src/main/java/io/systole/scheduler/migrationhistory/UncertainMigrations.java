@@ -1,11 +1,14 @@
 package io.systole.scheduler.migrationhistory;
 
 import io.systole.cib.status.HistoryEntry;
-import io.systole.model.ExecutionStatus;
+import io.systole.cib.status.HistoryOrder;
+import io.systole.cib.status.OperationHistories;
+import io.systole.cib.status.RecordedMigration;
 import io.systole.model.ExitCode;
 import io.systole.model.Task;
 import io.systole.scheduler.inventory.InventoryBuilder;
 import io.systole.scheduler.inventory.Node;
+import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.migrationhistory.MigrationConclusion.Place;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -14,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /// Finds migrations with an uncertain result, and decides from later reports of the nodes where the resource is.
 ///
@@ -28,16 +32,16 @@ import java.util.function.Function;
 /// | not running | not running | it is started again |
 /// | failed | runs | if the agent had reported that it did not leave, the copy is stopped and the resource is recovered on the source; otherwise it has migrated |
 ///
-/// For a lost host that is about to be fenced, the worst is assumed. If the entry doesn't name both nodes, all nodes
+/// [EvidenceRules] has the exceptions. For a lost host that is about to be fenced, the worst is assumed. If the entry doesn't name both nodes, all nodes
 /// are probed, and the one that recorded the entry counts as the source.
 public final class UncertainMigrations {
-    private final StatusIndex status;
+    private final OperationHistories status;
     private final InventoryBuilder inventoryBuilder;
     private final Function<Node, NodeReachability> reachability;
     private final Map<MigratedResource, Optional<MigrationConclusion>> outcomes = new HashMap<>();
 
     public UncertainMigrations(
-            StatusIndex status,
+            OperationHistories status,
             InventoryBuilder inventoryBuilder,
             Function<Node, NodeReachability> reachability) {
         this.status = status;
@@ -47,29 +51,49 @@ public final class UncertainMigrations {
 
     /// The outcome of the latest uncertain migration, unless a later operation has settled it. The result stays the
     /// same while histories are being read.
-    public Optional<MigrationConclusion> of(MigratedResource subject) {
-        if (!status.hasMigrated(subject.name())) return Optional.empty();
-        return outcomes.computeIfAbsent(subject, this::find);
+    public Optional<MigrationConclusion> of(MigratedResource subject, Primitive resource) {
+        if (status.migrations(subject.name()).isEmpty()) return Optional.empty();
+        return outcomes.computeIfAbsent(subject, _ -> find(subject, resource));
     }
 
     /// Whether a migration's entry no longer shows where the resource runs. That is so if the migration failed, or if
     /// both nodes have reported something newer.
     public boolean isOutdated(MigratedResource subject, HistoryEntry entry, String host) {
-        var attempt = MigrationAttempt.of(entry, host);
-        if (attempt.isEmpty() || isUntraceable(attempt.get())) return false;
-        if (MigrationAttempt.hasFailed(entry)) return true;
-        return attempt.get().isDeparture()
-                && attempt.get().namesBothNodes()
-                && MigrationTraces.succeeded(entry)
-                && isOver(attempt.get(), subject);
+        return status.migrations(subject.name()).stream()
+                .filter(it -> it.entry() == entry && it.host().equals(host) && !isUntraceable(it))
+                .anyMatch(it -> it.hasFailed() || (hasLeft(it) && isOver(it, subject)));
+    }
+
+    /// The ends of an uncertain migration that have left the cluster while the resource may have been there. A node that is lost
+    /// during its shutdown looks as if it had left in good order.
+    public List<Node> vanishedEnds(MigratedResource subject) {
+        var ends = new ArrayList<Node>();
+        for (RecordedMigration attempt : status.migrations(subject.name()))
+            if (isUncertain(attempt, subject))
+                for (String end : List.of(attempt.source(), attempt.target()))
+                    if (reachOf(end) == NodeReachability.DOWN && mayHaveIt(attempt, end, subject))
+                        inventoryBuilder.node(end).ifPresent(ends::add);
+        return ends;
+    }
+
+    /// Fencing deletes a node's history, so a node without one has nothing.
+    private boolean mayHaveIt(RecordedMigration attempt, String end, MigratedResource subject) {
+        return switch (nodeReport(attempt, end, subject).answer()) {
+            case RUNS, FAILED, LOST -> true;
+            case ABSENT -> false;
+            case OPEN -> attempt.host().equalsIgnoreCase(end);
+        };
+    }
+
+    private static boolean hasLeft(RecordedMigration attempt) {
+        return attempt.isDeparture() && attempt.namesBothNodes() && attempt.entry().succeeded();
     }
 
     /// Whether it runs on one end of a half-finished migration, according to a later report there; empty if there is
     /// none.
     public Optional<Boolean> runsOn(MigratedResource subject, Node end, Node source, Node target) {
-        String from = source.name().value();
-        return status.entries(from, subject.name()).stream()
-                .flatMap(entry -> MigrationAttempt.of(entry, from).stream())
+        return status.migrations(subject.name()).stream()
+                .filter(attempt -> attempt.host().equals(source.name().value()))
                 .filter(attempt ->
                         attempt.isDeparture()
                                 && attempt.namesBothNodes()
@@ -83,90 +107,88 @@ public final class UncertainMigrations {
                         });
     }
 
-    private boolean isOver(MigrationAttempt departure, MigratedResource subject) {
+    private boolean isOver(RecordedMigration departure, MigratedResource subject) {
         var source = nodeReport(departure, departure.host(), subject);
         if (source.isSettled()) return true;
-        String target = departure.target().get();
+        String target = departure.target();
         return source.hasNewerResult()
                 && (reachOf(target) == NodeReachability.DOWN
                         || nodeReport(departure, target, subject).hasNewerResult()
                         || isSettled(departure, subject));
     }
 
-    private NodeReport nodeReport(MigrationAttempt attempt, String host, MigratedResource subject) {
+    private NodeReport nodeReport(
+            RecordedMigration attempt, String host, MigratedResource subject) {
         return new NodeReport(attempt, host, status, subject);
     }
 
-    private Optional<MigrationConclusion> find(MigratedResource subject) {
-
-        for (String host : status.nodes()) {
-            for (HistoryEntry entry : status.entries(host, subject.name())) {
-                var attempt = MigrationAttempt.of(entry, host).filter(subject::isAffectedBy);
-                if (attempt.filter(it -> isBeingCleanedUp(it, subject)).isPresent())
-                    return Optional.of(cleanedUp(attempt.get()));
-                if (attempt.filter(it -> isArriving(it, subject)).isPresent())
-                    return Optional.of(arriving(attempt.get()));
-            }
+    private Optional<MigrationConclusion> find(MigratedResource subject, Primitive resource) {
+        var attempts =
+                status.migrations(subject.name()).stream().filter(subject::isAffectedBy).toList();
+        for (RecordedMigration attempt : attempts) {
+            if (isBeingCleanedUp(attempt, subject))
+                return Optional.of(placing(attempt.target(), attempt.source(), Place.LEFTOVER));
+            if (isArriving(attempt, subject))
+                return Optional.of(placing(attempt.source(), attempt.target(), Place.NOT_HERE));
         }
-        MigrationAttempt latest = null;
-        for (String host : status.nodes()) {
-            for (HistoryEntry entry : status.entries(host, subject.name())) {
-                var attempt =
-                        MigrationAttempt.of(entry, host)
-                                .filter(subject::isAffectedBy)
-                                .filter(it -> isUncertain(it, subject));
-                if (attempt.isEmpty()) continue;
-                if (latest == null || latest.last().lastChange() <= entry.lastChange())
-                    latest = attempt.get();
-            }
-        }
-        return latest == null ? migratedOn(subject) : decide(latest, subject);
+        RecordedMigration latest = null;
+        for (RecordedMigration attempt : attempts)
+            if (isUncertain(attempt, subject)
+                    && (latest == null
+                            || latest.entry().lastChange() <= attempt.entry().lastChange()))
+                latest = attempt;
+        return latest == null ? migratedOn(attempts, subject) : decide(latest, subject, resource);
     }
 
-    /// The resource left the source, its arrival was reported as failed, but it has migrated on from the target since.
+    /// The resource left the source, its arrival is not on record as a success, but it has migrated on from the target since.
     /// So it was there, and no node needs to be probed. What may be left on the source is stopped.
-    private Optional<MigrationConclusion> migratedOn(MigratedResource subject) {
-        for (String host : status.nodes()) {
-            for (HistoryEntry entry : status.entries(host, subject.name())) {
-                var left =
-                        MigrationAttempt.of(entry, host)
-                                .filter(subject::isAffectedBy)
-                                .filter(it -> hasMigratedOn(it, subject))
-                                .flatMap(it -> inventoryBuilder.node(it.source().get()));
-                if (left.isPresent())
-                    return Optional.of(
-                            new MigrationConclusion(Map.of(left.get(), Place.LEFTOVER), List.of()));
-            }
-        }
-        return Optional.empty();
+    private Optional<MigrationConclusion> migratedOn(
+            List<RecordedMigration> attempts, MigratedResource subject) {
+        return attempts.stream()
+                .filter(it -> hasLeft(it) && !nodeReport(it, it.source(), subject).hasNewerResult())
+                .filter(it ->
+                        hasLeftDespiteFailure(it, subject)
+                                || hasArrivedFromTarget(it, attempts, subject))
+                .flatMap(it -> inventoryBuilder.node(it.source()).stream())
+                .findFirst()
+                .map(source ->
+                        new MigrationConclusion(
+                                Map.of(source, Place.LEFTOVER), new MigrationState.None()));
     }
 
-    private boolean hasMigratedOn(MigrationAttempt attempt, MigratedResource subject) {
-        if (!attempt.isDeparture() || !attempt.namesBothNodes()) return false;
-        String source = attempt.source().get();
-        String target = attempt.target().get();
-        return MigrationTraces.succeeded(attempt.last())
-                && reachOf(source) != NodeReachability.DOWN
-                && traces(subject)
-                        .arrival(attempt.last(), target, source)
-                        .filter(MigrationAttempt::hasFailed)
-                        .isPresent()
-                && !nodeReport(attempt, source, subject).hasNewerResult()
-                && nodeReport(attempt, target, subject).hasMigratedOn();
+    private boolean hasLeftDespiteFailure(RecordedMigration departure, MigratedResource subject) {
+        return reachOf(departure.source()) != NodeReachability.DOWN
+                && status.arrivalOf(departure).filter(HistoryEntry::hasFailed).isPresent()
+                && nodeReport(departure, departure.target(), subject).hasMigratedOn();
+    }
+
+    /// Both ends are gone, the target with its history. A third host has recorded a later arrival from there.
+    private boolean hasArrivedFromTarget(
+            RecordedMigration departure,
+            List<RecordedMigration> attempts,
+            MigratedResource subject) {
+        return subject.isSingle()
+                && reachOf(departure.source()) != NodeReachability.REACHABLE
+                && status.isUnknownOn(departure.target(), subject.name())
+                && attempts.stream()
+                        .filter(it ->
+                                !it.isDeparture()
+                                        && it.entry().succeeded()
+                                        && it.leaves(departure.target())
+                                        && !departure.isEnd(it.host()))
+                        .anyMatch(it ->
+                                HistoryOrder.compareAcrossNodes(it.entry(), departure.entry()) > 0);
     }
 
     /// It has arrived, and what is left on the source is being stopped right now. That is not a second place where it
     /// runs.
-    private boolean isBeingCleanedUp(MigrationAttempt attempt, MigratedResource subject) {
-        if (!attempt.isDeparture() || !attempt.namesBothNodes()) return false;
-        if (!MigrationTraces.succeeded(attempt.last())) return false;
-        String source = attempt.source().get();
-        String target = attempt.target().get();
+    private boolean isBeingCleanedUp(RecordedMigration attempt, MigratedResource subject) {
+        if (!hasLeft(attempt)) return false;
+        String source = attempt.source();
+        String target = attempt.target();
         boolean isStopping =
                 status.entries(source, subject.name()).stream()
-                        .anyMatch(entry ->
-                                entry.task().equals(Task.STOP)
-                                        && entry.status() == ExecutionStatus.PENDING.code());
+                        .anyMatch(entry -> entry.task().equals(Task.STOP) && entry.isPending());
         if (!isStopping
                 || reachOf(source) != NodeReachability.REACHABLE
                 || reachOf(target) != NodeReachability.REACHABLE) return false;
@@ -176,67 +198,50 @@ public final class UncertainMigrations {
 
     /// It is leaving the source right now, as ordered by a DC that is gone, and the target was probed since. Agents
     /// report the copy there as running although it is still paused.
-    private boolean isArriving(MigrationAttempt attempt, MigratedResource subject) {
+    private boolean isArriving(RecordedMigration attempt, MigratedResource subject) {
         return attempt.isDeparture()
                 && attempt.namesBothNodes()
-                && attempt.last().status() == ExecutionStatus.PENDING.code()
-                && reachOf(attempt.source().get()) == NodeReachability.REACHABLE
-                && reachOf(attempt.target().get()) == NodeReachability.REACHABLE
-                && answer(attempt, attempt.target().get(), subject) == ProbeAnswer.RUNS;
+                && attempt.entry().isPending()
+                && reachOf(attempt.source()) == NodeReachability.REACHABLE
+                && reachOf(attempt.target()) == NodeReachability.REACHABLE
+                && answer(attempt, attempt.target(), subject) == ProbeAnswer.RUNS;
     }
 
-    private MigrationConclusion arriving(MigrationAttempt attempt) {
+    private MigrationConclusion placing(String here, String other, Place there) {
         var places = new LinkedHashMap<Node, Place>();
-        inventoryBuilder
-                .node(attempt.source().get())
-                .ifPresent(node -> places.put(node, Place.HERE));
-        inventoryBuilder
-                .node(attempt.target().get())
-                .ifPresent(node -> places.put(node, Place.NOT_HERE));
-        return new MigrationConclusion(places, List.of());
+        inventoryBuilder.node(here).ifPresent(node -> places.put(node, Place.HERE));
+        inventoryBuilder.node(other).ifPresent(node -> places.put(node, there));
+        return new MigrationConclusion(places, new MigrationState.None());
     }
 
-    private MigrationConclusion cleanedUp(MigrationAttempt attempt) {
-        var places = new LinkedHashMap<Node, Place>();
-        inventoryBuilder
-                .node(attempt.target().get())
-                .ifPresent(node -> places.put(node, Place.HERE));
-        inventoryBuilder
-                .node(attempt.source().get())
-                .ifPresent(node -> places.put(node, Place.LEFTOVER));
-        return new MigrationConclusion(places, List.of());
-    }
-
-    private boolean isUncertain(MigrationAttempt attempt, MigratedResource subject) {
-        HistoryEntry last = attempt.last();
+    private boolean isUncertain(RecordedMigration attempt, MigratedResource subject) {
+        HistoryEntry last = attempt.entry();
         if (isUntraceable(attempt) || isSettled(attempt, subject)) return false;
-        if (MigrationAttempt.hasFailed(last)) return true;
+        if (last.hasFailed()) return true;
         if (!attempt.isDeparture() || !attempt.namesBothNodes()) return false;
-        String source = attempt.source().get();
-        String target = attempt.target().get();
+        String source = attempt.source();
+        String target = attempt.target();
         boolean oneEndIsGone =
                 reachOf(source) != NodeReachability.REACHABLE
                         || reachOf(target) != NodeReachability.REACHABLE;
-        if (last.status() == ExecutionStatus.PENDING.code())
-            return reachOf(source) == NodeReachability.LOST;
+        if (last.isPending()) return reachOf(source) == NodeReachability.LOST;
         boolean arrivalIsUnknown =
-                traces(subject)
-                        .arrival(last, target, source)
+                status.arrivalOf(attempt)
                         .filter(arrival -> arrival.exitCode() != ExitCode.NONE_YET)
                         .isEmpty();
         // A target without any history has lost it since, for example together with its controller.
         return arrivalIsUnknown
                 && (oneEndIsGone
-                        || traces(subject).isUnknownOn(target)
+                        || status.isUnknownOn(target, subject.name())
                         || answer(attempt, source, subject) == ProbeAnswer.ABSENT);
     }
 
     /// The entry doesn't say which nodes to probe, and the node that recorded it is down.
-    private boolean isUntraceable(MigrationAttempt attempt) {
+    private boolean isUntraceable(RecordedMigration attempt) {
         return !attempt.namesBothNodes() && reachOf(attempt.host()) == NodeReachability.DOWN;
     }
 
-    private boolean isSettled(MigrationAttempt attempt, MigratedResource subject) {
+    private boolean isSettled(RecordedMigration attempt, MigratedResource subject) {
         return runsElsewhere(attempt, subject)
                 || status.nodes().stream()
                         .filter(node -> subject.isAffectedBy(attempt, node))
@@ -245,36 +250,31 @@ public final class UncertainMigrations {
 
     /// It was found running on a third host since, it has left the source, and the target is down, or has no history of
     /// it and is probed anyway.
-    private boolean runsElsewhere(MigrationAttempt attempt, MigratedResource subject) {
+    private boolean runsElsewhere(RecordedMigration attempt, MigratedResource subject) {
         if (!subject.isSingle() || !attempt.namesBothNodes()) return false;
-        String target = attempt.target().get();
+        String target = attempt.target();
         boolean mayBeThere =
                 switch (reachOf(target)) {
                     case DOWN -> false;
-                    case REACHABLE -> !traces(subject).isUnknownOn(target);
+                    case REACHABLE -> !status.isUnknownOn(target, subject.name());
                     case LOST -> true;
                 };
         return !mayBeThere
-                && answer(attempt, attempt.source().get(), subject) == ProbeAnswer.ABSENT
+                && answer(attempt, attempt.source(), subject) == ProbeAnswer.ABSENT
                 && status.nodes().stream()
                         .filter(node -> !attempt.isEnd(node))
                         .anyMatch(node -> answer(attempt, node, subject) == ProbeAnswer.RUNS);
-    }
-
-    private MigrationTraces traces(MigratedResource subject) {
-        return new MigrationTraces(status, subject.name(), ArrivalMatching.BY_AGE);
     }
 
     private NodeReachability reachOf(String name) {
         return inventoryBuilder.node(name).map(reachability).orElse(NodeReachability.DOWN);
     }
 
-    private ProbeAnswer answer(MigrationAttempt attempt, String host, MigratedResource subject) {
+    private ProbeAnswer answer(RecordedMigration attempt, String host, MigratedResource subject) {
         NodeReachability there = reachOf(host);
         if (there == NodeReachability.DOWN) return ProbeAnswer.ABSENT;
-        // Its history was deleted after it was stopped there. Another probe would write a new one,
-        // which would have to
-        // be deleted again.
+        // Its history was deleted after the stop. A probe would write a new one, to be deleted
+        // again.
         if (subject.removed() && status.entries(host, subject.name()).isEmpty())
             return ProbeAnswer.ABSENT;
         ProbeAnswer said = nodeReport(attempt, host, subject).answer();
@@ -284,12 +284,15 @@ public final class UncertainMigrations {
     }
 
     private Optional<MigrationConclusion> decide(
-            MigrationAttempt attempt, MigratedResource subject) {
-        var source = inventoryBuilder.node(attempt.source().orElse(attempt.host()));
+            RecordedMigration attempt, MigratedResource subject, Primitive resource) {
+        var rules = evidenceRules(attempt, subject, resource);
+        var misleading = rules.flatMap(EvidenceRules::conclusion);
+        if (misleading.isPresent()) return misleading;
+        var source = inventoryBuilder.node(attempt.source());
         var others = new LinkedHashMap<Node, ProbeAnswer>();
         for (Node node : others(attempt, subject))
             others.put(node, answer(attempt, node.name().value(), subject));
-        ProbeAnswer atSource = answer(attempt, attempt.source().orElse(attempt.host()), subject);
+        ProbeAnswer atSource = answer(attempt, attempt.source(), subject);
         var nodesToProbe = new ArrayList<Node>();
         if (atSource == ProbeAnswer.OPEN) source.ifPresent(nodesToProbe::add);
         others.forEach((node, answer) -> {
@@ -302,39 +305,82 @@ public final class UncertainMigrations {
                         : subject.isSameOnBothEnds(attempt)
                                 ? decision.ofSingleResource(arrival(attempt, subject))
                                 : decision.ofInstances();
-        return places.isEmpty() && nodesToProbe.isEmpty()
+        if (places.isEmpty() && nodesToProbe.isEmpty()) return Optional.empty();
+        // Until that stop Pacemaker's library sees it on the source, and SBD would reset that host
+        // at its shutdown.
+        boolean lacksStop =
+                nodesToProbe.isEmpty()
+                        && subject.isSingle()
+                        && !subject.removed()
+                        && !resource.options().unmanaged()
+                        && reachOf(attempt.source()) == NodeReachability.REACHABLE
+                        && nodeReport(attempt, attempt.source(), subject).lacksStop();
+        if (lacksStop)
+            source.ifPresent(node -> places.replace(node, Place.NOT_HERE, Place.LEFTOVER));
+        MigrationState state =
+                nodesToProbe.isEmpty()
+                        ? new MigrationState.None()
+                        : new MigrationState.Uncertain(
+                                MigrationConclusion.likelyNode(places)
+                                        .orElse(nodesToProbe.getFirst()),
+                                nodesToProbe);
+        return Optional.of(
+                new MigrationConclusion(
+                        places,
+                        state,
+                        unconfirmed(attempt, places, subject),
+                        rules.flatMap(EvidenceRules::suspectCopy)
+                                .filter(_ -> atSource == ProbeAnswer.OPEN),
+                        false));
+    }
+
+    private Optional<EvidenceRules> evidenceRules(
+            RecordedMigration attempt, MigratedResource subject, Primitive resource) {
+        if (!subject.isSingle() || !attempt.namesBothNodes()) return Optional.empty();
+        var ends =
+                Stream.of(attempt.source(), attempt.target())
+                        .flatMap(name -> inventoryBuilder.node(name).stream())
+                        .distinct()
+                        .map(node ->
+                                new EvidenceRules.End(
+                                        node,
+                                        reachability.apply(node),
+                                        nodeReport(attempt, node, subject)))
+                        .toList();
+        return ends.size() < 2
                 ? Optional.empty()
                 : Optional.of(
-                        new MigrationConclusion(
-                                places, nodesToProbe, unconfirmed(attempt, places, subject)));
+                        new EvidenceRules(
+                                inventoryBuilder,
+                                resource,
+                                attempt,
+                                ends.getFirst(),
+                                ends.getLast()));
     }
 
     private Optional<Node> unconfirmed(
-            MigrationAttempt attempt, Map<Node, Place> places, MigratedResource subject) {
+            RecordedMigration attempt, Map<Node, Place> places, MigratedResource subject) {
         if (!subject.isSingle() || !attempt.namesBothNodes()) return Optional.empty();
         return inventoryBuilder
-                .node(attempt.target().get())
+                .node(attempt.target())
                 .filter(target -> places.get(target) == Place.HERE)
                 .filter(target -> nodeReport(attempt, target, subject).isUnconfirmedArrival());
     }
 
-    private NodeReport nodeReport(MigrationAttempt attempt, Node node, MigratedResource subject) {
+    private NodeReport nodeReport(RecordedMigration attempt, Node node, MigratedResource subject) {
         return nodeReport(attempt, node.name().value(), subject);
     }
 
-    private ArrivalEvidence arrival(MigrationAttempt attempt, MigratedResource subject) {
-        boolean certain =
-                attempt.target()
-                        .filter(target -> nodeReport(attempt, target, subject).hasArrived())
-                        .isPresent();
-        if (certain) return ArrivalEvidence.CERTAIN;
+    private ArrivalEvidence arrival(RecordedMigration attempt, MigratedResource subject) {
+        if (nodeReport(attempt, attempt.target(), subject).hasArrived())
+            return ArrivalEvidence.CERTAIN;
         return attempt.isDenied() ? ArrivalEvidence.DENIED : ArrivalEvidence.UNKNOWN;
     }
 
     /// Where it may be apart from the source: the target, or any other node if the target is unknown.
-    private List<Node> others(MigrationAttempt attempt, MigratedResource subject) {
+    private List<Node> others(RecordedMigration attempt, MigratedResource subject) {
         if (attempt.namesBothNodes())
-            return inventoryBuilder.node(attempt.target().get()).stream().toList();
+            return inventoryBuilder.node(attempt.target()).stream().toList();
         if (!subject.isSingle()) return List.of();
         return inventoryBuilder.nodes().stream()
                 .filter(node -> !node.name().isSame(attempt.host()))

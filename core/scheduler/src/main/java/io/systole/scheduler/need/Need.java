@@ -15,6 +15,6 @@ public record Need(
     }
 
     public boolean includes(Resource part) {
-        return resource == part || resource.isAncestorOf(part);
+        return resource.includes(part);
     }
 }

@@ -32,17 +32,17 @@ public final class Needs {
         this.constraints = constraints;
         for (Ordering ordering : constraints.orderings())
             if (ordering instanceof Ordering.Pair pair
-                    && comesUp(pair.first())
-                    && comesUp(pair.then()))
+                    && pair.first().comesUp()
+                    && pair.then().comesUp())
                 byThen.computeIfAbsent(pair.then().resource(), _ -> new ArrayList<>()).add(pair);
             else if (ordering instanceof Ordering.AtLeast some
                     && some.force() == Ordering.Force.MANDATORY
-                    && some.firsts().stream().allMatch(Needs::comesUp)) minima.add(some);
+                    && some.firsts().stream().allMatch(Event::comesUp)) minima.add(some);
     }
 
     /// The orderings by which it needs some of several resources, on any nodes.
     public List<Ordering.AtLeast> minimaOf(Primitive user) {
-        var parts = withParents(user);
+        var parts = user.lineage();
         return minima.stream()
                 .filter(order ->
                         order.thens().stream()
@@ -60,7 +60,7 @@ public final class Needs {
 
     private List<Need> find(Primitive user) {
         var needs = new LinkedHashSet<Need>();
-        for (Resource part : withParents(user)) {
+        for (Resource part : user.lineage()) {
             for (var order : byThen.getOrDefault(part, List.of()))
                 if (order.force() == Ordering.Force.MANDATORY
                         && !canDoWithout(order.constraintId(), part))
@@ -98,9 +98,9 @@ public final class Needs {
                 && rule.attribute().equals("#uname")
                 && rule.dependentRole() != Role.UNPROMOTED
                 && rule.primaryRole() != Role.UNPROMOTED
-                && withParents(user).contains(rule.dependent())
+                && user.lineage().contains(rule.dependent())
                 && (rule.primary() instanceof Clone || !canDoWithout(rule))
-                && !startsAfter(rule.primary(), withParents(user), new HashSet<>());
+                && !startsAfter(rule.primary(), user.lineage(), new HashSet<>());
     }
 
     private boolean canDoWithout(Colocation rule) {
@@ -120,7 +120,7 @@ public final class Needs {
         if (earlier.contains(resource)) return true;
         if (!seen.add(resource)) return false;
         var firsts =
-                withParents(resource).stream()
+                resource.lineage().stream()
                         .flatMap(it -> byThen.getOrDefault(it, List.of()).stream())
                         .map(it -> it.first().resource());
         return Stream.concat(firsts, earlierMembers(resource).stream())
@@ -131,16 +131,6 @@ public final class Needs {
         return resource.parent().orElse(null) instanceof Group group && group.isOrdered()
                 ? group.members().subList(0, group.children().indexOf(resource))
                 : List.of();
-    }
-
-    private static List<Resource> withParents(Resource resource) {
-        var all = new ArrayList<>(List.of(resource));
-        while (all.getLast().parent().isPresent()) all.add(all.getLast().parent().get());
-        return all;
-    }
-
-    private static boolean comesUp(Event event) {
-        return event.task().equals(Task.START) || promotes(event);
     }
 
     private static boolean promotes(Event event) {

@@ -1,4 +1,4 @@
-/// What a running resource needs in order to go on, as the planner sees it under `continuity`.
+/// What a running resource needs in order to keep running, and which instances it uses, as the planner sees it under `continuity`.
 @NullMarked
 package io.systole.scheduler.need;
 

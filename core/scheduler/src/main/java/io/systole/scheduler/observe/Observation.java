@@ -22,7 +22,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// The state of a cluster for display.
+/// The state of a cluster for display. Threads may share it: the situation computes some values on first use, so
+/// the methods that need these are synchronized.
 public final class Observation {
     private final Situation situation;
     private @Nullable Set<String> names;
@@ -45,7 +46,7 @@ public final class Observation {
         return status(Pending.HIDDEN);
     }
 
-    private ClusterStatus status(Pending pending) {
+    private synchronized ClusterStatus status(Pending pending) {
         var inventory = situation.inventory();
         var nodes = new NodeObserver(situation);
         var resources = new ResourceObserver(situation, pending);
@@ -95,7 +96,7 @@ public final class Observation {
     }
 
     /// Messages shown before the status: changed definitions of devices that unfence.
-    public List<String> notices() {
+    public synchronized List<String> notices() {
         return new UnfencingNotices(situation).look();
     }
 
@@ -115,10 +116,19 @@ public final class Observation {
                 states.add(
                         PrimitiveState.of(
                                 primitive,
-                                situation.of(primitive),
+                                situation,
                                 online,
                                 failures.getOrDefault(primitive, List.of())));
         return states;
+    }
+
+    /// Present while `migrate_to` of the primitive is running.
+    public synchronized Optional<RunningMigration> runningMigration(String resourceName) {
+        return situation
+                .inventory()
+                .resource(resourceName)
+                .filter(Primitive.class::isInstance)
+                .flatMap(it -> RunningMigration.of((Primitive) it, situation));
     }
 
     public List<AlarmState> alarms() {
@@ -131,7 +141,7 @@ public final class Observation {
     }
 
     /// Fail counts and failed operations.
-    public FailureSummary failures() {
+    public synchronized FailureSummary failures() {
         return new FailureObserver(situation).look();
     }
 
@@ -158,7 +168,7 @@ public final class Observation {
     }
 
     /// Whether a resource has this name in the configuration or in a history.
-    public boolean knows(String resourceName) {
+    public synchronized boolean knows(String resourceName) {
         if (names == null) names = collectNames();
         return names.contains(resourceName);
     }
@@ -179,6 +189,11 @@ public final class Observation {
         return Optional.empty();
     }
 
+    /// The value of a cluster option, from the sets whose rules apply now.
+    public Optional<String> option(String name) {
+        return situation.inventory().options().raw(name);
+    }
+
     public boolean isFencingEnabled() {
         return situation.inventory().options().fencingEnabled();
     }
@@ -189,7 +204,7 @@ public final class Observation {
     }
 
     /// What the agent of a resource gets on a node; empty for an unknown resource.
-    public Map<String, String> parameters(String resourceName, NodeName node) {
+    public synchronized Map<String, String> parameters(String resourceName, NodeName node) {
         var inventory = situation.inventory();
         return inventory
                 .resource(resourceName)

@@ -1,13 +1,24 @@
 package io.systole.scheduler.observe;
 
 import io.systole.model.ExitCode;
+import io.systole.model.Interval;
 import io.systole.model.NodeName;
 import io.systole.model.Role;
+import io.systole.model.Task;
 import io.systole.model.TaskName;
 import io.systole.scheduler.inventory.Node;
+import io.systole.scheduler.inventory.OperationOptions;
 import io.systole.scheduler.inventory.Primitive;
+import io.systole.scheduler.migrationhistory.AvoidedTarget;
+import io.systole.scheduler.migrationhistory.Doubt;
+import io.systole.scheduler.migrationhistory.MigrationLimit;
+import io.systole.scheduler.migrationhistory.MigrationOptions;
+import io.systole.scheduler.migrationhistory.MigrationState;
 import io.systole.scheduler.situation.Activity;
+import io.systole.scheduler.situation.Doubts;
 import io.systole.scheduler.situation.FailedOperation;
+import io.systole.scheduler.situation.Situation;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -20,7 +31,9 @@ import java.util.Optional;
 /// @param failed      a failure must be recovered
 /// @param managed     the cluster may act on it
 /// @param migratable  its configuration allows live migration
-/// @param uncertain   after a failed migration the hosts are still being asked where it runs
+/// @param migration   how far its latest live migration has come
+/// @param migrationLimit the timeout of its pending `migrate_to`
+/// @param doubt       what an operator must know if it is unclear where or whether it runs
 /// @param probed      each host that is online has told whether it runs there
 /// @param keptAfterChange it went on when its parameters changed, and has not been started since
 /// @param missedAfterChange its host can't find it with its changed parameters
@@ -32,12 +45,15 @@ public record PrimitiveState(
         boolean disabled,
         boolean managed,
         boolean migratable,
-        boolean uncertain,
+        MigrationState migration,
+        Optional<Duration> migrationLimit,
+        Optional<Doubt> doubt,
         boolean probed,
         boolean keptAfterChange,
         boolean missedAfterChange,
         List<Failure> failures,
-        List<FailedMigration> failedMigrations) {
+        List<FailedMigration> failedMigrations,
+        int migrationAttempts) {
 
     public record Pending(TaskName task, NodeName node) {}
 
@@ -56,10 +72,31 @@ public record PrimitiveState(
 
     /// @param times   in a row
     /// @param nextTry from when the target may be tried again
-    public record FailedMigration(NodeName to, int times, Instant nextTry) {}
+    /// @param at      when the last attempt has failed, if that is still recorded
+    /// @param error   what `systoled` has reported about that attempt
+    public record FailedMigration(
+            NodeName to, int times, Instant nextTry, Optional<Instant> at, Optional<String> error) {
+        static FailedMigration of(AvoidedTarget failed) {
+            var entry = failed.lastFailure();
+            return new FailedMigration(
+                    failed.target().name(),
+                    failed.failures(),
+                    failed.until(),
+                    entry.map(it -> Instant.ofEpochSecond(it.end())),
+                    entry.filter(it -> it.report().isPresent())
+                            .flatMap(it -> it.attribute("exit-reason")));
+        }
+    }
+
+    /// Whether `migration-attempts` migrations have failed in a row.
+    public boolean hasUsedUpAttempts() {
+        return failedMigrations.stream().mapToInt(FailedMigration::times).sum()
+                >= migrationAttempts;
+    }
 
     static PrimitiveState of(
-            Primitive primitive, Activity activity, List<Node> online, List<Failure> failures) {
+            Primitive primitive, Situation situation, List<Node> online, List<Failure> failures) {
+        Activity activity = situation.of(primitive);
         return new PrimitiveState(
                 primitive.baseId(),
                 ResourceObserver.names(activity.active()),
@@ -68,14 +105,33 @@ public record PrimitiveState(
                 primitive.targetRole() == Role.STOPPED,
                 activity.managed() && !activity.blocked(),
                 activity.migratable() || primitive.metaIsTrue("allow-migrate"),
-                activity.isLocationUncertain(),
+                activity.migration(),
+                limit(primitive, situation),
+                Doubts.of(situation, primitive),
                 !online.isEmpty() && activity.knownOn().containsAll(online),
                 activity.keptAfterChange(),
                 activity.missedAfterChange(),
                 List.copyOf(failures),
-                activity.failedTargets().stream()
-                        .map(it ->
-                                new FailedMigration(it.target().name(), it.failures(), it.until()))
-                        .toList());
+                activity.failedTargets().stream().map(FailedMigration::of).toList(),
+                MigrationOptions.of(primitive).attempts());
+    }
+
+    static Optional<Duration> limit(Primitive primitive, Situation situation) {
+        Activity activity = situation.of(primitive);
+        if (!(activity.migration() instanceof MigrationState.Copying it)) return Optional.empty();
+        var inventory = situation.inventory();
+        var options =
+                OperationOptions.of(
+                        inventory,
+                        primitive,
+                        Task.MIGRATE_TO,
+                        Interval.ONCE,
+                        Optional.of(it.source()));
+        return Optional.of(
+                MigrationLimit.of(
+                        inventory.policy(),
+                        primitive,
+                        options.timeout(),
+                        activity.migrationFailuresInARow(it.target())));
     }
 }

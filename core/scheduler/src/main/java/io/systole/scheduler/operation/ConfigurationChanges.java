@@ -7,6 +7,7 @@ import io.systole.scheduler.drift.Difference;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.migration.ChangeChecks;
+import io.systole.scheduler.migrationhistory.ChangeDoubt;
 import io.systole.scheduler.placement.Assignment;
 import io.systole.scheduler.placement.Hold;
 import io.systole.scheduler.placement.HoldReason;
@@ -69,6 +70,11 @@ public final class ConfigurationChanges {
                 if (assignment.node(resource).isPresent())
                     ChangeChecks.plan(draft, situation, resource, node, question);
             }
+            case Difference.Doubted(var resource, var node, var doubt) -> {
+                if (doubt.stage() == ChangeDoubt.Stage.UNCONFIRMED
+                        && assignment.node(resource).equals(Optional.of(node)))
+                    ChangeChecks.confirm(draft, situation, resource, node, doubt.question());
+            }
             case Difference.Replaced(var resource, var _) ->
                     plan(new Difference.RestartNeeded(resource, Task.START, Interval.ONCE));
             case Difference.ReloadNeeded(var resource, var node) -> reload(resource, node);
@@ -78,6 +84,9 @@ public final class ConfigurationChanges {
                     draft.obtain(resource, task, interval, Optional.of(node), Necessity.OPTIONAL)
                             .reschedule();
             case Difference.Cancel cancel -> cancel(cancel);
+            // The controller would time out on the deletion of the monitor's own entry.
+            case Difference.FailedConfirmation(var cancel) ->
+                    cancel(cancel).setMeta("op_no_wait", "true");
             case Difference.ClearFailures(var resource, var node, var _, var afterFencingOf) ->
                     RecoveryActions.clearFailures(planning, resource, node, afterFencingOf);
             case Difference.Unfence(var device, var node, var reason) ->
@@ -90,7 +99,7 @@ public final class ConfigurationChanges {
         return difference instanceof Difference.RestartNeeded
                 && assignment
                         .holds()
-                        .of(difference.resource())
+                        .holdOf(difference.resource())
                         .filter(it ->
                                 it.strength() == Hold.Strength.KEEP_RUNNING
                                         && it.reason() instanceof HoldReason.NeededBy)
@@ -129,7 +138,7 @@ public final class ConfigurationChanges {
                 OrderFlag.CANCELS_FIRST);
     }
 
-    private void cancel(Difference.Cancel difference) {
+    private Action cancel(Difference.Cancel difference) {
         Primitive resource = difference.resource();
         Action cancel =
                 draft.cancel(resource, difference.task(), difference.interval(), difference.node());
@@ -138,5 +147,6 @@ public final class ConfigurationChanges {
         cancel.suggestReason(new ActionReason.Remark(difference.reason()));
         draft.order(
                 ActionOrder.side(resource, Task.STOP), ActionOrder.side(cancel), OrderFlag.PLAIN);
+        return cancel;
     }
 }

@@ -1,5 +1,6 @@
 package io.systole.scheduler.operation;
 
+import io.systole.model.Behavior;
 import io.systole.model.Role;
 import io.systole.model.Task;
 import io.systole.scheduler.inventory.MultipleActive;
@@ -13,6 +14,7 @@ import io.systole.scheduler.plan.Action;
 import io.systole.scheduler.plan.ActionReason;
 import io.systole.scheduler.plan.MoveKind;
 import io.systole.scheduler.plan.Necessity;
+import io.systole.scheduler.plan.OrderFlag;
 import io.systole.scheduler.plan.PlanDraft;
 import io.systole.scheduler.planning.Planning;
 import io.systole.scheduler.recurring.RecurringMonitors;
@@ -74,16 +76,29 @@ final class PrimitiveOperations {
         planRestart(stopNeeded || startAlreadyRequired());
         for (var change : RoleSteps.from(role, nextRole))
             step(change.step(), assigned, Necessity.REQUIRED, false);
+        stopLeftoversFirst();
         RecurringMonitors.plan(planning, resource);
         if (move instanceof MoveKind.Live live)
             LiveMigrationActions.plan(
-                    draft,
-                    resource,
-                    live,
-                    activity.migrationFailures(live.to()),
-                    planning.situation().inventory().policy());
-        ArrivalChecks.plan(
-                draft, resource, move, activity, planning.situation().inventory().policy());
+                    draft, resource, live, activity, planning.situation().inventory().policy());
+        ArrivalChecks.plan(draft, resource, move, activity, planning.situation().inventory());
+    }
+
+    /// Once the failed resource is stopped, a paused copy that is left elsewhere would be taken for it.
+    private void stopLeftoversFirst() {
+        if (!activity.failed()
+                || !planning.situation()
+                        .inventory()
+                        .policy()
+                        .has(Behavior.PROBE_AFTER_FAILED_MIGRATION)) return;
+        for (Node node : activity.active()) {
+            if (activity.danglingSources().contains(node)
+                    || !planning.assignment().of(node).isClean()) continue;
+            for (Action stop : draft.exactly(resource, Task.STOP, node))
+                for (Node other : activity.danglingSources())
+                    for (Action cleanUp : draft.exactly(resource, Task.STOP, other))
+                        draft.relate(cleanUp, stop, OrderFlag.PLAIN);
+        }
     }
 
     private boolean isMoving() {
@@ -92,7 +107,7 @@ final class PrimitiveOperations {
 
     private boolean needsStop() {
         if (isMoving()) return true;
-        if (activity.partialMigration().isPresent()) return true;
+        if (activity.halfDone().isPresent()) return true;
         if (isMultiplyActive()) {
             boolean stops =
                     switch (resource.options().multipleActive()) {
@@ -112,7 +127,7 @@ final class PrimitiveOperations {
 
     /// A partial migration doesn't count, because the resource is expected on both nodes.
     private boolean isMultiplyActive() {
-        if (activity.partialMigration().isPresent()) return false;
+        if (activity.halfDone().isPresent()) return false;
         if (resource.options().requires().needsFencing()) return activity.active().size() > 1;
         int clean = 0;
         for (Node node : activity.active()) if (planning.assignment().of(node).isClean()) clean++;

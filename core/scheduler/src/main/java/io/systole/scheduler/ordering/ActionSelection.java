@@ -1,5 +1,6 @@
 package io.systole.scheduler.ordering;
 
+import io.systole.model.Behavior;
 import io.systole.model.Task;
 import io.systole.scheduler.inventory.Bundle;
 import io.systole.scheduler.inventory.Clone;
@@ -42,11 +43,13 @@ public final class ActionSelection {
         this.assignment = planning.assignment();
         this.planning = planning;
         this.calculator = new EffectiveAction.Calculator(draft, assignment);
-        this.inputs =
-                ActionInputs.under(
-                        situation.inventory().policy(),
-                        resource ->
-                                situation.of(resource).failed() && !assignment.isManaged(resource));
+        this.inputs = inputs(situation, assignment);
+    }
+
+    static ActionInputs inputs(Situation situation, Assignment assignment) {
+        return ActionInputs.under(
+                situation.inventory().policy(),
+                it -> situation.of(it).failed() && !assignment.isManaged(it));
     }
 
     /// @return the chosen actions, in the order of choosing
@@ -55,10 +58,8 @@ public final class ActionSelection {
         for (Resource resource : planning.assignment().topLevel()) selection.consider(resource);
         selection.showMaintenance();
         selection.considerAll(planning.draft().actions());
-        switch (planning.situation().inventory().policy()) {
-            case PACEMAKER -> {}
-            case CONTINUITY -> selection.waiveUnreachable();
-        }
+        if (planning.situation().inventory().policy().has(Behavior.RESOLVE_STUCK_ACTIONS))
+            selection.waiveUnreachable();
         return selection.chosen;
     }
 
@@ -160,8 +161,7 @@ public final class ActionSelection {
 
     /// Before a node is fenced, resources leave it live, and unfinished migrations to it are completed.
     private static boolean isEvacuation(Action action, NodeCondition condition) {
-        return condition.isBeingEvacuated()
-                && (action.is(Task.MIGRATE_TO) || action.is(Task.MIGRATE_FROM));
+        return condition.isBeingEvacuated() && action.task().isMigration();
     }
 
     /// Unmanaged resources are only monitored.

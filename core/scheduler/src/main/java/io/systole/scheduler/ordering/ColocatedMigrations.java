@@ -18,15 +18,7 @@ import java.util.Optional;
 ///
 /// The migration may fail, so the resource's partner stays on the source until it has left. On the target the
 /// partner is ready before it arrives. Partners that both migrate live stay up, and don't wait for each other.
-final class ColocatedMigrations {
-    private final PlanDraft draft;
-    private final Needs needs;
-
-    ColocatedMigrations(PlanDraft draft, Needs needs) {
-        this.draft = draft;
-        this.needs = needs;
-    }
-
+record ColocatedMigrations(PlanDraft draft, Needs needs) {
     void add(Assignment assignment) {
         for (Resource resource : assignment.topLevel()) resource.forEachPrimitive(this::add);
     }

@@ -1,5 +1,6 @@
 package io.systole.scheduler.ordering;
 
+import io.systole.model.Behavior;
 import io.systole.model.Role;
 import io.systole.model.Task;
 import io.systole.model.TaskName;
@@ -57,21 +58,17 @@ final class ColocationBlocking {
     /// Under `continuity` a resource that can migrate and stays on its node isn't stopped because its partner can't be
     /// started: either the partner has not been running beside it, or the partner is blocked and stays where it is.
     private boolean goesOnWithout(Resource dependent, Resource primary) {
-        return switch (situation.inventory().policy()) {
-            case PACEMAKER -> false;
-            case CONTINUITY ->
-                    dependent instanceof Primitive runs
-                            && runs.isMigratable()
-                            && (situation.of(primary).blocked()
-                                    || Collections.disjoint(
-                                            situation.of(primary).active(),
-                                            situation.of(runs).active()))
-                            && assignment
-                                    .node(runs)
-                                    .map(List::of)
-                                    .filter(situation.of(runs).active()::equals)
-                                    .isPresent();
-        };
+        return situation.inventory().policy().has(Behavior.KEEP_BESIDE_BLOCKED)
+                && dependent instanceof Primitive runs
+                && runs.isMigratable()
+                && (situation.of(primary).blocked()
+                        || Collections.disjoint(
+                                situation.of(primary).active(), situation.of(runs).active()))
+                && assignment
+                        .node(runs)
+                        .map(List::of)
+                        .filter(situation.of(runs).active()::equals)
+                        .isPresent();
     }
 
     /// Blocks a collective before its children, because the last blocked child spreads it further, with the child's
@@ -83,7 +80,7 @@ final class ColocationBlocking {
         // A half-done migration is finished, even while the partner is being looked for.
         boolean arrives =
                 situation.of(primary).isLocationUncertain()
-                        && situation.of(dependent).partialMigration().isPresent();
+                        && situation.of(dependent).halfDone().isPresent();
         if (arrives || goesOnWithout(dependent, primary)) return;
         for (Action action : draft.all(dependent, task)) {
             if (!action.isRunnable()) continue;

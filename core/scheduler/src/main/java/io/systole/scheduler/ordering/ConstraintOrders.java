@@ -1,5 +1,6 @@
 package io.systole.scheduler.ordering;
 
+import io.systole.model.Behavior;
 import io.systole.model.Task;
 import io.systole.model.TaskName;
 import io.systole.scheduler.constraint.Ordering;
@@ -21,20 +22,9 @@ public final class ConstraintOrders {
     /// Under `pacemaker` a dependant depends on the whole first resource, under `continuity` only on the instances it
     /// uses.
     public static void add(Planning planning) {
-        var situation = planning.situation();
-        var constraints = planning.constraints();
-        var draft = planning.draft();
-        var assignment = planning.assignment();
-        switch (situation.inventory().policy()) {
-            case PACEMAKER -> addWhole(draft, constraints.orderings());
-            case CONTINUITY ->
-                    new DependencyOrders(
-                                    draft,
-                                    situation,
-                                    assignment,
-                                    new KeptDuringMove(situation, constraints, assignment))
-                            .add(constraints.orderings());
-        }
+        if (planning.situation().inventory().policy().has(Behavior.DEPEND_ON_USED_INSTANCES))
+            DependencyOrders.add(planning);
+        else addWhole(planning.draft(), planning.constraints().orderings());
     }
 
     private static void addWhole(PlanDraft draft, List<Ordering> orderings) {

@@ -37,28 +37,20 @@ record EvacuationLoops(
     }
 
     private static boolean leaves(Action action, Node node) {
-        return isHalfOfMove(action)
+        return action.task().isMigration()
                 && action.isRequired()
                 && node.name().value().equals(action.meta().get("migrate_source"));
-    }
-
-    private static boolean isHalfOfMove(Action action) {
-        return action.is(Task.MIGRATE_TO) || action.is(Task.MIGRATE_FROM);
     }
 
     private void disableLoops(Action leave, Action fence, boolean onlyOfOthers) {
         for (Relation relation : leave.before()) {
             if (relation.other().isOfSameResourceAs(leave)) continue;
-            if (onlyOfOthers && isHalfOfMove(relation.other())) continue;
-            if (!closes(relation, leave, fence)) continue;
+            if (onlyOfOthers && relation.other().task().isMigration()) continue;
+            if (!inputs.leadsTo(fence, relation, leave)) continue;
             boolean isForRoom = relation.flags().isJust(OrderFlag.SAME_NODE_OR_TARGET);
             if (isForRoom) dontWaitForFailed(relation.other(), fence, new HashSet<>());
-            if (!isForRoom || closes(relation, leave, fence)) relation.disable();
+            if (!isForRoom || inputs.leadsTo(fence, relation, leave)) relation.disable();
         }
-    }
-
-    private boolean closes(Relation relation, Action leave, Action fence) {
-        return inputs.accepts(relation, leave) && leadsTo(fence, relation.other(), new HashSet<>());
     }
 
     private void dontWaitForFailed(Action at, Action fence, Set<Action> seen) {
@@ -88,13 +80,5 @@ record EvacuationLoops(
 
     private boolean hasFailed(Action stop) {
         return stop.primitive().filter(it -> situation.of(it).failed()).isPresent();
-    }
-
-    private boolean leadsTo(Action wanted, Action at, Set<Action> seen) {
-        if (at == wanted) return true;
-        if (!seen.add(at)) return false;
-        for (Relation earlier : at.before())
-            if (inputs.accepts(earlier, at) && leadsTo(wanted, earlier.other(), seen)) return true;
-        return false;
     }
 }

@@ -88,14 +88,12 @@ final class InterleavedOrders {
 
     /// Keeps an instance from running, because the partner it needs is missing.
     private boolean withhold(Resource instance) {
-        var changed = new boolean[1];
-        instance.forEachPrimitive(primitive -> {
-            if (targetOf(primitive).isEmpty()) return;
+        var placed = instance.primitives().stream().filter(it -> targetOf(it).isPresent()).toList();
+        for (Primitive primitive : placed) {
             draft.withhold(primitive);
             draft.withdraw(primitive);
-            changed[0] = true;
-        });
-        return changed[0];
+        }
+        return !placed.isEmpty();
     }
 
     private List<Resource> instances(Resource collective) {
@@ -141,15 +139,12 @@ final class InterleavedOrders {
     }
 
     private Optional<Node> commonTarget(Resource instance) {
-        var found = new Node[1];
-        var conflict = new boolean[1];
-        instance.forEachPrimitive(primitive ->
-                targetOf(primitive)
-                        .ifPresent(node -> {
-                            if (found[0] == null) found[0] = node;
-                            else if (found[0] != node) conflict[0] = true;
-                        }));
-        return conflict[0] ? Optional.empty() : Optional.ofNullable(found[0]);
+        var targets =
+                instance.primitives().stream()
+                        .flatMap(it -> targetOf(it).stream())
+                        .distinct()
+                        .toList();
+        return targets.size() == 1 ? Optional.of(targets.getFirst()) : Optional.empty();
     }
 
     private Optional<Node> targetOf(Primitive primitive) {

@@ -10,8 +10,6 @@ import io.systole.scheduler.placement.Assignment;
 import io.systole.scheduler.plan.OrderFlag;
 import io.systole.scheduler.plan.OrderFlags;
 import io.systole.scheduler.situation.Situation;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 
 /// Orderings with `on-move=keep`: the dependant keeps running during a planned move of the first resource. Only the
@@ -19,17 +17,7 @@ import java.util.Optional;
 ///
 /// If the first resource has failed or is stopped for good, the ordering holds in full. If some of several firsts are
 /// enough, that many must keep running.
-final class KeptDuringMove {
-    private final Situation situation;
-    private final Constraints constraints;
-    private final Assignment assignment;
-
-    KeptDuringMove(Situation situation, Constraints constraints, Assignment assignment) {
-        this.situation = situation;
-        this.constraints = constraints;
-        this.assignment = assignment;
-    }
-
+record KeptDuringMove(Situation situation, Constraints constraints, Assignment assignment) {
     /// The remaining flags, if the dependant keeps running.
     Optional<OrderFlags> flags(Ordering.Pair pair) {
         boolean inverse =
@@ -60,19 +48,14 @@ final class KeptDuringMove {
 
     /// It runs, has not failed, and will run afterwards.
     private boolean goesOn(Resource resource) {
-        var parts = new ArrayList<Primitive>();
-        resource.forEachPrimitive(parts::add);
-        return isUp(parts) && parts.stream().noneMatch(part -> situation.of(part).failed());
+        var parts = resource.primitives();
+        return parts.stream().anyMatch(this::staysUp)
+                && parts.stream().noneMatch(part -> situation.of(part).failed());
     }
 
-    private boolean isUp(List<Primitive> parts) {
-        boolean any = false;
-        for (Primitive part : parts) {
-            if (!situation.of(part).isActive()) continue;
-            boolean ends =
-                    assignment.node(part).isEmpty() || assignment.nextRole(part) == Role.STOPPED;
-            if (!ends) any = true;
-        }
-        return any;
+    private boolean staysUp(Primitive part) {
+        return situation.of(part).isActive()
+                && assignment.node(part).isPresent()
+                && assignment.nextRole(part) != Role.STOPPED;
     }
 }

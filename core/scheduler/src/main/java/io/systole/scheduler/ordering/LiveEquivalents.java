@@ -7,6 +7,7 @@ import static io.systole.model.Task.PROMOTE;
 import static io.systole.model.Task.START;
 import static io.systole.model.Task.STOP;
 
+import io.systole.model.Behavior;
 import io.systole.model.TaskName;
 import io.systole.scheduler.inventory.Group;
 import io.systole.scheduler.inventory.Primitive;
@@ -96,20 +97,18 @@ final class LiveEquivalents {
     /// while it migrates, so the next one doesn't wait. Exceptions are the members of a group, the connection to a
     /// guest node, which follows the guest, and `kind=Serialize`.
     private boolean waitsForArrival(ActionOrder order, Resource then) {
-        return switch (situation.inventory().policy()) {
-            case PACEMAKER -> true;
-            case CONTINUITY ->
-                    order.flags().has(OrderFlag.SERIAL) || isInGroup(then) || isConnection(then);
-        };
+        return !situation.inventory().policy().has(Behavior.MIGRATE_IN_PARALLEL)
+                || order.flags().has(OrderFlag.SERIAL)
+                || isInGroup(then)
+                || isConnection(then);
     }
 
     /// Under `pacemaker` a dependant that has to stop does so before its dependency migrates, on any node. Under
     /// `continuity` only a dependant on the same node has to, because it may use the dependency there.
     private OrderFlags nodeLimit() {
-        return switch (situation.inventory().policy()) {
-            case PACEMAKER -> OrderFlags.NONE;
-            case CONTINUITY -> OrderFlags.of(OrderFlag.SAME_NODE);
-        };
+        return situation.inventory().policy().has(Behavior.MIGRATE_IN_PARALLEL)
+                ? OrderFlags.of(OrderFlag.SAME_NODE)
+                : OrderFlags.NONE;
     }
 
     private static boolean isInGroup(Resource resource) {
@@ -135,6 +134,6 @@ final class LiveEquivalents {
     }
 
     private boolean isHalfDone(Resource resource) {
-        return situation.of(resource).partialMigration().isPresent();
+        return situation.of(resource).halfDone().isPresent();
     }
 }

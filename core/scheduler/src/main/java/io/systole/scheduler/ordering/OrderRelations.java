@@ -17,15 +17,7 @@ import java.util.List;
 import java.util.Optional;
 
 /// Turns orders between resources and tasks into relations between existing actions.
-final class OrderRelations {
-    private final PlanDraft draft;
-    private final Assignment assignment;
-
-    OrderRelations(PlanDraft draft, Assignment assignment) {
-        this.draft = draft;
-        this.assignment = assignment;
-    }
-
+record OrderRelations(PlanDraft draft, Assignment assignment) {
     void apply(ActionOrder order) {
         if (order.first().resource().isPresent()) {
             for (Action first : firsts(order, order.first().resource().get()))

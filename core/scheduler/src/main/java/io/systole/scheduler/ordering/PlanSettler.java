@@ -1,6 +1,8 @@
 package io.systole.scheduler.ordering;
 
+import io.systole.model.Behavior;
 import io.systole.model.Policy;
+import io.systole.model.Task;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.need.Needs;
 import io.systole.scheduler.plan.Action;
@@ -23,7 +25,7 @@ public final class PlanSettler {
         var relations = new OrderRelations(draft, assignment);
         var orders = new LiveEquivalents(situation).expand(draft.orders());
         for (var order : orders) relations.apply(order);
-        if (policy == Policy.CONTINUITY) {
+        if (policy.has(Behavior.ORDER_AROUND_MIGRATIONS)) {
             new LiveArrivals(draft, assignment).add();
             var needs = new Needs(planning.constraints());
             new ColocatedMigrations(draft, needs).add(assignment);
@@ -36,28 +38,30 @@ public final class PlanSettler {
             blocking.spread(action, propagation);
 
         new ProbeOrders(draft, situation, assignment, relations).add(orders);
-        switch (policy) {
-            case PACEMAKER -> propagation.run();
-            case CONTINUITY -> propagation.runUntilSettled();
-        }
-        var inputs =
-                ActionInputs.under(
-                        situation.inventory().policy(),
-                        resource ->
-                                situation.of(resource).failed() && !assignment.isManaged(resource));
+        if (policy.has(Behavior.RESOLVE_STUCK_ACTIONS)) propagation.runUntilSettled();
+        else propagation.run();
+        var inputs = ActionSelection.inputs(situation, assignment);
         new EvacuationLoops(draft, situation, assignment, inputs).disable();
-        if (policy == Policy.CONTINUITY)
+        if (policy.has(Behavior.RESOLVE_STUCK_ACTIONS))
             new SelfWaitingActions(draft, inputs, propagation).resolve();
-        disableContradictions(draft, new CapacityDeadlock(inputs));
+        disableContradictions(draft, inputs);
     }
 
     /// Drops orders between a resource inside a guest node and the resource that runs the guest, and orders by which
     /// two migrations would wait for each other's capacity.
-    private static void disableContradictions(PlanDraft draft, CapacityDeadlock capacity) {
+    private static void disableContradictions(PlanDraft draft, ActionInputs inputs) {
         for (Action then : draft.actions().reversed())
             for (Relation relation : then.before())
-                if (contradictsGuest(relation, then) || capacity.closes(relation, then))
+                if (contradictsGuest(relation, then) || awaitsOwnCapacity(relation, then, inputs))
                     relation.disable();
+    }
+
+    /// Whether a migration waits for capacity which only itself would free.
+    private static boolean awaitsOwnCapacity(Relation relation, Action then, ActionInputs inputs) {
+        return relation.flags().isJust(OrderFlag.SAME_NODE_OR_TARGET)
+                && then.is(Task.MIGRATE_TO)
+                && then.resource().isPresent()
+                && inputs.leadsTo(then, relation, then);
     }
 
     private static boolean contradictsGuest(Relation relation, Action then) {

@@ -1,10 +1,12 @@
 package io.systole.scheduler.ordering;
 
+import io.systole.model.Behavior;
 import io.systole.model.Task;
 import io.systole.model.TaskName;
 import io.systole.scheduler.inventory.Bundle;
 import io.systole.scheduler.inventory.Clone;
 import io.systole.scheduler.inventory.Collective;
+import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.inventory.Resource;
 import io.systole.scheduler.placement.Assignment;
@@ -38,6 +40,19 @@ final class ProbeOrders {
         for (Resource resource : assignment.topLevel())
             resource.forEachPrimitive(this::afterProbes);
         for (ActionOrder order : orders) afterProbesInsteadOfStop(order);
+        if (situation.inventory().policy().has(Behavior.WAIT_BEFORE_SHUTDOWN))
+            List.copyOf(draft.actions()).stream()
+                    .filter(it -> it.is(Task.SHUTDOWN))
+                    .forEach(this::afterProbesOfItsNode);
+    }
+
+    /// After a clean-up a running VM has no history, and so no stop. The node would leave it behind, and it would start again.
+    private void afterProbesOfItsNode(Action shutdown) {
+        Node node = shutdown.node().orElseThrow();
+        for (Resource resource : assignment.topLevel())
+            for (Primitive primitive : resource.primitives())
+                for (Action probe : draft.exactly(primitive, Task.MONITOR, node))
+                    draft.relate(probe, shutdown, OrderFlag.PLAIN);
     }
 
     private void afterProbes(Primitive resource) {

@@ -19,15 +19,7 @@ import java.util.stream.Stream;
 ///
 /// If that replica goes on, neither the failure of another nor its return is a reason to restart the resource. Pacemaker
 /// restarts it, because it treats the bundle as one resource.
-final class ReplicaOrders {
-    private final Situation situation;
-    private final Assignment assignment;
-
-    ReplicaOrders(Situation situation, Assignment assignment) {
-        this.situation = situation;
-        this.assignment = assignment;
-    }
-
+record ReplicaOrders(Situation situation, Assignment assignment) {
     /// The operations on the one replica that the dependant relies on, which goes on where the dependant will be. None if there is
     /// no such replica: then it depends on the whole bundle.
     List<Event> reliedOn(Event bundle, Event dependant) {

@@ -166,7 +166,7 @@ final class RequirementPropagation {
         Resource of = first.resource().orElse(null);
         Resource other = then.resource().orElse(null);
         if (of == null || other == null) return first;
-        if (of == other || of.isAncestorOf(other)) return first;
+        if (of.includes(other)) return first;
         if (!(of instanceof Collective) || first.isRecurring()) return first;
 
         TaskName task = first.task().completion();

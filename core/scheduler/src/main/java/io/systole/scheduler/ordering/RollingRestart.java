@@ -5,6 +5,7 @@ import io.systole.scheduler.constraint.Ordering;
 import io.systole.scheduler.constraint.Ordering.Event;
 import io.systole.scheduler.inventory.Clone;
 import io.systole.scheduler.inventory.Resource;
+import io.systole.scheduler.need.ServingInstances;
 import io.systole.scheduler.placement.Assignment;
 import io.systole.scheduler.placement.InstanceHandover;
 import io.systole.scheduler.plan.ActionOrder;
@@ -16,26 +17,12 @@ import java.util.List;
 
 /// Orderings under `continuity` that need a minimum of several resources: if too few stay up, those that move by stop
 /// and start do so one after another, so that enough are up at any time.
-final class RollingRestart {
-    private final PlanDraft draft;
-    private final Situation situation;
-    private final Assignment assignment;
-    private final ServingInstances serving;
-    private final InstanceHandover handover;
-
-    RollingRestart(
-            PlanDraft draft,
-            Situation situation,
-            Assignment assignment,
-            ServingInstances serving,
-            InstanceHandover handover) {
-        this.draft = draft;
-        this.situation = situation;
-        this.assignment = assignment;
-        this.serving = serving;
-        this.handover = handover;
-    }
-
+record RollingRestart(
+        PlanDraft draft,
+        Situation situation,
+        Assignment assignment,
+        ServingInstances serving,
+        InstanceHandover handover) {
     /// Whether that keeps the minimum up all the time.
     boolean meetsMinimum(Ordering.AtLeast ordering) {
         return spare(ordering, movers(ordering)) > 0;
@@ -55,10 +42,7 @@ final class RollingRestart {
 
     /// How many may be down at the same time.
     private int spare(Ordering.AtLeast ordering, List<Resource> movers) {
-        int stayingUp = 0;
-        for (Event first : ordering.firsts())
-            if (serving.staysUp(first.resource(), first.task())) stayingUp++;
-        return stayingUp + movers.size() - ordering.minimum();
+        return serving.countStayingUp(ordering) + movers.size() - ordering.minimum();
     }
 
     private List<Resource> movers(Ordering.AtLeast ordering) {
@@ -76,12 +60,11 @@ final class RollingRestart {
         var to = assignment.location(resource);
         boolean moves = active.size() == 1 && to.isPresent() && to.get() != active.getFirst();
         if (!moves || !assignment.of(active.getFirst()).isClean()) return false;
-        var healthy = new boolean[] {true};
-        resource.forEachPrimitive(part -> {
-            var activity = situation.of(part);
-            healthy[0] &= activity.isActive() && !activity.failed() && activity.managed();
-        });
-        return healthy[0] && !waitsForSiblings(resource);
+        boolean isHealthy =
+                resource.primitives().stream()
+                        .map(situation::of)
+                        .allMatch(it -> it.isActive() && !it.failed() && it.managed());
+        return isHealthy && !waitsForSiblings(resource);
     }
 
     private boolean waitsForSiblings(Resource resource) {

@@ -9,8 +9,6 @@ import io.systole.scheduler.plan.PlanDraft;
 import io.systole.scheduler.plan.Relation;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
-import java.util.function.Predicate;
 
 /// Resolves loops in which an action waits for itself, under `continuity`:
 ///
@@ -18,17 +16,8 @@ import java.util.function.Predicate;
 /// - An order with [OrderFlag#YIELDS] is dropped.
 /// - A resource that must leave before its dependency stops, and on its target needs that dependency started again,
 ///   can't move live.
-final class SelfWaitingActions {
-    private final PlanDraft draft;
-    private final ActionInputs inputs;
-    private final RequirementPropagation propagation;
-
-    SelfWaitingActions(PlanDraft draft, ActionInputs inputs, RequirementPropagation propagation) {
-        this.draft = draft;
-        this.inputs = inputs;
-        this.propagation = propagation;
-    }
-
+record SelfWaitingActions(
+        PlanDraft draft, ActionInputs inputs, RequirementPropagation propagation) {
     void resolve() {
         // Few actions have such orders, and some wait for thousands of others.
         var suspects = new HashSet<Action>();
@@ -49,9 +38,8 @@ final class SelfWaitingActions {
             boolean yields = isProbe || relation.has(OrderFlag.YIELDS);
             if (!yields && !departs) continue;
             if (!inputs.accepts(relation, then)) continue;
-            if (yields && waitsFor(first, then, _ -> true, new HashSet<>())) relation.disable();
-            else if (departs
-                    && waitsFor(first, then, SelfWaitingActions::isCertain, new HashSet<>()))
+            if (yields && inputs.waitsFor(first, then, _ -> true)) relation.disable();
+            else if (departs && inputs.waitsFor(first, then, SelfWaitingActions::isCertain))
                 forbidLiveMove(first, then);
         }
     }
@@ -71,16 +59,5 @@ final class SelfWaitingActions {
     private static boolean isCertain(Relation relation) {
         return !relation.has(OrderFlag.SAME_NODE_OR_TARGET)
                 && !relation.has(OrderFlag.REQUIRED_SAME_NODE);
-    }
-
-    private boolean waitsFor(
-            Action waiting, Action wanted, Predicate<Relation> counts, Set<Action> seen) {
-        if (waiting == wanted) return true;
-        if (!seen.add(waiting)) return false;
-        for (Relation earlier : waiting.before()) {
-            boolean waits = counts.test(earlier) && inputs.accepts(earlier, waiting);
-            if (waits && waitsFor(earlier.other(), wanted, counts, seen)) return true;
-        }
-        return false;
     }
 }

@@ -6,6 +6,7 @@ import io.systole.scheduler.constraint.ConstraintIndex;
 import io.systole.scheduler.inventory.Clone;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.inventory.Resource;
+import io.systole.scheduler.need.ServingInstances;
 import io.systole.scheduler.outage.Interruption.Cause;
 import io.systole.scheduler.placement.Assignment;
 import io.systole.scheduler.plan.ActionPlan;
@@ -31,6 +32,7 @@ final class Culprits {
     private final PlanEffects effects;
     private final ConstraintIndex index;
     private final OwnTrouble own;
+    private final ServingInstances serving;
     private final Map<Primitive, Cause> traced = new HashMap<>();
 
     Culprits(PlanEffects effects, ConstraintIndex index, OwnTrouble own) {
@@ -40,6 +42,7 @@ final class Culprits {
         this.effects = effects;
         this.index = index;
         this.own = own;
+        this.serving = new ServingInstances(situation, assignment);
     }
 
     /// Where its interruption begins.
@@ -136,25 +139,20 @@ final class Culprits {
     /// stay, or, if none runs on its node, one on another node that stays.
     private boolean isServedByAnother(Primitive resource, Primitive instance) {
         if (!(instance.top() instanceof Clone)) return false;
-        var here = situation.of(resource).active();
-        boolean isFromElsewhere = Collections.disjoint(situation.of(instance).active(), here);
-        boolean anyBeside = !isFromElsewhere;
-        boolean anyLasts = false;
-        for (Primitive other : index.dependencies(resource)) {
-            if (other == instance || !isSameMember(instance, other)) continue;
-            boolean beside = !Collections.disjoint(situation.of(other).active(), here);
+        var dependencies = index.dependencies(resource);
+        var instances =
+                ServingInstances.interchangeableWith(instance).stream()
+                        .filter(it -> it == instance || dependencies.contains(it))
+                        .toList();
+        var used = serving.among(instances, situation.of(resource).active());
+        boolean isUsed = used.instances().contains(instance);
+        for (Primitive other : used.instances()) {
+            if (other == instance) continue;
             boolean lasts = effects.interruption(other).isEmpty();
-            boolean mayStay = isFromElsewhere && runsWell(other) && own.of(other).isEmpty();
-            if (beside && (lasts || mayStay)) return true;
-            anyBeside |= beside;
-            anyLasts |= lasts && runsWell(other);
+            boolean mayStay = !isUsed && runsWell(other) && own.of(other).isEmpty();
+            if (used.isLocal() ? lasts || mayStay : lasts && runsWell(other)) return true;
         }
-        return !anyBeside && anyLasts;
-    }
-
-    /// Instances of one clone; in a cloned group, of the same member.
-    private static boolean isSameMember(Primitive one, Primitive other) {
-        return one.top() == other.top() && one.baseId().equals(other.baseId());
+        return false;
     }
 
     /// It must run beside the other, but isn't ordered after it, and has been running without it.
@@ -201,7 +199,8 @@ final class Culprits {
                 && suspects.stream()
                         .anyMatch(it ->
                                 it != instance
-                                        && isSameMember(instance, it)
+                                        && ServingInstances.interchangeableWith(instance)
+                                                .contains(it)
                                         && isDown(it)
                                         && !Collections.disjoint(situation.of(it).active(), here));
     }

@@ -6,12 +6,14 @@ import io.systole.scheduler.drift.Drift;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.inventory.Resource;
+import io.systole.scheduler.migrationhistory.Doubt;
 import io.systole.scheduler.placement.Assignment;
 import io.systole.scheduler.placement.Hold;
 import io.systole.scheduler.plan.ActionPlan;
 import io.systole.scheduler.plan.DeadlockDetector;
 import io.systole.scheduler.plan.MoveKind;
 import io.systole.scheduler.plan.PlannedAction;
+import io.systole.scheduler.situation.Doubts;
 import io.systole.scheduler.situation.Situation;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -146,6 +148,11 @@ public final class ImpactAnalysis {
         return own.isRedefined(resource);
     }
 
+    /// Whether a failure or a request stops it, and not a drain or another resource.
+    public boolean hasOwnCause(Primitive resource) {
+        return own.of(resource).filter(it -> it != InterruptionCause.DRAIN_STOPS).isPresent();
+    }
+
     /// See [Culprits#suspects].
     public Stream<Primitive> culprits(Primitive resource, boolean widely) {
         return culprits.suspects(resource, widely);
@@ -153,8 +160,8 @@ public final class ImpactAnalysis {
 
     /// The resources that are held where they are.
     public List<HeldResource> stays(Function<Hold, String> because) {
-        return assignment.holds().all().stream()
-                .filter(hold -> !hold.isTemporary() && staysInPlace(hold.resource()))
+        return assignment.holds().inPlace().stream()
+                .filter(hold -> staysInPlace(hold.resource()))
                 .map(hold ->
                         new HeldResource(
                                 hold.resource().id(),
@@ -174,6 +181,10 @@ public final class ImpactAnalysis {
             if (resource instanceof Primitive it
                     && effects.live(it).orElse(null) instanceof MoveKind.Live(var from, var to, _))
                 impacts.add(new ResourceImpact.Live(it.id(), from.name(), to.name()));
-        return new ImpactReport(impacts, stays(held));
+        var doubts = new ArrayList<Doubt>();
+        for (Resource resource : situation.inventory().all())
+            if (resource instanceof Primitive it && staysInPlace(it))
+                Doubts.of(situation, it).ifPresent(doubts::add);
+        return new ImpactReport(impacts, stays(held), doubts);
     }
 }

@@ -1,5 +1,6 @@
 package io.systole.scheduler.outage;
 
+import io.systole.scheduler.migrationhistory.Doubt;
 import io.systole.scheduler.outage.ResourceImpact.Leaves;
 import io.systole.scheduler.outage.ResourceImpact.Live;
 import io.systole.scheduler.outage.ResourceImpact.Outage;
@@ -9,10 +10,13 @@ import java.util.List;
 ///
 /// @param impacts at most one per primitive
 /// @param stays   resources that are held where they are
-public record ImpactReport(List<ResourceImpact> impacts, List<HeldResource> stays) {
+/// @param doubts  resources for which the plan promises nothing
+public record ImpactReport(
+        List<ResourceImpact> impacts, List<HeldResource> stays, List<Doubt> doubts) {
     public ImpactReport {
         impacts = List.copyOf(impacts);
         stays = List.copyOf(stays);
+        doubts = List.copyOf(doubts);
     }
 
     public List<Live> live() {

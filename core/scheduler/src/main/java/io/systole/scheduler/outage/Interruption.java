@@ -21,6 +21,11 @@ public record Interruption(
         return cause.isOwn() && cause.kind() == InterruptionCause.NO_PLACE;
     }
 
+    /// It is placed on another node, and can't migrate there.
+    public boolean isRelocation() {
+        return cause.isOwn() && cause.kind() == InterruptionCause.RELOCATED;
+    }
+
     /// A cause, and the chain of resources through which it takes effect: from the interrupted resource to the one
     /// where it begins.
     public record Cause(InterruptionCause kind, List<Primitive> chain) {

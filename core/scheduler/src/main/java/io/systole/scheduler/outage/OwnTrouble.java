@@ -12,7 +12,6 @@ import io.systole.scheduler.inventory.OnDrain;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.inventory.Requires;
 import io.systole.scheduler.inventory.Resource;
-import io.systole.scheduler.migrationhistory.RequiredNode;
 import io.systole.scheduler.placement.Assignment;
 import io.systole.scheduler.plan.ActionPlan;
 import io.systole.scheduler.plan.MoveKind;
@@ -51,8 +50,10 @@ final class OwnTrouble {
                 case Difference.CleanUp _,
                         Difference.ReloadNeeded _,
                         Difference.CheckNeeded _,
+                        Difference.Doubted _,
                         Difference.Reschedule _,
                         Difference.Cancel _,
+                        Difference.FailedConfirmation _,
                         Difference.ClearFailures _,
                         Difference.Unfence _ -> {}
             }
@@ -75,10 +76,12 @@ final class OwnTrouble {
             return Optional.of(InterruptionCause.HOST_LOST);
         if (activity.failed()) return Optional.of(InterruptionCause.FAILED);
         boolean twice =
-                activity.active().size() > 1
-                        && activity.partialMigration().isEmpty()
-                        && activity.danglingSources().isEmpty()
-                        && activity.requiredNode().filter(RequiredNode::forbidsActions).isEmpty();
+                activity.active().stream()
+                                        .filter(it -> !activity.danglingSources().contains(it))
+                                        .count()
+                                > 1
+                        && activity.halfDone().isEmpty()
+                        && !activity.isLocationUncertain();
         if (twice) return Optional.of(InterruptionCause.ACTIVE_TWICE);
         if (resource.isRemoved()) return Optional.of(InterruptionCause.REMOVED);
         if (resource.targetRole() == Role.STOPPED) return Optional.of(InterruptionCause.DISABLED);
@@ -88,8 +91,7 @@ final class OwnTrouble {
         if (isWithoutQuorum(resource)) return Optional.of(InterruptionCause.NO_QUORUM);
         if (assignment.locks().containsKey(resource))
             return Optional.of(InterruptionCause.SHUTDOWN_LOCK);
-        if (activity.requiredNode().filter(RequiredNode::forbidsActions).isPresent())
-            return Optional.of(InterruptionCause.IN_DOUBT);
+        if (activity.isLocationUncertain()) return Optional.of(InterruptionCause.IN_DOUBT);
         if (isStoppedByDrain(resource)) return Optional.of(InterruptionCause.DRAIN_STOPS);
         if (restarts(resource)) return Optional.of(InterruptionCause.DEFINITION_CHANGED);
         return activity.startPending()

@@ -93,7 +93,7 @@ final class PlanEffects {
     private boolean losesMigrationSource(Primitive resource, Set<Node> left) {
         return situation
                 .of(resource)
-                .partialMigration()
+                .halfDone()
                 .filter(move -> !left.contains(move.source()))
                 .isPresent();
     }

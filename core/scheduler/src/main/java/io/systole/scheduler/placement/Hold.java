@@ -4,27 +4,28 @@ import static java.util.stream.Collectors.joining;
 
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
+import java.util.Optional;
 
 /// A resource that stays on its node whatever placement would decide, even if the node or colocated resources would
 /// make it leave. It is still monitored, and recovered if it fails.
 ///
 /// @param strength how strictly
-public record Hold(Primitive resource, Node node, Strength strength, HoldReason reason) {
+public record Hold(Primitive resource, Node node, Strength strength, HoldReason reason)
+        implements Pin {
 
     public enum Strength {
-        /// It doesn't stay, but waits on this node until its real target is free.
-        TEMPORARY,
         /// It keeps its node, but may be stopped there because of resources it depends on.
         KEEP_NODE,
         /// It keeps its node and keeps running, whatever happens to the resources it depends on.
         KEEP_RUNNING
     }
 
-    public boolean isTemporary() {
-        return strength == Strength.TEMPORARY;
+    @Override
+    public Optional<Primitive> relatedResource() {
+        return reason.relatedResource();
     }
 
-    /// The reason in words, without a subject.
+    @Override
     public String because() {
         return switch (reason) {
             case HoldReason.Spares(var other) ->
@@ -41,14 +42,6 @@ public record Hold(Primitive resource, Node node, Strength strength, HoldReason 
                                     : (migrates ? " migrates to " : " stays on ")
                                             + where
                                             + " and needs it");
-            case HoldReason.Evades(var instance, var home) ->
-                    "%s is stopped on %s, and another instance is well on %s"
-                            .formatted(instance.plainName(), home, node);
-            case HoldReason.MakesRoom(var other, var where) ->
-                    "it makes room on " + where + " for " + other;
-            case HoldReason.TakesRoom(var other) -> other + " makes room for it there";
-            case HoldReason.AwaitsTarget(var from, var target) ->
-                    "it makes room on " + from + " until " + target + " is free";
             case HoldReason.LacksRoom(var where, var missing) ->
                     "no other node has room for it; "
                             + where
@@ -56,8 +49,14 @@ public record Hold(Primitive resource, Node node, Strength strength, HoldReason 
                             + missing.entrySet().stream()
                                     .map(Object::toString)
                                     .collect(joining(" "));
-            case HoldReason.Migration(var state) -> state.toString();
+            case HoldReason.AwaitsRetry(var vm) ->
+                    "the migration of %s to %s has just failed, and will be tried again"
+                            .formatted(vm.plainName(), node);
+            case HoldReason.Migration(var state) -> state.describe();
             case HoldReason.Plain.DRAIN_STAY -> node + " is drained, and on-drain is stay";
+            case HoldReason.Plain.CANCELLED -> "its migration was cancelled";
+            case HoldReason.Plain.CHANGE_IN_DOUBT ->
+                    "its host has not found it with its changed parameters";
             case HoldReason.Plain.DEADLOCK ->
                     "it and others would wait for one another without end";
             case HoldReason.Plain.WAITS_IN_VAIN -> "its move would wait for what can't happen";

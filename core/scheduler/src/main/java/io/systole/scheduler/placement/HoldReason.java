@@ -2,7 +2,7 @@ package io.systole.scheduler.placement;
 
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
-import io.systole.scheduler.migrationhistory.RequiredNode;
+import io.systole.scheduler.migrationhistory.MigrationState;
 import java.util.Optional;
 import java.util.SortedMap;
 
@@ -19,37 +19,32 @@ public sealed interface HoldReason {
     record NeededBy(Primitive user, Node node, boolean isUncertain, boolean migrates)
             implements HoldReason {}
 
-    /// It leaves before the instance that it uses is stopped.
-    record Evades(Primitive instance, Node node) implements HoldReason {}
-
-    record MakesRoom(Primitive other, Node node) implements HoldReason {}
-
-    record TakesRoom(Primitive other) implements HoldReason {}
-
-    record AwaitsTarget(Node from, Node target) implements HoldReason {}
-
     /// @param node the one that lacks least
     record LacksRoom(Node node, SortedMap<String, Integer> missing) implements HoldReason {}
 
-    record Migration(RequiredNode.Because state) implements HoldReason {}
+    /// The VM, which is to run beside it, avoids its node after a failed migration.
+    record AwaitsRetry(Primitive vm) implements HoldReason {}
+
+    record Migration(MigrationState state) implements HoldReason {}
 
     enum Plain implements HoldReason {
         DRAIN_STAY,
+        CANCELLED,
+        CHANGE_IN_DOUBT,
         DEADLOCK,
         WAITS_IN_VAIN,
         RETRY,
         ROOM_TAKEN
     }
 
-    /// The resource with which the causes go on, where the reason names one.
-    default Optional<Primitive> sake() {
+    /// See [Pin#relatedResource].
+    default Optional<Primitive> relatedResource() {
         return switch (this) {
             case Spares it -> Optional.of(it.interrupted());
             case Accompanies it -> Optional.of(it.other());
             case NeededBy it -> Optional.of(it.user());
-            case Evades it -> Optional.of(it.instance());
-            case MakesRoom it -> Optional.of(it.other());
-            case TakesRoom _, AwaitsTarget _, LacksRoom _, Migration _, Plain _ -> Optional.empty();
+            case AwaitsRetry it -> Optional.of(it.vm());
+            case LacksRoom _, Migration _, Plain _ -> Optional.empty();
         };
     }
 }

@@ -7,37 +7,42 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/// What placement must not change: resources that are held where they run, and nodes that others must avoid because of
-/// them.
+/// What placement must not change: resources that are held where they run or directed to a node, and nodes that
+/// resources must avoid.
 public final class Holds {
     public static final Holds NONE = new Holds(Map.of(), Set.of());
 
     /// A node that a resource must avoid for now.
-    public record Ban(Primitive resource, Node node, Primitive because) {}
+    public record Ban(Primitive resource, Node node, BanReason reason) {}
 
-    private final Map<Primitive, Hold> holds;
+    private final Map<Primitive, Pin> holds;
     private final Set<Ban> bans;
 
-    private Holds(Map<Primitive, Hold> holds, Set<Ban> bans) {
+    private Holds(Map<Primitive, Pin> holds, Set<Ban> bans) {
         this.holds = Collections.unmodifiableMap(holds);
         this.bans = Collections.unmodifiableSet(bans);
     }
 
     /// Adds holds and bans. A stricter hold replaces a looser one; otherwise the first hold on a resource stays.
-    public Holds with(Collection<Hold> more, Collection<Ban> moreBans) {
+    public Holds with(Collection<? extends Pin> more, Collection<Ban> moreBans) {
         var all = new LinkedHashMap<>(holds);
-        for (Hold hold : more) {
-            var known = all.get(hold.resource());
-            if (known == null || hold.strength().compareTo(known.strength()) > 0)
-                all.put(hold.resource(), hold);
-        }
+        for (Pin pin : more) all.merge(pin.resource(), pin, Holds::stricter);
         var allBans = new LinkedHashSet<>(bans);
         allBans.addAll(moreBans);
         return new Holds(all, allBans);
+    }
+
+    private static Pin stricter(Pin known, Pin other) {
+        boolean replaces =
+                other instanceof Hold hold
+                        && (!(known instanceof Hold held)
+                                || hold.strength().compareTo(held.strength()) > 0);
+        return replaces ? other : known;
     }
 
     /// Removes the holds on these resources.
@@ -48,15 +53,20 @@ public final class Holds {
     }
 
     /// In the order in which they were added.
-    public Collection<Hold> all() {
+    public Collection<Pin> all() {
         return holds.values();
+    }
+
+    /// Without the directed moves.
+    public List<Hold> inPlace() {
+        return all().stream().filter(Hold.class::isInstance).map(Hold.class::cast).toList();
     }
 
     public Set<Ban> bans() {
         return bans;
     }
 
-    public Optional<Hold> of(Resource resource) {
+    public Optional<Pin> of(Resource resource) {
         return resource instanceof Primitive primitive
                 ? Optional.ofNullable(holds.get(primitive))
                 : Optional.empty();
@@ -70,17 +80,23 @@ public final class Holds {
         return false;
     }
 
+    public Optional<Hold> holdOf(Resource resource) {
+        return of(resource).filter(Hold.class::isInstance).map(Hold.class::cast);
+    }
+
+    public boolean moves(Resource resource) {
+        return of(resource).filter(DirectedMove.class::isInstance).isPresent();
+    }
+
     public boolean keepsRunning(Resource resource) {
-        return of(resource)
+        return holdOf(resource)
                 .filter(hold -> hold.strength() == Hold.Strength.KEEP_RUNNING)
                 .isPresent();
     }
 
     /// Whether a resource is held on this node.
     public boolean existOn(Node node) {
-        for (Hold hold : holds.values())
-            if (hold.node() == node && !hold.isTemporary()) return true;
-        return false;
+        return inPlace().stream().anyMatch(hold -> hold.node() == node);
     }
 
     @Override

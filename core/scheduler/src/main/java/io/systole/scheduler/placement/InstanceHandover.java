@@ -1,6 +1,6 @@
 package io.systole.scheduler.placement;
 
-import io.systole.model.Policy;
+import io.systole.model.Behavior;
 import io.systole.scheduler.inventory.Clone;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
@@ -30,7 +30,7 @@ public final class InstanceHandover {
 
     /// Whether the clone needs no sequence in which all instances stop before any starts.
     public boolean needsNoSequence(Clone clone) {
-        return situation.inventory().policy() == Policy.CONTINUITY
+        return situation.inventory().policy().has(Behavior.DEPEND_ON_USED_INSTANCES)
                 && !clone.isBundled()
                 && !clone.isPromotable()
                 && !clone.options().notifies();
@@ -96,12 +96,6 @@ public final class InstanceHandover {
                 && to.isPresent()
                 && to.get() != active.getFirst()
                 && assignment.of(active.getFirst()).isClean()
-                && !movesLive(instance);
-    }
-
-    private static boolean movesLive(Resource instance) {
-        var live = new boolean[1];
-        instance.forEachPrimitive((Primitive part) -> live[0] |= part.isMigratable());
-        return live[0];
+                && instance.primitives().stream().noneMatch(Primitive::isMigratable);
     }
 }

@@ -38,6 +38,9 @@ public interface Placements {
 
     boolean isActive(Resource resource);
 
+    /// Whether the resource, or a part of it, has to keep its node and role.
+    boolean isHeld(Resource resource);
+
     /// Whether it runs on exactly one node and has not failed.
     boolean runsWithoutFailure(Resource resource);
 

@@ -34,6 +34,8 @@ public record ScoreContribution(
         INSTANCE,
         /// It shall be stopped.
         ROLE,
-        CAPACITY
+        CAPACITY,
+        /// A [Holds.Ban].
+        HOLD
     }
 }

@@ -1,6 +1,5 @@
 package io.systole.scheduler.plan;
 
-import io.systole.model.Task;
 import io.systole.model.TaskName;
 import io.systole.scheduler.inventory.Node;
 import java.util.ArrayList;
@@ -127,16 +126,7 @@ final class ActionIndex {
 
     /// For these tasks the slot holds all actions, so there is no need to search the whole list.
     private static boolean isCompleteInSlot(TaskName task) {
-        return switch (task.atomic()) {
-            case Task.START,
-                    Task.STOP,
-                    Task.PROMOTE,
-                    Task.DEMOTE,
-                    Task.MIGRATE_TO,
-                    Task.MIGRATE_FROM ->
-                    true;
-            default -> false;
-        };
+        return task.atomic().changesState();
     }
 
     private static Optional<Action> last(List<Action> actions) {

@@ -1,11 +1,14 @@
 package io.systole.scheduler.plan;
 
+import io.systole.model.Behavior;
 import io.systole.model.Policy;
 import io.systole.model.Task;
 import io.systole.scheduler.inventory.Clone;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Resource;
+import java.util.HashSet;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 
 /// Decides which relations become inputs in the graph, that is, what an action really has to wait for.
@@ -16,23 +19,15 @@ public record ActionInputs(OrderFlags notBlocking, Predicate<Resource> isUnrecov
     /// In Pacemaker, an action waits forever for one that can't run if the two are serialized, or if their order was
     /// derived for a live migration.
     public static ActionInputs under(Policy policy, Predicate<Resource> isUnrecoverable) {
-        return switch (policy) {
-            case PACEMAKER ->
-                    new ActionInputs(
-                            OrderFlags.of(
-                                    OrderFlag.PLAIN, OrderFlag.SHOWS_FIRST, OrderFlag.SHOWS_THEN),
-                            isUnrecoverable);
-            case CONTINUITY ->
-                    new ActionInputs(
-                            OrderFlags.of(
-                                    OrderFlag.PLAIN,
-                                    OrderFlag.SHOWS_FIRST,
-                                    OrderFlag.SHOWS_THEN,
-                                    OrderFlag.SERIAL,
-                                    OrderFlag.YIELDS,
-                                    OrderFlag.FIRST_NOT_MIGRATING),
-                            isUnrecoverable);
-        };
+        var notBlocking =
+                OrderFlags.of(OrderFlag.PLAIN, OrderFlag.SHOWS_FIRST, OrderFlag.SHOWS_THEN);
+        if (policy.has(Behavior.RESOLVE_STUCK_ACTIONS))
+            notBlocking =
+                    notBlocking
+                            .with(OrderFlag.SERIAL)
+                            .with(OrderFlag.YIELDS)
+                            .with(OrderFlag.FIRST_NOT_MIGRATING);
+        return new ActionInputs(notBlocking, isUnrecoverable);
     }
 
     /// Tests one relation of `then`. Disables a relation that doesn't apply to the nodes of its actions.
@@ -41,7 +36,8 @@ public record ActionInputs(OrderFlags notBlocking, Predicate<Resource> isUnrecov
         if (relation.isDisabled()) return false;
         Action first = relation.other();
         if (!first.isRunnable()) {
-            if (relation.has(OrderFlag.LEAVES_FIRST) && isMigration(first)) return false;
+            // If a resource doesn't migrate live after all, others wait for its stop instead.
+            if (relation.has(OrderFlag.LEAVES_FIRST) && first.task().isMigration()) return false;
             if (relation.flags().isWithin(notBlocking)) return false;
             if (relation.has(OrderFlag.GATE_COUNT) || relation.has(OrderFlag.MIGRATION_CHAIN))
                 return false;
@@ -67,9 +63,25 @@ public record ActionInputs(OrderFlags notBlocking, Predicate<Resource> isUnrecov
         return first.isRequired() || first.isShown();
     }
 
-    /// If a resource doesn't migrate live after all, others wait for its stop instead.
-    private static boolean isMigration(Action action) {
-        return action.is(Task.MIGRATE_TO) || action.is(Task.MIGRATE_FROM);
+    /// Whether `then` waits for `wanted` by way of this relation.
+    public boolean leadsTo(Action wanted, Relation relation, Action then) {
+        return accepts(relation, then) && waitsFor(relation.other(), wanted, _ -> true);
+    }
+
+    /// Whether an action is the wanted one, or waits for it by a chain of relations that count.
+    public boolean waitsFor(Action waiting, Action wanted, Predicate<Relation> counts) {
+        return waitsFor(waiting, wanted, counts, new HashSet<>());
+    }
+
+    private boolean waitsFor(
+            Action waiting, Action wanted, Predicate<Relation> counts, Set<Action> seen) {
+        if (waiting == wanted) return true;
+        if (!seen.add(waiting)) return false;
+        for (Relation earlier : waiting.before()) {
+            boolean waits = counts.test(earlier) && accepts(earlier, waiting);
+            if (waits && waitsFor(earlier.other(), wanted, counts, seen)) return true;
+        }
+        return false;
     }
 
     private static boolean acceptsCapacity(Relation relation, Action first, Action then) {

@@ -5,7 +5,9 @@ import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.inventory.Resource;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -44,11 +46,12 @@ public final class ActionPlan {
         this.excluded = Set.of();
     }
 
-    private ActionPlan(ActionPlan whole, Set<PlannedAction> excluded) {
+    private ActionPlan(
+            ActionPlan whole, Set<PlannedAction> excluded, List<List<PlannedInput>> inputs) {
         this.actions = whole.actions;
         this.chosen = whole.chosen.stream().filter(action -> !excluded.contains(action)).toList();
         this.byResource = whole.byResource;
-        this.inputs = whole.inputs;
+        this.inputs = inputs;
         this.culprits = whole.culprits;
         this.moves = whole.moves;
         this.reloading = whole.reloading;
@@ -138,6 +141,22 @@ public final class ActionPlan {
 
     /// Returns a plan in which these actions can't run and don't get into the transition.
     public ActionPlan without(Set<PlannedAction> excludedActions) {
-        return excludedActions.isEmpty() ? this : new ActionPlan(this, excludedActions);
+        return excludedActions.isEmpty() ? this : new ActionPlan(this, excludedActions, inputs);
+    }
+
+    /// Returns a plan in which each of `thens` also waits for all of `firsts`.
+    public ActionPlan withOrders(
+            Collection<PlannedAction> firsts, Collection<PlannedAction> thens) {
+        if (firsts.isEmpty() || thens.isEmpty()) return this;
+        var all = new ArrayList<>(inputs);
+        for (PlannedAction then : thens) {
+            var more = new ArrayList<>(inputs(then));
+            more.removeIf(it -> firsts.contains(it.action()));
+            for (PlannedAction first : firsts)
+                more.add(new PlannedInput(first, OrderFlags.of(OrderFlag.PLAIN), true));
+            more.sort(Comparator.comparingInt(it -> it.action().id()));
+            all.set(then.id() - 1, List.copyOf(more));
+        }
+        return new ActionPlan(this, excluded, List.copyOf(all));
     }
 }

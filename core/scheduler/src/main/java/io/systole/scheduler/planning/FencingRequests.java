@@ -2,6 +2,7 @@ package io.systole.scheduler.planning;
 
 import static io.systole.scheduler.plan.ActionOrder.side;
 
+import io.systole.model.Behavior;
 import io.systole.model.Task;
 import io.systole.scheduler.drift.UnfencingDigests;
 import io.systole.scheduler.inventory.Node;
@@ -102,10 +103,8 @@ public final class FencingRequests {
 
     /// In Pacemaker, the node of a running resource is unfenced, too, and the resource is restarted for that.
     private boolean asksForUnfencing(Necessity need) {
-        return switch (situation.inventory().policy()) {
-            case PACEMAKER -> true;
-            case CONTINUITY -> need == Necessity.REQUIRED;
-        };
+        return !situation.inventory().policy().has(Behavior.UNFENCE_WITHOUT_RESTART)
+                || need == Necessity.REQUIRED;
     }
 
     /// Unfencing needs a fencing device, and for a remote or guest node the connection to it. A node that is unclean or
@@ -130,12 +129,11 @@ public final class FencingRequests {
                 unfences && stop.primitive().orElseThrow().options().requires().needsUnfencing();
         if (!concerned) return;
         Action unfence = fencing(stop.node().orElseThrow(), ON);
-        switch (situation.inventory().policy()) {
-            case PACEMAKER -> draft.relate(stop, unfence, OrderFlag.PULLS_FIRST);
-            // A node is unfenced again when it is empty; a live migration empties it as well as a
-            // stop.
-            case CONTINUITY -> draft.relate(stop, unfence, OrderFlag.PLAIN, OrderFlag.LEAVES_FIRST);
-        }
+        // A node is unfenced again when it is empty; a live migration empties it as well as a
+        // stop.
+        if (situation.inventory().policy().has(Behavior.UNFENCE_WITHOUT_RESTART))
+            draft.relate(stop, unfence, OrderFlag.PLAIN, OrderFlag.LEAVES_FIRST);
+        else draft.relate(stop, unfence, OrderFlag.PULLS_FIRST);
     }
 
     /// On every node where the resource may run, its stop comes before unfencing and its start afterwards.

@@ -1,8 +1,8 @@
 package io.systole.scheduler.preference;
 
 import io.systole.cib.status.HistoryEntry;
+import io.systole.model.Behavior;
 import io.systole.model.ExecutionStatus;
-import io.systole.model.Policy;
 import io.systole.model.Task;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.OnDrain;
@@ -22,7 +22,7 @@ final class DrainStops {
     private DrainStops() {}
 
     static void apply(ScoreTableBuilder builder) {
-        if (builder.inventory().policy() != Policy.CONTINUITY) return;
+        if (!builder.inventory().policy().has(Behavior.HOLD_WITHOUT_CONSENT)) return;
         Map<Primitive, Latest> latest = new HashMap<>();
         for (Resource resource : builder.inventory().all()) {
             if (!(resource instanceof Primitive primitive)) continue;

@@ -36,7 +36,7 @@ public final class Preferences {
         NodeKindLimits.apply(builder);
         UnsettledMigrations.apply(builder);
         for (Holds.Ban ban : holds.bans())
-            builder.of(ban.resource()).ban(ban.node(), Cause.COLOCATION, ban.because().id());
+            builder.of(ban.resource()).ban(ban.node(), Cause.HOLD, ban.reason().describe());
         return new ScoreTables(
                 builder.tables(), builder.exclusive(), locks.held(), locks.obsolete(), holds);
     }

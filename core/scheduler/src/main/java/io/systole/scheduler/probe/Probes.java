@@ -2,7 +2,7 @@ package io.systole.scheduler.probe;
 
 import static io.systole.scheduler.plan.ActionOrder.side;
 
-import io.systole.model.Policy;
+import io.systole.model.Behavior;
 import io.systole.model.Role;
 import io.systole.model.Task;
 import io.systole.scheduler.inventory.Bundle;
@@ -38,6 +38,7 @@ public final class Probes {
     private final FencingRequests fencingRequests;
     private final Situation situation;
     private final Assignment assignment;
+    private final Discovery discovery;
     private final Set<Clone> probedClones = new LinkedHashSet<>();
     private final Map<Clone, List<Node>> excludedNodes = new LinkedHashMap<>();
 
@@ -46,11 +47,12 @@ public final class Probes {
         this.fencingRequests = planning.fencingRequests();
         this.situation = planning.situation();
         this.assignment = planning.assignment();
+        this.discovery = new Discovery(situation, assignment);
     }
 
     public static void plan(Planning planning) {
         var probes = new Probes(planning);
-        if (planning.situation().inventory().options().startupProbes()) probes.plan();
+        probes.plan();
         probes.probeAfterMigrations();
         planning.noteProbes(new DiscoveryLimits(probes.probedClones, probes.excludedNodes));
     }
@@ -59,7 +61,7 @@ public final class Probes {
         for (Node node : situation.inventory().nodes()) {
             NodeCondition condition = assignment.of(node);
             if (!condition.online() || condition.unclean()) continue;
-            if (node.isPacemakerRemote() && !condition.contact().probesAllowed()) continue;
+            if (!discovery.allowsProbes(node)) continue;
             for (Resource resource : assignment.topLevel()) probeIfUnknown(resource, node);
         }
     }
@@ -69,13 +71,10 @@ public final class Probes {
         var arrivals = new UnseenArrivals(situation, assignment);
         for (Resource resource : assignment.topLevel()) {
             resource.forEachPrimitive(primitive -> {
-                situation
-                        .of(primitive)
-                        .requiredNode()
-                        .ifPresent(stay -> {
-                            for (Node node : stay.nodesToProbe())
-                                if (assignment.of(node).isClean()) probe(primitive, node);
-                        });
+                for (Node node : situation.of(primitive).migration().toProbe())
+                    if (assignment.of(node).isClean()) probe(primitive, node);
+                for (Node node : arrivals.withoutHistory(primitive))
+                    if (discovery.isBlindSpot(primitive, node)) probe(primitive, node);
                 for (Node node : arrivals.possible(primitive))
                     probeAfter(arrivals.hostsWithoutHistory(primitive), primitive, node);
             });
@@ -86,6 +85,8 @@ public final class Probes {
     private void probeAfter(List<Node> hostsWithoutHistory, Primitive resource, Node node) {
         Action probe = probe(resource, node);
         probe.setMeta(MigrationMeta.REPEATED_PROBE, "1");
+        // The stop of a recovery would replace the sign of the lost history.
+        draft.order(side(probe), side(resource, Task.STOP), OrderFlag.PLAIN);
         for (Node host : hostsWithoutHistory)
             for (Action first : draft.exactly(resource, Task.MONITOR, host))
                 draft.order(side(first), side(probe), OrderFlag.PLAIN);
@@ -114,23 +115,10 @@ public final class Probes {
         if (resource.launcher().isPresent() && !resource.isConnection()) return false;
         if (resource.isRemoved()) return false;
         if (situation.of(resource).knownOn().contains(node)) return false;
-        if (isExcluded(resource, node)) return false;
+        if (discovery.isExcluded(resource, node)) return false;
         if (node.isGuest() && waitsForGuest(resource, node)) return false;
         probe(resource, node);
         return true;
-    }
-
-    /// Whether the discovery of the resource, or of what it belongs to, is confined to other nodes.
-    private boolean isExcluded(Primitive resource, Node node) {
-        boolean exclusive =
-                assignment.hasExclusiveDiscovery(resource)
-                        || assignment.hasExclusiveDiscovery(resource.top());
-        if (exclusive) {
-            return !assignment.isAllowed(resource, node)
-                    || assignment.discovery(resource, node) != ResourceDiscovery.EXCLUSIVE;
-        }
-        if (!assignment.isAllowed(resource, node)) return node.isInsideBundle();
-        return assignment.discovery(resource, node) == ResourceDiscovery.NEVER;
     }
 
     /// Whether the guest node can't be probed now, because it is down or about to stop or move.
@@ -166,7 +154,7 @@ public final class Probes {
     /// Resources in a VM keep running while it migrates. If they were started elsewhere without a probe, they might run
     /// twice.
     private boolean isProbedWhileMoving() {
-        return situation.inventory().policy() == Policy.CONTINUITY;
+        return situation.inventory().policy().has(Behavior.KEEP_GUEST_NODES);
     }
 
     private Action probe(Primitive resource, Node node) {
@@ -190,7 +178,7 @@ public final class Probes {
         if (waiting instanceof Clone clone
                 && clone.isPromotable()
                 && node.isClusterNode()
-                && situation.inventory().policy() == Policy.CONTINUITY)
+                && situation.inventory().policy().has(Behavior.PROBE_BEFORE_PROMOTION))
             draft.order(side(probe), side(clone, Task.PROMOTE), OrderFlag.PLAIN, OrderFlag.YIELDS);
         return probe;
     }

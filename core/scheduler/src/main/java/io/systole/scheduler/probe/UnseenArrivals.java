@@ -1,9 +1,13 @@
 package io.systole.scheduler.probe;
 
 import io.systole.cib.status.HistoryEntry;
+import io.systole.model.Behavior;
+import io.systole.model.Role;
 import io.systole.model.StepNumber;
+import io.systole.model.Task;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
+import io.systole.scheduler.migrationhistory.Transfer;
 import io.systole.scheduler.placement.Assignment;
 import io.systole.scheduler.situation.OperationHistory;
 import io.systole.scheduler.situation.Situation;
@@ -11,12 +15,14 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /// Finds nodes where a VM may run although it seems to run nowhere. Only the `continuity` policy looks for them.
 ///
 /// A host can lose its history while a VM migrates away from it. Then no history tells of the migration, and the target
-/// still reports that the VM was stopped there long ago. Such a VM is probed before it is started: on every node whose
-/// last news of it is older than the history of a host that has only ever probed it, or on all if a host has no history.
+/// still reports that the VM was stopped there long ago. Such a VM is probed before it is started or recovered: on every node whose
+/// last news of it is older than the history of a host that has only ever monitored it, or on all if a host has no history. If its
+/// migrations can outlive their agent, any history counts.
 final class UnseenArrivals {
     private final Situation situation;
     private final Assignment assignment;
@@ -32,24 +38,53 @@ final class UnseenArrivals {
     /// Nodes to probe before the resource is started.
     List<Node> possible(Primitive resource) {
         boolean isConcerned =
-                switch (situation.inventory().policy()) {
-                    case PACEMAKER -> false;
-                    case CONTINUITY ->
-                            resource.isMigratable()
-                                    && resource.isUnique()
-                                    && !situation.of(resource).isActive()
-                                    && assignment.node(resource).isPresent();
-                };
+                (seemsStopped(resource) || seemsFailed(resource))
+                        && assignment.node(resource).isPresent();
         if (!isConcerned) return List.of();
         List<OperationHistory> known = histories.getOrDefault(resource, List.of());
         long newestProbe =
-                hostsWithoutHistory(resource).isEmpty() ? newestProbe(known) : Long.MAX_VALUE;
+                seemsFailed(resource) || hostsWithoutHistory(resource).isEmpty()
+                        ? newestSign(resource, known)
+                        : Long.MAX_VALUE;
         return known.stream()
                 .filter(history -> lastChange(history) < newestProbe)
                 .map(OperationHistory::node)
-                .filter(node -> !node.isGuest())
+                .filter(node -> !node.isGuest() && !situation.of(resource).active().contains(node))
                 .filter(this::canBeProbed)
                 .toList();
+    }
+
+    private boolean isVm(Primitive resource) {
+        return situation.inventory().policy().has(Behavior.PROBE_AFTER_FAILED_MIGRATION)
+                && resource.isMigratable()
+                && resource.isUnique();
+    }
+
+    private boolean seemsStopped(Primitive resource) {
+        return isVm(resource) && !situation.of(resource).isActive();
+    }
+
+    private boolean seemsFailed(Primitive resource) {
+        var activity = situation.of(resource);
+        return isVm(resource)
+                && activity.failed()
+                && activity.managed()
+                && !activity.isLocationUncertain()
+                && !resource.isConnection();
+    }
+
+    /// Hosts that may have forgotten a VM of which no start or arrival is known. They are probed even where probes are switched off.
+    List<Node> withoutHistory(Primitive resource) {
+        if (!isVm(resource) || resource.targetRole() == Role.STOPPED || resource.isRemoved())
+            return List.of();
+        var active = situation.of(resource).active();
+        return histories.getOrDefault(resource, List.of()).stream()
+                        .filter(it -> active.contains(it.node()))
+                        .flatMap(it -> it.entries().stream())
+                        .noneMatch(it ->
+                                it.task().equals(Task.START) || it.task().equals(Task.MIGRATE_FROM))
+                ? hostsWithoutHistory(resource)
+                : List.of();
     }
 
     List<Node> hostsWithoutHistory(Primitive resource) {
@@ -66,19 +101,24 @@ final class UnseenArrivals {
         return assignment.of(node).online() && assignment.of(node).isClean();
     }
 
-    private static long newestProbe(List<OperationHistory> known) {
+    /// The latest news from a host that the VM may have left unnoticed. A probe that was repeated for this reason is none: else
+    /// the hosts would be probed in turn for ever.
+    private long newestSign(Primitive resource, List<OperationHistory> known) {
+        var active = situation.of(resource).active();
+        boolean outlivesAgent =
+                Transfer.of(situation.parameters(resource, Optional.empty())).outlivesAgent();
         return known.stream()
-                .filter(UnseenArrivals::hasOnlyProbed)
-                .mapToLong(UnseenArrivals::lastChange)
+                .filter(it -> outlivesAgent || hasOnlyMonitored(it))
+                .filter(it -> active.isEmpty() || active.contains(it.node()))
+                .flatMap(it -> it.entries().stream())
+                .filter(it -> !(it.note() instanceof StepNumber.Note.RepeatedProbe))
+                .mapToLong(HistoryEntry::lastChange)
                 .max()
                 .orElse(0);
     }
 
-    /// A probe that was repeated for this reason is no sign of a lost history: else the hosts would be asked in turn for ever.
-    private static boolean hasOnlyProbed(OperationHistory history) {
-        return history.entries().stream()
-                .allMatch(it ->
-                        it.isProbe() && !(it.note() instanceof StepNumber.Note.RepeatedProbe));
+    private static boolean hasOnlyMonitored(OperationHistory history) {
+        return history.entries().stream().allMatch(it -> it.task().equals(Task.MONITOR));
     }
 
     private static long lastChange(OperationHistory history) {

@@ -11,8 +11,6 @@ import java.util.List;
 
 /// The placements, with what the choice of roles may change in them.
 public interface PromotionBuilder extends Placements {
-    /// Whether the resource, or a part of it, has to keep its node and role.
-    boolean isHeld(Resource resource);
 
     void changePriority(Resource resource, int priority);
 

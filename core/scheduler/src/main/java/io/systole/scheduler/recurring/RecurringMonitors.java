@@ -3,10 +3,13 @@ package io.systole.scheduler.recurring;
 import static io.systole.scheduler.plan.ActionOrder.side;
 
 import io.systole.cib.config.OperationDefinition;
+import io.systole.cib.status.HistoryEntry;
+import io.systole.model.Behavior;
 import io.systole.model.ExitCode;
 import io.systole.model.Interval;
 import io.systole.model.Role;
 import io.systole.model.Task;
+import io.systole.scheduler.drift.Drift;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.placement.Assignment;
@@ -37,11 +40,13 @@ public final class RecurringMonitors {
     private final PlanDraft draft;
     private final Situation situation;
     private final Assignment assignment;
+    private final Drift drift;
 
     private RecurringMonitors(Planning planning) {
         this.draft = planning.draft();
         this.situation = planning.situation();
         this.assignment = planning.assignment();
+        this.drift = planning.drift();
     }
 
     public static void plan(Planning planning, Primitive resource) {
@@ -50,6 +55,7 @@ public final class RecurringMonitors {
 
     private void plan(Primitive resource) {
         if (assignment.isBlocked(resource) || situation.of(resource).maintenance()) return;
+        if (awaitsChangeCheck(resource)) return;
         Optional<Action> start = startOf(resource);
         for (OperationDefinition operation : wanted(resource)) {
             Role role = operation.attribute("role").map(Role::parse).orElse(Role.UNKNOWN);
@@ -57,6 +63,13 @@ public final class RecurringMonitors {
                 whileActive(resource, operation, role, start.get());
             if (role == Role.STOPPED) whileStopped(resource, operation);
         }
+    }
+
+    /// With invalid parameters a new monitor would fail, and the resource would be stopped for that.
+    private boolean awaitsChangeCheck(Primitive resource) {
+        var activity = situation.of(resource);
+        return (drift.needsCheck(resource) || activity.changeDoubt().isPresent())
+                && activity.active().equals(assignment.node(resource).stream().toList());
     }
 
     private Optional<Action> startOf(Primitive resource) {
@@ -115,7 +128,8 @@ public final class RecurringMonitors {
                 start.isOptional() && existing.isPresent() && !existing.get().isRescheduled();
         boolean matches = role == Role.UNKNOWN ? nextRole != Role.PROMOTED : nextRole == role;
         if (!matches) {
-            if (exists) cancelForRole(resource, operation, node, nextRole);
+            if (exists && !isOnlyFailure(resource, operation, node))
+                cancelForRole(resource, operation, node, nextRole);
             return;
         }
         Action monitor = obtain(resource, operation, node, exists);
@@ -139,6 +153,17 @@ public final class RecurringMonitors {
     private Optional<Action> known(Primitive resource, OperationDefinition operation, Node node) {
         var known = draft.exactly(resource, operation.task(), operation.interval(), node);
         return known.isEmpty() ? Optional.empty() : Optional.of(known.getFirst());
+    }
+
+    /// A cancellation does not delete the last failure, so it would be repeated without end.
+    private boolean isOnlyFailure(Primitive resource, OperationDefinition operation, Node node) {
+        return situation.inventory().policy().has(Behavior.RETRY_FAILED_MONITOR)
+                && !assignment.isManaged(resource)
+                && situation.histories().stream()
+                        .filter(it -> it.resource() == resource && it.node() == node)
+                        .flatMap(it -> it.entries().stream())
+                        .filter(it -> it.interval().equals(operation.interval()))
+                        .allMatch(HistoryEntry::isLastFailure);
     }
 
     private void cancelForRole(

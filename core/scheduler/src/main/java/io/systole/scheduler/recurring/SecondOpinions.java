@@ -45,9 +45,15 @@ public final class SecondOpinions {
                     draft.another(alarm.resource(), Task.MONITOR, wanted.interval(), alarm.node());
             monitor.setMeta(SecondOpinion.META, Integer.toString(wanted.note().code()));
             monitor.setMeta("op_target_rc", Integer.toString(wanted.expectedExitCode()));
-            monitor.setMeta("start-delay", Long.toString(alarm.isOpen() ? PAUSE.toMillis() : 0));
-            // After a bad answer it would stay recorded as pending.
-            monitor.setMeta("record-pending", "false");
+            // While the failure is in the history, only a later success refutes it.
+            boolean isOver =
+                    !alarm.isOpen() && (clearing.isPresent() || alarm.failures().isEmpty());
+            if (!isOver || !monitor.meta().containsKey("interval-origin")) {
+                monitor.setMeta(
+                        "start-delay", Long.toString(alarm.isOpen() ? PAUSE.toMillis() : 0));
+                // After a bad answer it would stay recorded as pending.
+                monitor.setMeta("record-pending", "false");
+            }
             // Only so that the controller doesn't count the same failure again.
             if (alarm.isOpen()) monitor.setMeta("on-fail", "ignore");
             // A new failure that is cleared by accident shows again.
@@ -56,7 +62,7 @@ public final class SecondOpinions {
         }
     }
 
-    /// The controller can only clear all failures. Beside real ones, the daemon corrects the count.
+    /// The step clears all failures of the resource on the host. Beside real ones, the daemon corrects the count instead.
     private static Optional<Action> clearing(Planning planning, Alarm alarm) {
         if (alarm.stage() != Alarm.Stage.REFUTED
                 || planning.situation().ownFailCount(alarm.resource(), alarm.node()) > 0)

@@ -2,7 +2,7 @@ package io.systole.scheduler.remote;
 
 import static io.systole.scheduler.plan.ActionOrder.side;
 
-import io.systole.model.Policy;
+import io.systole.model.Behavior;
 import io.systole.model.Role;
 import io.systole.model.Task;
 import io.systole.scheduler.inventory.Node;
@@ -118,13 +118,13 @@ public final class RemoteNodeOrders {
 
     /// A guest node that is connected now is probed before its VM leaves.
     private boolean isOpen(Primitive connection) {
-        return situation.inventory().policy() == Policy.CONTINUITY
+        return situation.inventory().policy().has(Behavior.KEEP_GUEST_NODES)
                 && situation.of(connection).isActive();
     }
 
     /// The connection was closed for a migration that was aborted, and the resources inside kept running.
     private boolean isClosed(Primitive connection) {
-        return situation.inventory().policy() == Policy.CONTINUITY
+        return situation.inventory().policy().has(Behavior.KEEP_GUEST_NODES)
                 && !situation.of(connection).isActive();
     }
 
@@ -196,10 +196,9 @@ public final class RemoteNodeOrders {
     /// has migrated elsewhere no longer needs the connection.
     private void leavingBeforeConnectionEnds(Action action, Primitive connection) {
         OrderFlag flag =
-                switch (situation.inventory().policy()) {
-                    case PACEMAKER -> OrderFlag.PULLS_FIRST;
-                    case CONTINUITY -> OrderFlag.LEAVES_FIRST;
-                };
+                situation.inventory().policy().has(Behavior.KEEP_GUEST_NODES)
+                        ? OrderFlag.LEAVES_FIRST
+                        : OrderFlag.PULLS_FIRST;
         beforeConnectionEnds(action, connection, flag);
     }
 

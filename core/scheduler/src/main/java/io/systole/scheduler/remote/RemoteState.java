@@ -41,8 +41,7 @@ enum RemoteState {
         }
         if (!activity.isActive()) return UNKNOWN;
         if (hostUnclean || host.filter(it -> !it.online()).isPresent()) return RECONNECTING;
-        if (activity.active().size() > 1 && activity.partialMigration().isPresent())
-            return RECONNECTING;
+        if (activity.active().size() > 1 && activity.halfDone().isPresent()) return RECONNECTING;
         return ALIVE;
     }
 }

@@ -4,7 +4,8 @@ import io.systole.model.Role;
 import io.systole.model.TaskName;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.migrationhistory.AvoidedTarget;
-import io.systole.scheduler.migrationhistory.RequiredNode;
+import io.systole.scheduler.migrationhistory.ChangeDoubt;
+import io.systole.scheduler.migrationhistory.MigrationState;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -25,17 +26,18 @@ import java.util.Set;
 /// @param startPending   a start is in progress
 /// @param failureIgnored a failure is ignored
 /// @param migratable     configuration and history allow live migration
-/// @param partialMigration `migrate_to` has succeeded, and the result of `migrate_from` is unknown
+/// @param migration      how far its latest live migration has come
 /// @param danglingSources nodes from which it has migrated away and where it must still be stopped
 /// @param pending        an operation in progress (never a probe)
 /// @param monitorPending a recurring monitor is in progress (for display)
 /// @param historyId      the name of this instance in the histories, if it is different
 /// @param lock           shutdown lock
-/// @param requiredNode   where it must be for now, because a migration of it isn't settled
+/// @param settlesMigration the state of its migration decides its node for now, wherever it is preferred
 /// @param failedTargets  targets to which live migration has failed, and until when each is avoided
 /// @param uncheckedOn    the node where it seems to have arrived live without a check since
 /// @param keptAfterChange it went on when its parameters changed, and has not been started since
 /// @param missedAfterChange its host can't find it with its changed parameters
+/// @param changeDoubt    present while that may be the fault of the parameters
 public record Activity(
         Role role,
         Role requestedRole,
@@ -49,28 +51,38 @@ public record Activity(
         boolean startPending,
         boolean failureIgnored,
         boolean migratable,
-        Optional<PartialMigration> partialMigration,
+        MigrationState migration,
         List<Node> danglingSources,
         Optional<Pending> pending,
         boolean monitorPending,
         Optional<String> historyId,
         Optional<Lock> lock,
-        Optional<RequiredNode> requiredNode,
+        boolean settlesMigration,
         List<AvoidedTarget> failedTargets,
         Optional<Node> uncheckedOn,
         boolean keptAfterChange,
-        boolean missedAfterChange) {
-
-    public record PartialMigration(Node source, Node target) {}
+        boolean missedAfterChange,
+        Optional<ChangeDoubt> changeDoubt) {
 
     public record Pending(TaskName task, Node node) {}
 
     /// @param since epoch seconds
     public record Lock(Node node, long since) {}
 
-    /// Whether nodes are still being probed for it, so that nothing may be done to it.
+    /// Whether it is unknown where it runs, so that nothing may be done to it.
     public boolean isLocationUncertain() {
-        return requiredNode.filter(RequiredNode::forbidsActions).isPresent();
+        return migration.isInDoubt();
+    }
+
+    public Optional<MigrationState.AwaitingArrival> halfDone() {
+        return migration instanceof MigrationState.AwaitingArrival it
+                ? Optional.of(it)
+                : Optional.empty();
+    }
+
+    /// The node on which it must be in this transition to avoid an interruption. Afterwards it may migrate on.
+    public Optional<Node> requiredNode() {
+        return settlesMigration ? migration.node() : Optional.empty();
     }
 
     /// Targets to which live migration isn't tried for some time.
@@ -85,6 +97,20 @@ public record Activity(
         for (AvoidedTarget failed : failedTargets)
             if (failed.target() == target) return failed.failures();
         return 0;
+    }
+
+    /// The same plus the failures to other nodes since its last successful migration.
+    public int migrationFailuresInARow(Node target) {
+        return failedTargets.stream()
+                .filter(it -> it.target() == target || !it.hasMigratedSince())
+                .mapToInt(AvoidedTarget::failures)
+                .sum();
+    }
+
+    /// Whether a migration to the node is under way, and will be finished.
+    public boolean isMigratingTo(Node node) {
+        return settlesMigration
+                && migration.route().filter(it -> it.target().equals(node.name())).isPresent();
     }
 
     public boolean isActive() {

@@ -14,6 +14,15 @@ public sealed interface FencingReason {
         }
     }
 
+    /// The same, where the node would be evacuated first if it had more than a few seconds left.
+    record FailedUnderWatchdog(Primitive resource) implements FencingReason {
+        @Override
+        public String words() {
+            return resource.id()
+                    + " failed there, and SBD without a disk leaves no time to evacuate";
+        }
+    }
+
     /// The node is gone, and the resource was not stopped there.
     ///
     /// @param mayReconnect it is a remote node that another host may yet reach

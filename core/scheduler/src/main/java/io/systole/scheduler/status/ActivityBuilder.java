@@ -9,10 +9,10 @@ import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.inventory.Resource;
 import io.systole.scheduler.migrationhistory.AvoidedTarget;
-import io.systole.scheduler.migrationhistory.RequiredNode;
+import io.systole.scheduler.migrationhistory.ChangeDoubt;
+import io.systole.scheduler.migrationhistory.MigrationState;
 import io.systole.scheduler.situation.Activity;
 import io.systole.scheduler.situation.Activity.Lock;
-import io.systole.scheduler.situation.Activity.PartialMigration;
 import io.systole.scheduler.situation.Activity.Pending;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -38,18 +38,21 @@ final class ActivityBuilder {
     boolean startPending;
     boolean failureIgnored;
     boolean migratable;
+    boolean settlesMigration;
     boolean keptAfterChange;
     boolean missedAfterChange;
+    Optional<ChangeDoubt> changeDoubt = Optional.empty();
 
     /// Its `lrm_resource` names the resource that contained it.
     boolean removedWithLauncher;
 
     Interval failureTimeout;
-    Optional<PartialMigration> partialMigration = Optional.empty();
+    Optional<MigrationState.AwaitingArrival> halfDone = Optional.empty();
+    MigrationState migration = new MigrationState.None();
     Optional<Pending> pending = Optional.empty();
     Optional<String> historyId = Optional.empty();
     Optional<Lock> lock = Optional.empty();
-    Optional<RequiredNode> requiredNode = Optional.empty();
+
     List<AvoidedTarget> failedTargets = List.of();
     Optional<Node> uncheckedOn = Optional.empty();
 
@@ -87,6 +90,14 @@ final class ActivityBuilder {
         blocked = true;
     }
 
+    /// Towards targets that are still avoided.
+    int recentMigrationFailures() {
+        int failures = 0;
+        for (AvoidedTarget target : failedTargets)
+            if (!target.isOver()) failures += target.failures();
+        return failures;
+    }
+
     /// The role of an active instance that isn't promoted.
     Role activeRole() {
         return resource.top().options().promotable() ? Role.UNPROMOTED : Role.STARTED;
@@ -111,17 +122,18 @@ final class ActivityBuilder {
                 startPending,
                 failureIgnored,
                 migratable,
-                partialMigration,
+                migration,
                 List.copyOf(danglingSources),
                 pending,
                 pending.filter(it -> it.task().equals(Task.MONITOR)).isPresent(),
                 historyId,
                 lock,
-                requiredNode,
+                settlesMigration,
                 failedTargets,
                 uncheckedOn,
                 keptAfterChange,
-                missedAfterChange);
+                missedAfterChange,
+                changeDoubt);
     }
 
     /// A group or clone has the highest role of its children, a bundle has none.

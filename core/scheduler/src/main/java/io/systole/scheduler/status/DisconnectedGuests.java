@@ -1,13 +1,11 @@
 package io.systole.scheduler.status;
 
-import io.systole.model.Policy;
+import io.systole.model.Behavior;
 import io.systole.model.Role;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
-import io.systole.scheduler.migrationhistory.RequiredNode;
-import io.systole.scheduler.migrationhistory.RequiredNode.Because;
+import io.systole.scheduler.migrationhistory.MigrationState;
 import java.util.List;
-import java.util.Optional;
 
 /// Guest nodes that are disconnected although nothing has failed. The two policies treat them differently.
 ///
@@ -15,79 +13,58 @@ import java.util.Optional;
 /// is interrupted in between, Pacemaker considers the guest node lost and restarts the VM. Under `continuity` the guest
 /// node is alive if its VM is: the resources inside keep running, and the connection is opened where the VM runs. While
 /// nodes are still being probed for the VM, nothing is done to the connection and to the resources inside.
-sealed interface DisconnectedGuests {
-    static DisconnectedGuests under(
-            Policy policy, SituationBuilder builder, MigrationPolicy migrationPolicy) {
-        return switch (policy) {
-            case PACEMAKER -> new Lost();
-            case CONTINUITY -> new AliveWithVm(builder, migrationPolicy);
-        };
+record DisconnectedGuests(SituationBuilder builder, ProbedMigrations migrations) {
+    /// Whether only the connection is missing. Call this after the histories of all cluster nodes have been read.
+    boolean isAlive(Node guest) {
+        if (!areKept() || guest.kind() != Node.Kind.GUEST || guest.launcher().isEmpty())
+            return false;
+        Primitive vm = guest.launcher().get();
+        return !builder.of(guest.connection().orElseThrow()).failed
+                && (migrations.isBeingSearched(vm) || runs(builder.of(vm)));
     }
 
-    /// Whether only the connection is missing. Call this after the histories of all cluster nodes have been read.
-    boolean isAlive(Node guest);
+    private boolean areKept() {
+        return builder.inventoryBuilder.policy().has(Behavior.KEEP_GUEST_NODES);
+    }
+
+    private boolean runs(ActivityBuilder vm) {
+        return !vm.failed
+                && vm.role.above(Role.STOPPED)
+                && vm.active.stream().anyMatch(node -> builder.of(node).isClean());
+    }
 
     /// Call this after all histories have been read. Guests that can't be reached are left alone.
-    void settle();
-
-    /// Without its connection a guest node is lost.
-    record Lost() implements DisconnectedGuests {
-        @Override
-        public boolean isAlive(Node guest) {
-            return false;
+    void settle() {
+        if (!areKept()) return;
+        for (Node guest : builder.inventoryBuilder.nodes()) {
+            if (guest.kind() != Node.Kind.GUEST) continue;
+            guest.launcher()
+                    .map(vm -> builder.of(vm).migration)
+                    .filter(MigrationState::isInDoubt)
+                    .flatMap(MigrationState::node)
+                    .ifPresent(host -> leaveAlone(guest, host));
         }
-
-        @Override
-        public void settle() {}
     }
 
-    record AliveWithVm(SituationBuilder builder, MigrationPolicy migrationPolicy)
-            implements DisconnectedGuests {
-        @Override
-        public boolean isAlive(Node guest) {
-            if (guest.kind() != Node.Kind.GUEST || guest.launcher().isEmpty()) return false;
-            Primitive vm = guest.launcher().get();
-            return !builder.of(guest.connection().orElseThrow()).failed
-                    && (migrationPolicy.isBeingSearched(vm) || runs(builder.of(vm)));
+    /// The connection counts as open where the VM is assumed to run, and the guest node as joining, because it
+    /// exists but nothing may start there yet.
+    private void leaveAlone(Node guest, Node host) {
+        Primitive connection = guest.connection().orElseThrow();
+        var activity = builder.of(connection);
+        if (activity.failed) return;
+        if (activity.active.isEmpty()) {
+            activity.role = Role.STARTED;
+            new ActivityRecorder(builder).add(connection, builder.of(host), false);
         }
+        wait(activity, activity.active.getFirst());
+        builder.of(guest).pending = true;
+        for (Primitive inside : List.copyOf(builder.of(guest).running))
+            wait(builder.of(inside), guest);
+    }
 
-        private boolean runs(ActivityBuilder vm) {
-            return !vm.failed
-                    && vm.role.above(Role.STOPPED)
-                    && vm.active.stream().anyMatch(node -> builder.of(node).isClean());
-        }
-
-        @Override
-        public void settle() {
-            for (Node guest : builder.inventoryBuilder.nodes()) {
-                if (guest.kind() != Node.Kind.GUEST) continue;
-                guest.launcher()
-                        .flatMap(vm -> builder.of(vm).requiredNode)
-                        .filter(RequiredNode::forbidsActions)
-                        .ifPresent(stay -> leaveAlone(guest, stay.node()));
-            }
-        }
-
-        /// The connection counts as open where the VM is assumed to run, and the guest node as joining, because it
-        /// exists but nothing may start there yet.
-        private void leaveAlone(Node guest, Node host) {
-            Primitive connection = guest.connection().orElseThrow();
-            var activity = builder.of(connection);
-            if (activity.failed) return;
-            if (activity.active.isEmpty()) {
-                activity.role = Role.STARTED;
-                new ActivityRecorder(builder).add(connection, builder.of(host), false);
-            }
-            wait(activity, activity.active.getFirst());
-            builder.of(guest).pending = true;
-            for (Primitive inside : List.copyOf(builder.of(guest).running))
-                wait(builder.of(inside), guest);
-        }
-
-        private static void wait(ActivityBuilder activity, Node node) {
-            if (activity.requiredNode.isEmpty())
-                activity.requiredNode =
-                        Optional.of(new RequiredNode(node, Because.ASKING, List.of()));
-        }
+    private static void wait(ActivityBuilder activity, Node node) {
+        if (activity.settlesMigration) return;
+        activity.migration = new MigrationState.Uncertain(node, List.of());
+        activity.settlesMigration = true;
     }
 }

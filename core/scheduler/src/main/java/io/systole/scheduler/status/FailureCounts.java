@@ -2,6 +2,8 @@ package io.systole.scheduler.status;
 
 import io.systole.cib.config.OperationDefinition;
 import io.systole.cib.status.HistoryEntry;
+import io.systole.cib.status.OperationHistories;
+import io.systole.model.Behavior;
 import io.systole.model.InstanceName;
 import io.systole.model.Interval;
 import io.systole.model.LenientParser;
@@ -9,7 +11,6 @@ import io.systole.model.Score;
 import io.systole.scheduler.alarm.Alarm;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
-import io.systole.scheduler.migrationhistory.StatusIndex;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -35,11 +36,11 @@ final class FailureCounts {
     private record Attributes(Map<String, String> counts, Map<String, String> times) {}
 
     private final SituationBuilder builder;
-    private final StatusIndex status;
+    private final OperationHistories status;
     private final Map<Node, Attributes> attributes = new HashMap<>();
     private final Map<String, Pattern> patterns = new HashMap<>();
 
-    FailureCounts(SituationBuilder builder, StatusIndex status) {
+    FailureCounts(SituationBuilder builder, OperationHistories status) {
         this.builder = builder;
         this.status = status;
     }
@@ -121,10 +122,8 @@ final class FailureCounts {
 
     /// Under `continuity` a failed migration is no failure of the resource. It is recorded separately for each target.
     private boolean isCounted(String name) {
-        return switch (builder.inventoryBuilder.policy()) {
-            case PACEMAKER -> true;
-            case CONTINUITY -> !name.contains("#migrate_to_") && !name.contains("#migrate_from_");
-        };
+        return !builder.inventoryBuilder.policy().has(Behavior.PROBE_AFTER_FAILED_MIGRATION)
+                || !(name.contains("#migrate_to_") || name.contains("#migrate_from_"));
     }
 
     private Attributes on(Node node) {

@@ -31,7 +31,7 @@ final class FailureHandling {
         this.requests = requests;
         this.identity = identity;
         this.recorder = new ActivityRecorder(builder);
-        this.evacuations = Evacuations.under(builder.inventoryBuilder.policy(), builder);
+        this.evacuations = new Evacuations(builder);
         this.guests = guests;
         this.containersToStop = containersToStop;
     }
@@ -67,7 +67,7 @@ final class FailureHandling {
             builder.findings.add(new RecoveryNeed.StopsNotNeeded(resource, node.node));
         }
         boolean leftForTarget =
-                activity.partialMigration.filter(it -> it.source() == node.node).isPresent();
+                activity.halfDone.filter(it -> it.source() == node.node).isPresent();
         if (activity.role == Role.STOPPED && !activity.active.isEmpty() && leftForTarget)
             activity.role = Role.STARTED;
     }

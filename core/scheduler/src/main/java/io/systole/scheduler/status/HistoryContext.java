@@ -1,12 +1,12 @@
 package io.systole.scheduler.status;
 
-import io.systole.scheduler.migrationhistory.StatusIndex;
+import io.systole.cib.status.OperationHistories;
 
 /// What is needed to read any history: the state so far, what is known of other nodes, and the rules.
 record HistoryContext(
         SituationBuilder builder,
-        StatusIndex status,
+        OperationHistories status,
         RecoveryRequests requests,
         FailureCounts counts,
         FailureExpiry expiry,
-        MigrationPolicy migrationPolicy) {}
+        ProbedMigrations migrations) {}

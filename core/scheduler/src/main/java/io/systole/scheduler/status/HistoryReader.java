@@ -1,10 +1,10 @@
 package io.systole.scheduler.status;
 
 import io.systole.cib.status.HistoryEntry;
+import io.systole.cib.status.HistoryOrder;
 import io.systole.cib.status.ResourceHistory;
-import io.systole.model.ExecutionStatus;
+import io.systole.model.Behavior;
 import io.systole.model.LenientParser;
-import io.systole.model.Policy;
 import io.systole.model.Role;
 import io.systole.model.Task;
 import io.systole.scheduler.alarm.Alarm;
@@ -13,7 +13,7 @@ import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.migrationhistory.ArrivalCheck;
 import io.systole.scheduler.migrationhistory.ChangeCheck;
-import io.systole.scheduler.migrationhistory.HistoryOrder;
+import io.systole.scheduler.migrationhistory.ChangeDoubt;
 import io.systole.scheduler.situation.Activity.Lock;
 import io.systole.scheduler.situation.OperationHistory;
 import io.systole.scheduler.situation.RecoveryNeed;
@@ -60,9 +60,12 @@ final class HistoryReader {
 
         Role before = activity.role;
         activity.role = Role.UNKNOWN;
-        var entries = HistoryOrder.sorted(context.migrationPolicy().relevant(history.entries()));
+        var entries = HistoryOrder.sorted(context.migrations().relevant(history.entries()));
         entries = ChangeCheck.withoutOutdated(entries);
-        if (builder.inventoryBuilder.policy() == Policy.CONTINUITY)
+        var doubt = ChangeDoubt.read(builder.inventoryBuilder, resource, node.node, entries);
+        if (doubt.isPresent()) activity.changeDoubt = doubt;
+        entries = ChangeDoubt.counted(entries, doubt.isPresent());
+        if (builder.inventoryBuilder.policy().has(Behavior.READ_HIDDEN_FAILURES))
             entries = HistoryOrder.withLateFailureLast(entries);
         Optional<Alarm> alarm =
                 node.online && !node.maintenance && !activity.maintenance && !activity.blocked
@@ -87,13 +90,13 @@ final class HistoryReader {
         failureHandling.handle(
                 resource,
                 node,
-                context.migrationPolicy().apply(resource, node, replay.strategy()),
+                context.migrations().apply(resource, node, replay.strategy()),
                 replay.lastFailureAt());
         if (activity.role == Role.STOPPED && ChangeCheck.mayHaveMissed(entries))
             misses.add(new Miss(resource, node, entries.getLast()));
         if (activity.role.above(Role.STOPPED) && !entries.isEmpty())
-            activity.keptAfterChange |= ChangeCheck.isKept(entries.getLast());
-        activity.missedAfterChange |= ChangeCheck.isDenied(entries);
+            activity.keptAfterChange |= entries.getLast().isAfterKeptChange();
+        activity.missedAfterChange |= doubt.isPresent() || ChangeCheck.isDenied(entries);
         activity.limitNextRole();
         if (before.above(activity.role)) activity.role = before;
         return leftBehind;
@@ -109,9 +112,7 @@ final class HistoryReader {
         counted.removeAll(alarm.failures());
         if (!alarm.needsSteps()) return counted;
         for (Alarm.Monitor monitor : alarm.monitors()) {
-            counted.removeIf(it ->
-                    it.interval().equals(monitor.interval())
-                            && it.status() == ExecutionStatus.PENDING.code());
+            counted.removeIf(it -> it.interval().equals(monitor.interval()) && it.isPending());
             builder.findings.add(
                     new RecoveryNeed.RecurringActive(
                             alarm.resource(), node.node, Task.MONITOR, monitor.interval()));
@@ -151,7 +152,7 @@ final class HistoryReader {
     /// A monitor whose first run fails stays recorded as pending, and only the last failure is kept. Two such monitors of a
     /// resource that is not recovered would be started in turn for ever.
     private boolean hasFailedAtOnce(OperationHistory history) {
-        return builder.inventoryBuilder.policy() == Policy.CONTINUITY
+        return builder.inventoryBuilder.policy().has(Behavior.READ_HIDDEN_FAILURES)
                 && history.sinceStart().stream()
                         .anyMatch(it ->
                                 it.isLastFailure()
@@ -162,12 +163,35 @@ final class HistoryReader {
     /// Recurring operations since the last start are still active there.
     private void noteRecurring(OperationHistory history) {
         for (HistoryEntry entry : history.sinceStart()) {
-            if (!entry.interval().isRecurring()) continue;
-            if (entry.status() == ExecutionStatus.PENDING.code() && !hasFailedAtOnce(history))
-                continue;
+            if (!entry.interval().isRecurring()
+                    || isCancelledByMigration(entry, history)
+                    || isFromFormerStay(entry, history)) continue;
+            if (entry.isPending() && !hasFailedAtOnce(history)) continue;
             builder.findings.add(
                     new RecoveryNeed.RecurringActive(
                             history.resource(), history.node(), entry.task(), entry.interval()));
         }
+    }
+
+    /// The resource has migrated here since, and the probe that found it has replaced the stop that had ended this monitor.
+    private boolean isFromFormerStay(HistoryEntry monitor, OperationHistory history) {
+        return builder.inventoryBuilder.policy().has(Behavior.PROBE_AFTER_FAILED_MIGRATION)
+                && history.entries().stream()
+                        .anyMatch(it ->
+                                it.isProbe()
+                                        && it.isCompleted()
+                                        && HistoryOrder.isNewer(it, monitor))
+                && context.status().migrations(history.resource().id()).stream()
+                        .filter(it -> it.goesTo(history.node().name().value()))
+                        .anyMatch(it -> HistoryOrder.compareAcrossNodes(it.entry(), monitor) > 0);
+    }
+
+    /// The controller cancels the monitors before `migrate_to`, but keeps their entries. Pacemaker never notices, because it stops
+    /// a resource whose migration has failed.
+    private boolean isCancelledByMigration(HistoryEntry monitor, OperationHistory history) {
+        return builder.inventoryBuilder.policy().has(Behavior.PROBE_AFTER_FAILED_MIGRATION)
+                && history.sinceStart().stream()
+                        .filter(it -> it.task().equals(Task.MIGRATE_TO) && it.isCompleted())
+                        .anyMatch(it -> HistoryOrder.isNewer(it, monitor));
     }
 }

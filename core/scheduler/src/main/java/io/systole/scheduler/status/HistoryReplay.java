@@ -1,6 +1,8 @@
 package io.systole.scheduler.status;
 
 import io.systole.cib.status.HistoryEntry;
+import io.systole.cib.status.OperationHistories;
+import io.systole.model.Behavior;
 import io.systole.model.ExecutionStatus;
 import io.systole.model.ExitCode;
 import io.systole.model.Role;
@@ -11,7 +13,6 @@ import io.systole.scheduler.inventory.OperationOptions;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.migrationhistory.ArrivalCheck;
 import io.systole.scheduler.migrationhistory.ChangeCheck;
-import io.systole.scheduler.migrationhistory.StatusIndex;
 import io.systole.scheduler.situation.Activity.Pending;
 import io.systole.scheduler.situation.ScoreChange;
 import java.util.Optional;
@@ -26,8 +27,8 @@ final class HistoryReplay {
     private final Primitive resource;
     private final ActivityBuilder activity;
     private final NodeConditionBuilder node;
-    private final StatusIndex status;
-    private final MigrationPolicy migrationPolicy;
+    private final OperationHistories status;
+    private final ProbedMigrations migrations;
     private final Set<HistoryEntry> rescheduled;
     private OnFail strategy = OnFail.IGNORE;
     private @Nullable HistoryEntry lastFailure;
@@ -44,7 +45,7 @@ final class HistoryReplay {
         this.activity = builder.of(resource);
         this.node = node;
         this.status = context.status();
-        this.migrationPolicy = context.migrationPolicy();
+        this.migrations = context.migrations();
         this.rescheduled = rescheduled;
     }
 
@@ -61,7 +62,7 @@ final class HistoryReplay {
     void read(HistoryEntry entry) {
         if (!isUsable(entry)) return;
         boolean expired = expiry.hasExpired(resource, node, entry);
-        if (migrationPolicy.isEvaluatedByPolicy(resource, node.node, entry)) {
+        if (migrations.evaluates(resource, node.node, entry)) {
             noteWithoutEvaluation(entry);
             return;
         }
@@ -102,15 +103,12 @@ final class HistoryReplay {
     /// Whether a monitor has no result because the executor on its node ended. The resource need not have failed, so under
     /// `continuity` it is monitored again instead of being restarted.
     private boolean isUnanswered(HistoryEntry entry) {
-        return switch (builder.inventoryBuilder.policy()) {
-            case PACEMAKER -> false;
-            case CONTINUITY ->
-                    entry.status() == ExecutionStatus.NOT_CONNECTED.code()
-                            && entry.task().equals(Task.MONITOR)
-                            && entry.interval().isRecurring()
-                            && node.isClean()
-                            && !node.node.isPacemakerRemote();
-        };
+        return builder.inventoryBuilder.policy().has(Behavior.RETRY_FAILED_MONITOR)
+                && entry.status() == ExecutionStatus.NOT_CONNECTED.code()
+                && entry.task().equals(Task.MONITOR)
+                && entry.interval().isRecurring()
+                && node.isClean()
+                && !node.node.isPacemakerRemote();
     }
 
     /// The result of the migration doesn't show where the resource runs; probes do. What failed there before it left or
@@ -118,15 +116,14 @@ final class HistoryReplay {
     private void noteWithoutEvaluation(HistoryEntry entry) {
         boolean left = entry.task().equals(Task.MIGRATE_TO) && entry.exitCode() == ExitCode.OK;
         if (left || entry.task().equals(Task.MIGRATE_FROM)) forgetFailure();
-        boolean failed =
-                entry.status() != ExecutionStatus.PENDING.code() && entry.exitCode() != ExitCode.OK;
+        boolean failed = !entry.isPending() && entry.exitCode() != ExitCode.OK;
         if (failed) builder.list(resource, node, entry, false);
     }
 
     /// Whether an additional check after migration found the resource running but failed, and failures are only
     /// reported.
     private boolean isOnlyReported(HistoryEntry entry) {
-        if (entry.status() == ExecutionStatus.PENDING.code()) return true;
+        if (entry.isPending()) return true;
         return entry.exitCode() != ExitCode.NOT_RUNNING
                 && ArrivalCheck.answerOf(resource) == ArrivalCheck.Answer.ALERT;
     }
@@ -135,16 +132,8 @@ final class HistoryReplay {
         if (entry.id().isEmpty()) return false;
         boolean relevant =
                 switch (entry.task()) {
-                    case Task.MONITOR,
-                            Task.START,
-                            Task.STOP,
-                            Task.PROMOTE,
-                            Task.DEMOTE,
-                            Task.MIGRATE_TO,
-                            Task.MIGRATE_FROM,
-                            Task.ASYNC_MONITOR ->
-                            true;
-                    default -> false;
+                    case Task.MONITOR, Task.ASYNC_MONITOR -> true;
+                    default -> entry.task().changesState();
                 };
         if (!relevant || entry.status() == ExecutionStatus.CANCELLED.code()) return false;
         return ExecutionStatus.of(entry.status()).isPresent()
@@ -308,7 +297,7 @@ final class HistoryReplay {
             case Task.MONITOR -> {
                 raiseToActive();
                 boolean repeated = lastFailure != null && lastFailure.key().equals(entry.key());
-                if (repeated || migrationPolicy.isSuccessfulProbe(entry)) forgetFailure();
+                if (repeated || migrations.cancelsFailures(entry)) forgetFailure();
             }
             case Task.START, Task.MIGRATE_FROM -> {
                 activity.role = Role.STARTED;

@@ -1,6 +1,7 @@
 package io.systole.scheduler.status;
 
 import io.systole.cib.rule.RuleContext.Changes;
+import io.systole.cib.status.OperationHistories;
 import io.systole.cib.status.TicketState;
 import io.systole.scheduler.alarm.Alarm;
 import io.systole.scheduler.inventory.Inventory;
@@ -9,7 +10,6 @@ import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.inventory.Resource;
 import io.systole.scheduler.migrationhistory.MigrationEndpoints;
-import io.systole.scheduler.migrationhistory.StatusIndex;
 import io.systole.scheduler.situation.Activity;
 import io.systole.scheduler.situation.DeferredFailureCheck;
 import io.systole.scheduler.situation.FailedOperation;
@@ -72,12 +72,12 @@ public final class InterpretedStatus implements Situation {
 
     public static Situation read(InventoryBuilder inventoryBuilder) {
         var builder = new SituationBuilder(inventoryBuilder);
-        var status = new StatusIndex(inventoryBuilder.cib().status());
+        var status = new OperationHistories(inventoryBuilder.cib().status());
         var counts = new FailureCounts(builder, status);
         var digests = new OperationDigests(inventoryBuilder);
         var identity =
                 new HistoryIdentity(
-                        builder, MigrationEndpoints.under(inventoryBuilder.policy(), status));
+                        builder, new MigrationEndpoints(inventoryBuilder.policy(), status));
         new StatusReading(builder, status, counts, digests, identity).read();
         return new InterpretedStatus(builder, counts, digests, identity);
     }

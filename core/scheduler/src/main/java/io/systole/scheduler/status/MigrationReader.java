@@ -1,14 +1,17 @@
 package io.systole.scheduler.status;
 
 import io.systole.cib.status.HistoryEntry;
+import io.systole.cib.status.HistoryOrder;
+import io.systole.cib.status.OperationHistories;
+import io.systole.cib.status.Route;
+import io.systole.model.Behavior;
 import io.systole.model.ExecutionStatus;
+import io.systole.model.ExitCode;
 import io.systole.model.Role;
+import io.systole.model.Task;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
-import io.systole.scheduler.migrationhistory.ArrivalMatching;
-import io.systole.scheduler.migrationhistory.MigrationTraces;
-import io.systole.scheduler.migrationhistory.StatusIndex;
-import io.systole.scheduler.situation.Activity.PartialMigration;
+import io.systole.scheduler.migrationhistory.MigrationState;
 import java.util.Optional;
 
 /// Determines from both ends of a live migration where the resource is now.
@@ -19,43 +22,36 @@ final class MigrationReader {
     private final Primitive resource;
     private final ActivityBuilder activity;
     private final NodeConditionBuilder node;
-    private final MigrationTraces traces;
+    private final OperationHistories status;
     private final ActivityRecorder recorder;
 
-    private record Route(String source, String target) {
-        static Optional<Route> of(HistoryEntry entry) {
-            return entry.attribute("migrate_source")
-                    .flatMap(source ->
-                            entry.attribute("migrate_target")
-                                    .map(target -> new Route(source, target)));
-        }
-    }
+    /// A node keeps only its last arrival, and Pacemaker takes that for the one of any departure by the same route. It also
+    /// takes a stop for done as soon as it has begun.
+    private final boolean comparesAges;
 
     MigrationReader(
             SituationBuilder builder,
-            StatusIndex status,
+            OperationHistories status,
             Primitive resource,
             NodeConditionBuilder node) {
         this.builder = builder;
         this.resource = resource;
         this.activity = builder.of(resource);
         this.node = node;
-        this.traces =
-                new MigrationTraces(
-                        status, name(), ArrivalMatching.under(builder.inventoryBuilder.policy()));
+        this.status = status;
+        this.comparesAges = builder.inventoryBuilder.policy().has(Behavior.MATCH_MIGRATION_HALVES);
         this.recorder = new ActivityRecorder(builder);
     }
 
     /// Pacemaker searches for an instance by its own name, so it finds nothing for anonymous instances.
     private String name() {
-        return switch (builder.inventoryBuilder.policy()) {
-            case PACEMAKER -> resource.id();
-            case CONTINUITY -> activity.name();
-        };
+        return builder.inventoryBuilder.policy().has(Behavior.MATCH_MIGRATION_HALVES)
+                ? activity.name()
+                : resource.id();
     }
 
     private Optional<Route> routeFromHere(HistoryEntry departure) {
-        return Route.of(departure).filter(it -> node.node.name().isSame(it.source));
+        return departure.route().filter(it -> node.node.name().isSame(it.source().value()));
     }
 
     private Optional<NodeConditionBuilder> online(String name) {
@@ -65,30 +61,33 @@ final class MigrationReader {
     void readSuccessfulDeparture(HistoryEntry departure) {
         var route = routeFromHere(departure);
         if (route.isEmpty()) return;
-        String source = route.get().source;
-        String target = route.get().target;
+        String source = route.get().source().value();
+        String target = route.get().target().value();
 
-        boolean sourceActed = traces.actedSince(source, departure);
-        var arrival = traces.arrival(departure, target, source);
+        boolean sourceActed = actedSince(source, departure);
+        var arrival = arrival(departure, route.get());
         if (arrival.isPresent() && sourceActed) return;
-        boolean targetIsNewer = traces.hasNewerState(target, Optional.of(departure), arrival);
+        boolean targetIsNewer = hasNewerState(target, Optional.of(departure), arrival);
         if (sourceActed && targetIsNewer) return;
-        if (arrival.filter(MigrationTraces::succeeded).isPresent()) {
+        if (arrival.filter(HistoryEntry::succeeded).isPresent()) {
             activity.role = Role.STOPPED;
             activity.danglingSources.addFirst(node.node);
             return;
         }
         activity.role = Role.STARTED;
         var activeTarget = targetIsNewer ? Optional.<NodeConditionBuilder>empty() : online(target);
-        if (arrival.filter(it -> it.status() != ExecutionStatus.PENDING.code()).isPresent()) {
+        if (arrival.filter(it -> !it.isPending()).isPresent()) {
             activeTarget.ifPresentOrElse(
                     it -> recorder.add(resource, it, true), this::giveUpMigrating);
-        } else if (online(target).isEmpty() || !traces.isUnknownOn(target)) {
+        } else if (online(target).isEmpty() || !status.isUnknownOn(target, name())) {
             if (activeTarget.isPresent()) {
                 recorder.add(resource, activeTarget.get(), false);
                 if (node.online) {
                     Node to = activeTarget.get().node;
-                    activity.partialMigration = Optional.of(new PartialMigration(node.node, to));
+                    activity.halfDone =
+                            Optional.of(
+                                    new MigrationState.AwaitingArrival(
+                                            node.node, to, departure.began()));
                 }
             } else if (!sourceActed) {
                 giveUpMigrating();
@@ -104,32 +103,69 @@ final class MigrationReader {
     void readFailedDeparture(HistoryEntry departure) {
         var route = routeFromHere(departure);
         if (route.isEmpty()) return;
-        String source = route.get().source;
-        String target = route.get().target;
+        String source = route.get().source().value();
+        String target = route.get().target().value();
 
         activity.role = Role.STARTED;
-        var arrival = traces.arrival(departure, target, source).filter(MigrationTraces::succeeded);
+        var arrival = arrival(departure, route.get()).filter(HistoryEntry::succeeded);
         boolean mayBeOnTarget =
-                !traces.isUnknownOn(target)
-                        && !traces.hasNewerState(target, Optional.of(departure), arrival);
+                !status.isUnknownOn(target, name())
+                        && !hasNewerState(target, Optional.of(departure), arrival);
         if (mayBeOnTarget) {
             online(target).ifPresent(it -> recorder.add(resource, it, false));
-        } else if (!traces.actedSince(source, departure)) {
+        } else if (!actedSince(source, departure)) {
             activity.danglingSources.addFirst(node.node);
         }
     }
 
     void readFailedArrival(HistoryEntry arrival) {
-        var route = Route.of(arrival).filter(it -> node.node.name().isSame(it.target));
+        var route = arrival.route().filter(it -> node.node.name().isSame(it.target().value()));
         if (route.isEmpty()) return;
-        String source = route.get().source;
+        String source = route.get().source().value();
 
         activity.role = Role.STARTED;
-        var departure =
-                traces.departure(source, route.get().target).filter(MigrationTraces::succeeded);
+        var departure = status.departure(name(), route.get()).filter(HistoryEntry::succeeded);
         boolean mayBeOnSource =
-                !traces.isUnknownOn(source)
-                        && !traces.hasNewerState(source, departure, Optional.of(arrival));
+                !status.isUnknownOn(source, name())
+                        && !hasNewerState(source, departure, Optional.of(arrival));
         if (mayBeOnSource) online(source).ifPresent(it -> recorder.add(resource, it, true));
+    }
+
+    private Optional<HistoryEntry> arrival(HistoryEntry departure, Route route) {
+        return status.arrival(name(), route)
+                .filter(it -> !comparesAges || HistoryOrder.compareAcrossNodes(it, departure) >= 0);
+    }
+
+    /// Whether an operation other than a monitor was run there after this entry.
+    private boolean actedSince(String host, HistoryEntry entry) {
+        return status.entries(host, name()).stream()
+                .filter(other ->
+                        switch (other.task()) {
+                            case Task.START, Task.MIGRATE_TO, Task.MIGRATE_FROM -> true;
+                            case Task.STOP -> !comparesAges || !other.isPending();
+                            default -> false;
+                        })
+                .anyMatch(other -> other != entry && HistoryOrder.isNewer(other, entry));
+    }
+
+    private boolean foundStoppedSince(String host, HistoryEntry entry) {
+        var monitors =
+                status.entries(host, name()).stream()
+                        .filter(it -> it.task().equals(Task.MONITOR))
+                        .toList();
+        return monitors.size() == 1
+                && monitors.getFirst().exitCode() == ExitCode.NOT_RUNNING
+                && monitors.getFirst().status() == ExecutionStatus.DONE.code()
+                && HistoryOrder.isNewer(monitors.getFirst(), entry);
+    }
+
+    /// Whether the node has results for the resource that are newer than the migration.
+    private boolean hasNewerState(
+            String host, Optional<HistoryEntry> departure, Optional<HistoryEntry> arrival) {
+        var since = arrival.or(() -> departure);
+        if (since.isEmpty()) return false;
+        boolean atSource = since.get().attribute("migrate_source", "").equalsIgnoreCase(host);
+        HistoryEntry reference = atSource ? departure.orElse(since.get()) : since.get();
+        return actedSince(host, reference) || foundStoppedSince(host, reference);
     }
 }

@@ -46,6 +46,11 @@ final class NodeConditionBuilder {
         return online && fencing.flatMap(FencingDemand::evacuateUntil).isPresent();
     }
 
+    /// It will be fenced, and nothing can leave it before.
+    boolean isLost() {
+        return unclean && !isBeingEvacuated();
+    }
+
     private Standby standbyKind() {
         if (pending) return standbyOnFail ? Standby.JOINING_AFTER_FAILURE : Standby.JOINING;
         if (standbyOnFail) return Standby.AFTER_FAILURE;

@@ -1,7 +1,9 @@
 package io.systole.scheduler.status;
 
 import io.systole.cib.status.HistoryEntry;
-import io.systole.model.ExecutionStatus;
+import io.systole.cib.status.HistoryOrder;
+import io.systole.cib.status.OperationHistories;
+import io.systole.model.Behavior;
 import io.systole.model.ExitCode;
 import io.systole.model.Interval;
 import io.systole.model.Policy;
@@ -12,44 +14,50 @@ import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.OnFail;
 import io.systole.scheduler.inventory.OperationOptions;
 import io.systole.scheduler.inventory.Primitive;
-import io.systole.scheduler.inventory.Resource;
-import io.systole.scheduler.migrationhistory.AvoidedTarget;
 import io.systole.scheduler.migrationhistory.FailedProbe;
-import io.systole.scheduler.migrationhistory.HistoryOrder;
 import io.systole.scheduler.migrationhistory.MigratedResource;
 import io.systole.scheduler.migrationhistory.MigrationBackoff;
 import io.systole.scheduler.migrationhistory.MigrationConclusion;
+import io.systole.scheduler.migrationhistory.MigrationConclusion.Place;
 import io.systole.scheduler.migrationhistory.MigrationEndpoints;
 import io.systole.scheduler.migrationhistory.MigrationOptions;
-import io.systole.scheduler.migrationhistory.MigrationTraces;
+import io.systole.scheduler.migrationhistory.MigrationState;
 import io.systole.scheduler.migrationhistory.NodeReachability;
-import io.systole.scheduler.migrationhistory.RequiredNode;
-import io.systole.scheduler.migrationhistory.RequiredNode.Because;
-import io.systole.scheduler.migrationhistory.StatusIndex;
 import io.systole.scheduler.migrationhistory.UncertainMigrations;
+import io.systole.scheduler.situation.FencingReason;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// The policy `continuity`: probes both ends of an uncertain migration, and uses their answers.
-final class ProbedMigrations implements MigrationPolicy {
+/// Decides what a failed or half-finished live migration means for a resource.
+///
+/// In Pacemaker a failed migration is a failure of the resource, which is then stopped on both nodes: the histories are used
+/// as they are. Under `continuity` it is no failure: both ends are probed for the resource, and it stays where it runs. A
+/// half-finished migration is finished, and the remains of a completed one are cleaned up, before anything else is done to
+/// the resource.
+final class ProbedMigrations {
+    private final boolean isEnabled;
     private final SituationBuilder builder;
-    private final StatusIndex status;
+    private final OperationHistories status;
     private final UncertainMigrations uncertainMigrations;
     private final MigrationBackoff backoff;
+    private final MigrationStates states;
     private final Map<Primitive, Boolean> applies = new HashMap<>();
     private final MigrationEndpoints endpoints;
     private final Map<Primitive, List<Node>> uncertainNodes = new HashMap<>();
 
-    ProbedMigrations(SituationBuilder builder, StatusIndex status) {
+    ProbedMigrations(SituationBuilder builder, OperationHistories status) {
+        Policy policy = builder.inventoryBuilder.policy();
+        this.isEnabled = policy.has(Behavior.PROBE_AFTER_FAILED_MIGRATION);
         this.builder = builder;
         this.status = status;
         this.uncertainMigrations =
                 new UncertainMigrations(status, builder.inventoryBuilder, this::reachability);
         this.backoff = new MigrationBackoff(status, builder.inventoryBuilder);
-        this.endpoints = MigrationEndpoints.under(Policy.CONTINUITY, status);
+        this.states = new MigrationStates(builder, status);
+        this.endpoints = new MigrationEndpoints(policy, status);
     }
 
     /// A host that is emptied before it is fenced is alive. It can be probed, and its outgoing migrations continue.
@@ -60,9 +68,20 @@ final class ProbedMigrations implements MigrationPolicy {
         return condition.online ? NodeReachability.REACHABLE : NodeReachability.DOWN;
     }
 
+    /// Call this before histories are read, because what is concluded from them depends on which nodes are lost.
+    void fenceVanishedEnds(Primitive resource, FencingDemands fencing) {
+        if (!builder.inventoryBuilder.options().fencingEnabled()
+                || !resource.isUnique()
+                || resource.options().unmanaged()
+                || !appliesTo(resource)) return;
+        for (Node end : uncertainMigrations.vanishedEnds(MigratedResource.single(resource.id())))
+            if (end.isClusterNode() && !builder.of(end).maintenance && !builder.of(end).pending)
+                fencing.request(end, new FencingReason.Active(resource, false));
+    }
+
     private Optional<MigrationConclusion> outcome(Primitive resource, Node node) {
         return appliesTo(resource)
-                ? uncertainMigrations.of(subject(resource, node))
+                ? uncertainMigrations.of(subject(resource, node), resource)
                 : Optional.empty();
     }
 
@@ -79,32 +98,36 @@ final class ProbedMigrations implements MigrationPolicy {
                 .orElseGet(() -> MigratedResource.instanceOn(host, name));
     }
 
-    /// Explicit `on-fail` settings for migrations take precedence.
-    /// (RESET_REMOTE is only the default for connections.)
+    /// An explicit `on-fail` for migrations takes precedence once a migration has failed.
     private boolean appliesTo(Primitive resource) {
-        return applies.computeIfAbsent(resource, this::isLeftToPolicy);
+        return isEnabled && applies.computeIfAbsent(resource, this::isLeftToPolicy);
     }
 
     private boolean isLeftToPolicy(Primitive resource) {
-        return !resource.isFenceDevice()
-                && isLeftToPolicy(resource, Task.MIGRATE_TO)
-                && isLeftToPolicy(resource, Task.MIGRATE_FROM);
+        if (resource.isFenceDevice()) return false;
+        boolean hasNeverFailed =
+                resource.isUnique()
+                        && resource.isMigratable()
+                        && status.migrations(resource.id()).stream()
+                                .noneMatch(it -> it.hasFailed() && !it.foundNothingToMigrate());
+        return hasNeverFailed
+                || (isLeftToPolicy(resource, Task.MIGRATE_TO)
+                        && isLeftToPolicy(resource, Task.MIGRATE_FROM));
     }
 
     private boolean isLeftToPolicy(Primitive resource, TaskName task) {
         var options =
                 OperationOptions.of(
                         builder.inventoryBuilder, resource, task, Interval.ONCE, Optional.empty());
-        return switch (options.onFail(true)) {
-            case IGNORE, RESTART, RESET_REMOTE -> true;
-            case DEMOTE, RESTART_CONTAINER, BAN, BLOCK, STOP, STANDBY, FENCE -> false;
-        };
+        return MigrationOptions.leavesFailureToPolicy(options);
     }
 
+    /// A node's history of one resource without obsolete entries.
+    ///
     /// If the first run of a recurring monitor fails, it is recorded both as failed and as pending. The pending
     /// entry remains even when the resource has been found stopped since.
-    @Override
-    public List<HistoryEntry> relevant(List<HistoryEntry> entries) {
+    List<HistoryEntry> relevant(List<HistoryEntry> entries) {
+        if (!isEnabled) return entries;
         long stopped = 0;
         for (HistoryEntry entry : entries)
             if (saysStopped(entry)) stopped = Math.max(stopped, entry.lastChange());
@@ -112,7 +135,7 @@ final class ProbedMigrations implements MigrationPolicy {
         for (HistoryEntry entry : entries) {
             boolean isForgotten =
                     entry.interval().isRecurring()
-                            && entry.status() == ExecutionStatus.PENDING.code()
+                            && entry.isPending()
                             && entry.lastChange() < stopped;
             if (!isForgotten) relevant.add(entry);
         }
@@ -121,27 +144,28 @@ final class ProbedMigrations implements MigrationPolicy {
 
     private static boolean saysStopped(HistoryEntry entry) {
         return entry.task().equals(Task.STOP)
-                ? MigrationTraces.succeeded(entry)
+                ? entry.succeeded()
                 : entry.task().equals(Task.MONITOR) && entry.exitCode() == ExitCode.NOT_RUNNING;
     }
 
-    @Override
-    public boolean isEvaluatedByPolicy(Primitive resource, Node node, HistoryEntry entry) {
+    /// Whether the entry is evaluated here, and not by the replay of the history.
+    boolean evaluates(Primitive resource, Node node, HistoryEntry entry) {
         if (!entry.task().isMigration() || !appliesTo(resource)) return false;
         var subject = subject(resource, node);
         return uncertainMigrations.isOutdated(subject, entry, node.name().value())
-                || uncertainMigrations.of(subject).flatMap(it -> it.at(node)).isPresent();
+                || uncertainMigrations.of(subject, resource).flatMap(it -> it.at(node)).isPresent();
     }
 
-    @Override
-    public boolean isSuccessfulProbe(HistoryEntry entry) {
-        return entry.task().equals(Task.MONITOR)
-                && !entry.interval().isRecurring()
-                && entry.exitCode() == ExitCode.OK;
+    /// Whether a probe has found the resource running without problems. This cancels earlier failures. The start that
+    /// cancelled them may no longer be recorded, because the probe's result has replaced it.
+    boolean cancelsFailures(HistoryEntry entry) {
+        return isEnabled && entry.isProbe() && entry.exitCode() == ExitCode.OK;
     }
 
-    @Override
-    public OnFail apply(Primitive resource, NodeConditionBuilder node, OnFail found) {
+    /// Corrects the state that was derived from the node's history.
+    ///
+    /// @return the consequence of the failures that still count
+    OnFail apply(Primitive resource, NodeConditionBuilder node, OnFail found) {
         var place = outcome(resource, node.node).flatMap(it -> it.at(node.node));
         var activity = builder.of(resource);
         if (place.isEmpty()) {
@@ -205,25 +229,33 @@ final class ProbedMigrations implements MigrationPolicy {
         return found == OnFail.FENCE ? found : OnFail.IGNORE;
     }
 
-    @Override
-    public boolean isBeingSearched(Primitive resource) {
+    /// Whether a migration of it had an uncertain result, and nodes will be probed for it.
+    boolean isBeingSearched(Primitive resource) {
         return reportingNode(resource, builder.of(resource))
                 .flatMap(node -> outcome(resource, node))
-                .filter(it -> it.nodesToProbe().stream().anyMatch(this::isClean))
+                .filter(this::isOpen)
                 .isPresent();
     }
 
-    @Override
-    public void settle() {
-        for (Resource resource : builder.inventoryBuilder.topLevel())
-            resource.forEachPrimitive(this::settle);
+    /// A doubt counts as long as one of the nodes in question is not about to be fenced.
+    private boolean isOpen(MigrationConclusion conclusion) {
+        MigrationState state = conclusion.state();
+        return state instanceof MigrationState.Unseen unseen
+                ? isClean(unseen.target())
+                : state.possibleNodes().stream().anyMatch(this::isClean);
     }
 
-    private void settle(Primitive resource) {
+    /// Call this after all histories have been read. Determines the state of its migration, whether it must stay where
+    /// it is, and which targets to avoid.
+    void settle(Primitive resource) {
         var activity = builder.of(resource);
+        if (!isEnabled) {
+            activity.migration = states.of(resource, Optional.empty());
+            return;
+        }
         // The migration is finished first. Then the resource is stopped where its state was
         // uncertain.
-        if (activity.partialMigration.isEmpty())
+        if (activity.halfDone.isEmpty())
             uncertainNodes
                     .getOrDefault(resource, List.of())
                     .forEach(activity.danglingSources::addFirst);
@@ -232,35 +264,64 @@ final class ProbedMigrations implements MigrationPolicy {
         var found = reportingNode(resource, activity).flatMap(node -> outcome(resource, node));
         found.flatMap(MigrationConclusion::unconfirmed)
                 .ifPresent(node -> activity.uncheckedOn = Optional.of(node));
-        var outcome = found.filter(it -> it.nodesToProbe().stream().anyMatch(this::isClean));
+        found.ifPresent(it -> adopt(resource, it));
+        var outcome = found.filter(this::isOpen).filter(it -> suspectCopy(it).isEmpty());
         if (resource.isUnique())
             outcome.flatMap(MigrationConclusion::likelyNode)
                     .ifPresent(node -> assumeActive(resource, node));
         if (resource.isMigratable() && !activity.active.isEmpty())
             activity.failedTargets = backoff.of(resource, activity.name());
         if (resource.options().unmanaged()) probeOnly(activity, outcome);
-        if (!activity.managed || activity.active.isEmpty()) return;
-        if (activity.requestedRole == Role.STOPPED || resource.isRemoved()) {
-            outcome.ifPresent(it -> stopWherever(activity, it));
-            return;
-        }
-        var nodesToProbe =
-                outcome.map(MigrationConclusion::nodesToProbe)
-                        .orElseGet(() -> probeAfterLoss(resource, activity));
-        if (!nodesToProbe.isEmpty()) {
-            activity.requiredNode =
-                    outcome.flatMap(MigrationConclusion::likelyNode)
-                            .or(() -> Optional.of(nodesToProbe.getFirst()))
-                            .map(node -> new RequiredNode(node, Because.ASKING, nodesToProbe));
-        } else if (!activity.failed) {
-            activity.requiredNode = unfinished(resource, activity);
-        }
+        boolean isManaged = activity.managed && !activity.active.isEmpty();
+        boolean mustStop =
+                (activity.requestedRole == Role.STOPPED || resource.isRemoved())
+                        && outcome.filter(it -> it.state() instanceof MigrationState.Unseen)
+                                .isEmpty();
+        if (isManaged && mustStop) outcome.ifPresent(it -> stopWherever(activity, it));
+        boolean keepsRunning = isManaged && !mustStop;
+        activity.migration =
+                states.of(resource, keepsRunning ? doubt(resource, outcome) : Optional.empty());
+        if (!keepsRunning) return;
+        if (activity.migration.isInDoubt()) activity.settlesMigration = true;
+        else if (!activity.failed && !givesWayToShutdown(activity))
+            activity.settlesMigration =
+                    activity.migration
+                            .node()
+                            .map(builder::of)
+                            .filter(node -> node.isClean() && !node.pending)
+                            .isPresent();
+    }
+
+    /// Applies what a conclusion says beyond the single nodes.
+    private void adopt(Primitive resource, MigrationConclusion conclusion) {
+        var activity = builder.of(resource);
+        if (conclusion.state() instanceof MigrationState.AwaitingArrival arrival)
+            activity.halfDone = Optional.of(arrival);
+        if (conclusion.isDamaged()) activity.failToStop();
+        suspectCopy(conclusion).ifPresent(activity.danglingSources::addFirst);
+    }
+
+    /// The source will be fenced, so it can't be probed.
+    private Optional<Node> suspectCopy(MigrationConclusion conclusion) {
+        return conclusion
+                .suspectCopy()
+                .filter(target -> conclusion.at(target).equals(Optional.of(Place.NOT_HERE)))
+                .filter(_ -> conclusion.likelyNode().filter(this::isClean).isEmpty());
+    }
+
+    private Optional<MigrationState> doubt(
+            Primitive resource, Optional<MigrationConclusion> outcome) {
+        if (outcome.isPresent()) return outcome.map(MigrationConclusion::state);
+        var toProbe = probeAfterLoss(resource, builder.of(resource));
+        return toProbe.stream()
+                .findFirst()
+                .map(node -> new MigrationState.Uncertain(node, toProbe));
     }
 
     /// Nothing will finish the migration of an unmanaged resource. Probes tell how far it has come.
     private static void probeOnly(ActivityBuilder activity, Optional<MigrationConclusion> outcome) {
-        outcome.ifPresent(it -> it.nodesToProbe().forEach(activity.knownOn::remove));
-        activity.partialMigration.ifPresent(
+        outcome.ifPresent(it -> it.state().toProbe().forEach(activity.knownOn::remove));
+        activity.halfDone.ifPresent(
                 it -> List.of(it.source(), it.target()).forEach(activity.knownOn::remove));
     }
 
@@ -278,23 +339,19 @@ final class ProbedMigrations implements MigrationPolicy {
     /// One end of a half-finished migration turned out to need fencing while histories were being read. The other
     /// end is probed, unless it has already reported.
     private List<Node> probeAfterLoss(Primitive resource, ActivityBuilder activity) {
-        if (activity.partialMigration.isEmpty() || activity.failed) return List.of();
-        Node source = activity.partialMigration.get().source();
-        Node target = activity.partialMigration.get().target();
-        boolean sourceIsLost = isLost(source);
-        boolean targetIsLost = isLost(target);
+        if (activity.halfDone.isEmpty() || activity.failed) return List.of();
+        Node source = activity.halfDone.get().source();
+        Node target = activity.halfDone.get().target();
+        boolean sourceIsLost = builder.of(source).isLost();
+        boolean targetIsLost = builder.of(target).isLost();
         if (sourceIsLost == targetIsLost) return List.of();
         Node lost = sourceIsLost ? source : target;
         Node remaining = sourceIsLost ? target : source;
         var runs =
                 uncertainMigrations.runsOn(subject(resource, remaining), remaining, source, target);
-        activity.partialMigration = Optional.empty();
+        activity.halfDone = Optional.empty();
         activity.active.remove(runs.orElse(true) ? lost : remaining);
         return runs.isPresent() ? List.of() : List.of(remaining);
-    }
-
-    private boolean isLost(Node node) {
-        return builder.of(node).unclean && !builder.of(node).isBeingEvacuated();
     }
 
     /// It is assumed to run on a host that has no history of it.
@@ -307,57 +364,23 @@ final class ProbedMigrations implements MigrationPolicy {
 
     /// It must be stopped anyway. So it is stopped wherever it may run, and no node needs to be probed.
     private static void stopWherever(ActivityBuilder activity, MigrationConclusion outcome) {
-        for (Node node : outcome.nodesToProbe())
+        for (Node node : outcome.state().possibleNodes())
             if (!activity.active.contains(node) && !activity.danglingSources.contains(node))
                 activity.danglingSources.addFirst(node);
     }
 
-    private Optional<RequiredNode> unfinished(Primitive resource, ActivityBuilder activity) {
-        if (activity.partialMigration.isPresent()) {
-            Node target = activity.partialMigration.get().target();
-            return require(target, Because.HALF_DONE);
-        }
-        var current = builder.currentNode(resource);
-        if (current.isEmpty() || activity.active.size() > 1) return Optional.empty();
-        var destination = migrationTarget(resource, current.get());
-        if (destination.isPresent()) return require(destination.get(), Because.UNDER_WAY);
-        if (!activity.danglingSources.isEmpty()) return require(current.get(), Because.CLEAN_UP);
-        int failures =
-                activity.failedTargets.stream()
-                        .filter(it -> !it.isOver())
-                        .mapToInt(AvoidedTarget::failures)
-                        .sum();
-        boolean isGivenUp = failures >= MigrationOptions.of(resource).attempts();
-        if (!builder.of(current.get()).shuttingDown)
-            return isGivenUp ? require(current.get(), Because.GIVEN_UP) : Optional.empty();
-        boolean isOver = ShutdownDeadline.isOver(current.get(), builder.inventoryBuilder.now());
-        if (isGivenUp || (failures > 0 && isOver)) leaveByStopAndStart(activity);
-        return Optional.empty();
-    }
-
-    /// A shutdown doesn't wait for a migration that keeps failing. The resource is stopped and can then start on
-    /// any node.
-    private static void leaveByStopAndStart(ActivityBuilder activity) {
+    /// A shutdown doesn't wait for a migration that keeps failing. The resource is stopped and can then start on any node.
+    private boolean givesWayToShutdown(ActivityBuilder activity) {
+        boolean isGivenUp = activity.migration instanceof MigrationState.GivenUp;
+        boolean isIdle = activity.migration.node().isEmpty() && activity.active.size() == 1;
+        Node host = activity.active.getFirst();
+        if (!(isGivenUp || isIdle) || !builder.of(host).shuttingDown) return false;
+        boolean isLate =
+                activity.recentMigrationFailures() > 0
+                        && ShutdownDeadline.isOver(host, builder.inventoryBuilder.now());
+        if (!isGivenUp && !isLate) return false;
         activity.migratable = false;
         activity.failedTargets = List.of();
-    }
-
-    /// The target of a migration in progress. Other resources are planned as if it were already there, because it
-    /// will be before they could make room for it or join it.
-    private Optional<Node> migrationTarget(Primitive resource, Node source) {
-        return status.entries(source.name().value(), builder.of(resource).name()).stream()
-                .filter(entry ->
-                        entry.task().equals(Task.MIGRATE_TO)
-                                && entry.status() == ExecutionStatus.PENDING.code())
-                .flatMap(entry -> entry.attribute("migrate_target").stream())
-                .flatMap(target -> builder.inventoryBuilder.node(target).stream())
-                .findFirst();
-    }
-
-    private Optional<RequiredNode> require(Node node, Because because) {
-        var condition = builder.of(node);
-        return condition.isClean() && !condition.pending
-                ? Optional.of(new RequiredNode(node, because, List.of()))
-                : Optional.empty();
+        return true;
     }
 }

@@ -1,14 +1,14 @@
 package io.systole.scheduler.status;
 
 import io.systole.cib.status.HistoryEntry;
-import io.systole.model.Policy;
+import io.systole.model.Behavior;
 import io.systole.model.Score;
 import io.systole.scheduler.alarm.Alarm;
 import io.systole.scheduler.inventory.InventoryBuilder;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.inventory.Resource;
-import io.systole.scheduler.situation.Activity.PartialMigration;
+import io.systole.scheduler.migrationhistory.MigrationState;
 import io.systole.scheduler.situation.DeferredFailureCheck;
 import io.systole.scheduler.situation.FailedOperation;
 import io.systole.scheduler.situation.RecoveryNeed;
@@ -55,7 +55,8 @@ final class SituationBuilder {
         var builder = resources.get(resource.index());
         if (builder == null) {
             builder = new ActivityBuilder(resource);
-            if (inventoryBuilder.policy() == Policy.CONTINUITY) builder.followUnmanagedParent();
+            if (inventoryBuilder.policy().has(Behavior.FOLLOW_UNMANAGED_PARENT))
+                builder.followUnmanagedParent();
             resources.set(resource.index(), builder);
         }
         return builder;
@@ -80,7 +81,7 @@ final class SituationBuilder {
     /// See {@link Situation#currentNode(Resource)}.
     Optional<Node> currentNode(Resource resource) {
         var builder = of(resource);
-        var source = builder.partialMigration.map(PartialMigration::source);
+        var source = builder.halfDone.map(MigrationState.AwaitingArrival::source);
         if (source.isPresent() && builder.active.contains(source.get())) return source;
         return currentNodeIgnoringMigration(resource);
     }

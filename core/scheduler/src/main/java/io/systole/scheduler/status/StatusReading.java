@@ -1,6 +1,7 @@
 package io.systole.scheduler.status;
 
 import io.systole.cib.status.NodeState;
+import io.systole.cib.status.OperationHistories;
 import io.systole.cib.status.ResourceHistory;
 import io.systole.model.LenientParser;
 import io.systole.model.Role;
@@ -9,7 +10,7 @@ import io.systole.scheduler.inventory.ClusterOptions.NoQuorum;
 import io.systole.scheduler.inventory.InventoryBuilder;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
-import io.systole.scheduler.migrationhistory.StatusIndex;
+import io.systole.scheduler.inventory.Resource;
 import io.systole.scheduler.situation.FencingReason;
 import io.systole.scheduler.situation.OperationDigests;
 import java.time.Instant;
@@ -26,14 +27,14 @@ final class StatusReading {
     private final RemoteNodeConditions remoteNodes;
     private final HistoryIdentity identity;
     private final HistoryReader histories;
-    private final MigrationPolicy migrationPolicy;
+    private final ProbedMigrations migrations;
     private final DisconnectedGuests guests;
     private final RecoveryRequests requests;
     private final Deque<Primitive> containersToStop = new ArrayDeque<>();
 
     StatusReading(
             SituationBuilder builder,
-            StatusIndex status,
+            OperationHistories status,
             FailureCounts counts,
             OperationDigests digests,
             HistoryIdentity identity) {
@@ -44,14 +45,13 @@ final class StatusReading {
         this.identity = identity;
         this.requests = new RecoveryRequests(builder, fencing);
         var expiry = new FailureExpiry(builder, counts, digests);
-        this.migrationPolicy = MigrationPolicy.under(inventoryBuilder.policy(), builder, status);
-        this.guests = DisconnectedGuests.under(inventoryBuilder.policy(), builder, migrationPolicy);
+        this.migrations = new ProbedMigrations(builder, status);
+        this.guests = new DisconnectedGuests(builder, migrations);
         var failureHandling =
                 new FailureHandling(builder, requests, identity, guests, containersToStop);
         this.histories =
                 new HistoryReader(
-                        new HistoryContext(
-                                builder, status, requests, counts, expiry, migrationPolicy),
+                        new HistoryContext(builder, status, requests, counts, expiry, migrations),
                         identity,
                         failureHandling);
     }
@@ -59,6 +59,8 @@ final class StatusReading {
     void read() {
         for (Node node : inventoryBuilder.nodes()) assumeUnclean(node);
         for (NodeState state : inventoryBuilder.cib().status().nodes()) readState(state);
+        for (Resource resource : inventoryBuilder.topLevel())
+            resource.forEachPrimitive(it -> migrations.fenceVanishedEnds(it, fencing));
         while (readHistories(false)) {}
         readHistories(true);
         for (Primitive container : containersToStop) {
@@ -66,7 +68,8 @@ final class StatusReading {
                     .ifPresent(node -> requests.stop(container, builder.of(node)));
         }
         for (Node node : inventoryBuilder.nodes()) remoteNodes.settle(node);
-        migrationPolicy.settle();
+        for (Resource resource : inventoryBuilder.topLevel())
+            resource.forEachPrimitive(migrations::settle);
         histories.recoverMissed();
         guests.settle();
     }

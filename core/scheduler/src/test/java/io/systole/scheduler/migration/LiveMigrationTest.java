@@ -11,6 +11,8 @@ import io.systole.scheduler.Steps;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// `vm` has to leave xen1, which is in standby.
 class LiveMigrationTest {
@@ -55,9 +57,10 @@ class LiveMigrationTest {
         assertEquals(List.of("vm_migrate_from_0 on xen2", "vm_stop_0 on xen1"), steps());
     }
 
-    @Test
-    void underContinuityALargeVmGetsMoreTime() {
-        cluster.resource(needy("vm", "memory", 64 * 1024, "allow-migrate", "true"))
+    @ParameterizedTest
+    @ValueSource(strings = {"memory", "hv_memory", "host_memory"})
+    void underContinuityALargeVmGetsMoreTime(String attribute) {
+        cluster.resource(needy("vm", attribute, 64 * 1024, "allow-migrate", "true"))
                 .running("vm", "xen1");
         assertEquals(Optional.of("20000"), timeout("migrate_to", Policy.PACEMAKER));
         assertEquals(Optional.of("2108000"), timeout("migrate_to", Policy.CONTINUITY));

@@ -60,7 +60,7 @@ class CloneHistoryTest {
                 "apache:1",
                 situation.of(resource(situation, "apache:0")).historyId().orElseThrow());
         var surplus = resource(situation, "apache:2");
-        assertTrue(surplus.isRemoved() && surplus.isFoundInHistory());
+        assertTrue(surplus.isRemoved());
         assertEquals(Role.STARTED, situation.of(surplus).role());
         assertEquals("apache:0", situation.of(surplus).historyId().orElseThrow());
     }

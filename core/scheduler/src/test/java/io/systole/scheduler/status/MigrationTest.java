@@ -61,7 +61,7 @@ class MigrationTest {
     void duringTheMigrationItIsActiveOnBothNodes() {
         var vm = vm(List.of(departure(17)), List.of(foundStopped(2)));
         assertActiveOn("[xen2, xen1]", vm);
-        var attempt = vm.partialMigration().orElseThrow();
+        var attempt = vm.halfDone().orElseThrow();
         assertEquals("xen1", attempt.source().toString());
         assertEquals("xen2", attempt.target().toString());
         assertFalse(vm.failed());
@@ -71,7 +71,7 @@ class MigrationTest {
     void aTargetWithoutHistoryMustBeProbedFirst() {
         var vm = vm(List.of(departure(17)), List.of());
         assertActiveOn("[xen1]", vm);
-        assertTrue(vm.partialMigration().isEmpty());
+        assertTrue(vm.halfDone().isEmpty());
         assertTrue(vm.migratable() && !vm.failed());
     }
 
@@ -170,6 +170,6 @@ class MigrationTest {
         var vm = vm(situation);
         assertActiveOn("[xen1]", vm);
         assertFalse(vm.failed());
-        assertEquals("xen2", vm.requiredNode().orElseThrow().node().toString());
+        assertEquals("xen2", vm.requiredNode().orElseThrow().toString());
     }
 }

@@ -43,7 +43,7 @@ class OldMigrationsTest {
                 vm(
                         List.of(on("start", 30, 2_000), away("migrate_to", 31, 3_000)),
                         List.of(away("migrate_from", 7, 1_000), on("stop", 9, 1_900)));
-        assertTrue(vm.partialMigration().isPresent(), "half-finished, not arrived");
+        assertTrue(vm.halfDone().isPresent(), "half-finished, not arrived");
     }
 
     /// Pacemaker records a recurring monitor as pending, and doesn't correct that if its first run fails.
@@ -69,7 +69,7 @@ class OldMigrationsTest {
                         List.of(away("migrate_to", 17, 1_000), on("start", 30, 2_000)),
                         List.of(on("monitor", 2, 900).rc(7)));
         assertEquals("[xen1]", vm.active().toString());
-        assertFalse(vm.partialMigration().isPresent());
+        assertFalse(vm.halfDone().isPresent());
     }
 
     @Test

@@ -111,7 +111,8 @@ public final class Advisor {
                                         ? outage.avoidableBy(advisor.sentences(outage.resource()))
                                         : it)
                         .toList(),
-                stays);
+                stays,
+                impact.doubts());
     }
 
     /// Only the held resources of that.
@@ -186,7 +187,7 @@ public final class Advisor {
         Outcome it = why.outcome();
         String name = it.name();
         var reasons = why.causes().stream().map(Cause::reason).toList();
-        if (reasons.stream().anyMatch(Reason.InDoubt.class::isInstance)) return Optional.empty();
+        if (reasons.stream().anyMatch(Reason::isDoubt)) return Optional.empty();
         boolean isRemoved = reasons.stream().anyMatch(Reason.Removed.class::isInstance);
         if (!it.after().isEmpty()
                 && (isRemoved || reasons.stream().anyMatch(Reason.Disabled.class::isInstance)))

@@ -103,8 +103,7 @@ final class RemedyFinder {
                                     && other.disturbed()
                                     && Cause.reasons(cause.because()).stream()
                                             .noneMatch(it ->
-                                                    it instanceof Reason.Starting
-                                                            || it instanceof Reason.InDoubt),
+                                                    it instanceof Reason.Starting || it.isDoubt()),
                             remedies.meta(other.name(), "on-drain", "relocate", Harm.SETTING));
             case Reason.PromotedOnce it ->
                     provided(
@@ -205,10 +204,13 @@ final class RemedyFinder {
                     Reason.Unmanaged _,
                     Reason.Blocked _,
                     Reason.InDoubt _,
+                    Reason.StillCopying _,
+                    Reason.UnseenOnTarget _,
                     Reason.AskedAgain _,
                     Reason.ActiveTwice _,
                     Reason.ChangeKept _,
                     Reason.ChangeNotKept _,
+                    Reason.ChangeRejected _,
                     Reason.Kept _,
                     Reason.MayRelocate _,
                     Reason.PlacedEarlier _,

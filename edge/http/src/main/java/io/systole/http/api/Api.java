@@ -31,7 +31,7 @@ public final class Api {
         var routes = new ArrayList<Route>();
         routes.addAll(StateRoutes.of(feed));
         routes.addAll(SessionRoutes.of(users, host));
-        routes.addAll(QuestionRoutes.of(feed, questions));
+        routes.addAll(QuestionRoutes.of(cluster, feed, questions));
         routes.addAll(DrainRoutes.of(feed, changes));
         routes.addAll(MaintenanceRoutes.of(feed, changes, operated));
         routes.addAll(ResourceRoutes.of(cluster, feed, changes, questions));

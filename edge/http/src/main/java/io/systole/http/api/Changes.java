@@ -1,5 +1,6 @@
 package io.systole.http.api;
 
+import io.systole.control.Cluster;
 import io.systole.control.Snapshot;
 import io.systole.control.request.ChangePlan;
 import io.systole.control.request.MaintenanceRequests;
@@ -48,7 +49,8 @@ final class Changes {
     }
 
     /// A caller of the API can't be asked: it gives its consent beforehand.
-    private record Caller(Questions questions, Outages outages) implements Submission.Requester {
+    private record Caller(Questions questions, Outages outages, boolean isForced)
+            implements Submission.Requester {
         @Override
         public Checked plan(Supplier<Checked> planning) throws InterruptedException {
             return questions.work(planning);
@@ -81,7 +83,7 @@ final class Changes {
         User user = call.user();
         if (isMade(request, feed.present())) return;
         limit.check(user.name(), user.name() + " has made too many changes.");
-        var caller = new Caller(questions, outages);
+        var caller = new Caller(questions, outages, call.isSet(Route.FORCE));
         Submission.submit(operated.apply(user), request, call.reason(), caller)
                 .ifPresent(Changes::refuse);
         limit.count(user.name());
@@ -96,13 +98,17 @@ final class Changes {
     }
 
     /// Refuses a maintenance run that would get stuck at one of its hosts.
-    void checkRun(List<NodeName> hosts) throws InterruptedException {
-        Snapshot now = feed.present();
+    void checkRun(Call call, List<NodeName> hosts) throws InterruptedException {
+        Cluster cluster = operated.apply(call.user()).cluster();
+        cluster.repeatChecks();
+        Snapshot now = feed.present().with(cluster.reports());
         for (NodeName host : hosts)
             check(
                     questions.work(() ->
                             MaintenanceRequests.obstacle(
-                                    ChangePlan.of(now, Request.drain(host)), host)));
+                                    ChangePlan.of(now, Request.drain(host)),
+                                    host,
+                                    call.isSet(Route.FORCE))));
     }
 
     /// Whether nothing is left to change.

@@ -31,11 +31,12 @@ final class DrainRoutes {
         var routes = new DrainRoutes(feed, changes);
         return List.of(
                 Route.change(
-                        Verb.POST,
-                        "/v1/drains",
-                        NewDrain.class,
-                        "Empty hosts by live migration",
-                        routes::drain),
+                                Verb.POST,
+                                "/v1/drains",
+                                NewDrain.class,
+                                "Empty hosts by live migration",
+                                routes::drain)
+                        .with(Route.FORCE),
                 Route.get(
                         "/v1/drains/{host}",
                         Event.Drain.class,
@@ -46,7 +47,7 @@ final class DrainRoutes {
                                 "/v1/drains/{host}",
                                 "Put a host back in service, with what ran there unless stay=true",
                                 routes::undrain)
-                        .with("stay", "acceptOutages"));
+                        .with("stay", "acceptOutages", Route.FORCE));
     }
 
     private Answer drain(Call call, NewDrain wanted) throws InterruptedException {

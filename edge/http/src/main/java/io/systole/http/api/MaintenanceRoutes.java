@@ -74,11 +74,12 @@ final class MaintenanceRoutes {
                         "The present maintenance run, or else the last one",
                         _ -> Data.of(Run.of(feed))),
                 Route.change(
-                        Verb.POST,
-                        PATH,
-                        NewRun.class,
-                        "Take these hosts out of service one after the other",
-                        routes::begin),
+                                Verb.POST,
+                                PATH,
+                                NewRun.class,
+                                "Take these hosts out of service one after the other",
+                                routes::begin)
+                        .with(Route.FORCE),
                 routes.control("pause", "Begin with no further host", MaintenanceRequests::pause),
                 routes.control("resume", "Go on after a pause", MaintenanceRequests::resume),
                 routes.control("skip", "Leave out the present host", MaintenanceRequests::skip),
@@ -95,7 +96,7 @@ final class MaintenanceRoutes {
         List<NodeName> hosts = Known.hosts(feed.latest().document(), wanted.hosts());
         if (hosts.isEmpty())
             throw Refusal.of(422, "No host", "'hosts' is empty.", "Name at least one host.");
-        changes.checkRun(hosts);
+        changes.checkRun(call, hosts);
         request(call, "run " + String.join(" ", wanted.hosts()), requests -> requests.run(hosts));
         return new Accepted(PATH);
     }

@@ -65,7 +65,7 @@ final class Metrics {
     private void add(String name, String help, Enum<?>[] states, List<?> found) {
         describe(name, help);
         for (Enum<?> state : states) {
-            String word = state.name().toLowerCase(Locale.ROOT);
+            String word = state.name().toLowerCase(Locale.ROOT).replace('_', '-');
             int count = Collections.frequency(found, state);
             text.append("systole_%s{state=\"%s\"} %s%n".formatted(name, word, count));
         }

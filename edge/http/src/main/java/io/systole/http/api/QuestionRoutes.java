@@ -1,5 +1,9 @@
 package io.systole.http.api;
 
+import io.systole.control.Cluster;
+import io.systole.control.DaemonReports;
+import io.systole.control.Drain;
+import io.systole.control.HostChecks;
 import io.systole.control.request.PlanReport;
 import io.systole.control.request.WhyReport;
 import io.systole.http.api.Answer.Data;
@@ -11,16 +15,18 @@ import java.util.stream.Collectors;
 
 /// What would happen, and why it is as it is.
 final class QuestionRoutes {
+    private final Cluster cluster;
     private final ClusterFeed feed;
     private final Questions questions;
 
-    private QuestionRoutes(ClusterFeed feed, Questions questions) {
+    private QuestionRoutes(Cluster cluster, ClusterFeed feed, Questions questions) {
+        this.cluster = cluster;
         this.feed = feed;
         this.questions = questions;
     }
 
-    static List<Route> of(ClusterFeed feed, Questions questions) {
-        var routes = new QuestionRoutes(feed, questions);
+    static List<Route> of(Cluster cluster, ClusterFeed feed, Questions questions) {
+        var routes = new QuestionRoutes(cluster, feed, questions);
         return List.of(
                 Route.ask(
                         "/v1/plan",
@@ -28,6 +34,12 @@ final class QuestionRoutes {
                         PlanReport.class,
                         "What would follow from changes and failures",
                         (_, question) -> routes.plan(question)),
+                Route.get(
+                                "/v1/checks",
+                                HostChecks.class,
+                                "What the hosts have found against migrations; with repeat=true they check again",
+                                routes::checks)
+                        .with("repeat"),
                 Route.get(
                         "/v1/why/{thing}",
                         WhyReport.class,
@@ -43,10 +55,18 @@ final class QuestionRoutes {
     private Data<PlanReport> plan(PlanQuestion question) throws InterruptedException {
         Picture now = feed.latest();
         var supposition = question.in(now.document());
+        if (Known.hosts(now.document(), question.drain()).stream()
+                .anyMatch(it -> !Drain.isOn(now.document(), it))) cluster.repeatChecks();
+        DaemonReports reports = cluster.reports();
         return questions.ask(
                 now.document(),
-                "plan " + question,
-                () -> PlanReport.of(now.snapshot(), supposition));
+                "plan " + question + reports.checks().problems(),
+                () -> PlanReport.of(now.snapshot().with(reports), supposition));
+    }
+
+    private Data<HostChecks> checks(Call call) throws InterruptedException {
+        if (call.isSet("repeat")) cluster.repeatChecks();
+        return Data.of(cluster.checks());
     }
 
     private Data<WhyReport> why(String thing) throws InterruptedException {

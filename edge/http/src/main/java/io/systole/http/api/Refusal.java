@@ -58,12 +58,16 @@ public final class Refusal extends RuntimeException {
 
     /// @param outages as sentences
     static Refusal wouldInterrupt(String outages) {
+        return needsConsent("It would interrupt what runs", outages);
+    }
+
+    static Refusal needsConsent(String title, String harm) {
         return new Refusal(
                 new Problem(
                         WOULD_INTERRUPT,
-                        "It would interrupt what runs",
+                        title,
                         409,
-                        outages,
+                        harm,
                         Optional.of("To accept that, add acceptOutages=true.")));
     }
 }

@@ -5,6 +5,8 @@ import io.systole.control.Cluster;
 import io.systole.control.Wish;
 import io.systole.control.request.AvoidResource;
 import io.systole.control.request.BestHost;
+import io.systole.control.request.CancelMigration;
+import io.systole.control.request.CleanUpRisk;
 import io.systole.control.request.Names;
 import io.systole.control.request.PinResource;
 import io.systole.control.request.RelocateResource;
@@ -60,15 +62,18 @@ final class ResourceRoutes {
     static List<Route> of(Cluster cluster, ClusterFeed feed, Changes changes, Questions questions) {
         var routes = new ResourceRoutes(cluster, feed, changes, questions);
         return List.of(
-                Route.change(Verb.POST, "/v1/moves", NewMove.class, "Move a VM once", routes::move),
+                Route.change(Verb.POST, "/v1/moves", NewMove.class, "Move a VM once", routes::move)
+                        .with(Route.FORCE),
                 routes.action("start", "Start a resource that was stopped", StartResource::new),
                 routes.action("stop", "Stop a resource until it is started", StopResource::new),
                 routes.action("restart", "Stop a resource, and start it", RestartResource::new),
+                routes.action("cancel", "Abort the live migration of a VM", CancelMigration::new),
                 Route.change(
-                        Verb.POST,
-                        RESOURCE + "{id}/cleanup",
-                        "Forget the failures of a resource, and look at it anew",
-                        routes::cleanUp),
+                                Verb.POST,
+                                RESOURCE + "{id}/cleanup",
+                                "Forget the failures of a resource, and look at it anew",
+                                routes::cleanUp)
+                        .with(ACCEPT),
                 Route.change(
                         Verb.PUT,
                         WISH,
@@ -141,6 +146,11 @@ final class ResourceRoutes {
 
     private Answer cleanUp(Call call) {
         String id = startable(call);
+        if (call.query(ACCEPT).filter("true"::equals).isEmpty())
+            CleanUpRisk.of(feed.present(), id)
+                    .ifPresent(risk -> {
+                        throw Refusal.needsConsent("It could start a VM twice", risk);
+                    });
         Changes.check(cluster.cleanUp(id));
         Changes.log(call, "systole cleanup " + id);
         return new Accepted(RESOURCE + id);

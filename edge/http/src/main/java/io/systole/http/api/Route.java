@@ -67,6 +67,9 @@ public record Route(
     /// Each change can be given one.
     static final String REASON = "reason";
 
+    /// Set to `true`, it overrides the pre-flight checks of migrations.
+    static final String FORCE = "force";
+
     /// Set to `true`, it has an answer show passwords and other secrets.
     static final String SECRETS = "showSecrets";
 

@@ -1,8 +1,8 @@
 package io.systole.http.api;
 
+import io.systole.control.Dependencies;
 import io.systole.control.quorum.Votes;
 import io.systole.control.status.ClusterStatus;
-import io.systole.control.status.Dependencies;
 import io.systole.control.status.PlacedResource;
 import io.systole.http.api.Answer.Data;
 import io.systole.http.feed.ClusterFeed;
@@ -44,7 +44,7 @@ final class StateRoutes {
                         "/v1/dependencies",
                         Dependencies.class,
                         "What needs what",
-                        _ -> Data.of(Dependencies.of(feed.latest().document()))));
+                        _ -> Data.of(Dependencies.of(feed.latest().snapshot().cib()))));
     }
 
     private static Answer events(ClusterFeed feed, Call call) {

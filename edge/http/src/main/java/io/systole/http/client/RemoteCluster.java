@@ -8,6 +8,7 @@ import io.systole.control.Cluster;
 import io.systole.control.DaemonReports;
 import io.systole.control.DomainTrouble;
 import io.systole.control.FenceAction;
+import io.systole.control.HostChecks;
 import io.systole.control.MigrationProgress;
 import io.systole.control.PastFencing;
 import io.systole.control.history.ConfigurationHistory;
@@ -206,6 +207,12 @@ public final class RemoteCluster implements Cluster, ClusterTime, AutoCloseable 
         return server.post("/v1/resources/%s/cleanup".formatted(escaped(resource)), "");
     }
 
+    @Override
+    public Optional<String> cleanUpDespiteRisk(String resource, Optional<NodeName> host) {
+        return server.post(
+                "/v1/resources/%s/cleanup?acceptOutages=true".formatted(escaped(resource)), "");
+    }
+
     static String query(Disclosure disclosure) {
         return "showSecrets=" + (disclosure == Disclosure.SHOWN);
     }
@@ -257,6 +264,26 @@ public final class RemoteCluster implements Cluster, ClusterTime, AutoCloseable 
     }
 
     // ---- Migrations.
+
+    /// An older server does not know them.
+    @Override
+    public HostChecks checks() {
+        try {
+            return server.get("/v1/checks", HostChecks.class);
+        } catch (RemoteException unknown) {
+            return HostChecks.NONE;
+        }
+    }
+
+    @Override
+    public void repeatChecks() {
+        try {
+            server.get("/v1/checks?repeat=true");
+        } catch (RemoteException unknown) {
+            // An unknown result blocks nothing.
+        }
+        reports.clear();
+    }
 
     @Override
     public Map<String, MigrationProgress> migrations() {

@@ -146,6 +146,7 @@ record RemoteHistory(RemoteCluster cluster, RemoteServer server, Disclosure disc
             Optional<String> failure,
             OptionalLong down,
             boolean afterLoss,
+            OptionalLong pauseMillis,
             List<String> because) {
         Movement movement() {
             var downtime = down.stream().mapToObj(Duration::ofSeconds).findFirst();
@@ -157,7 +158,8 @@ record RemoteHistory(RemoteCluster cluster, RemoteServer server, Disclosure disc
             var time = Duration.ofSeconds(took.getAsLong());
             return failure.isPresent()
                     ? new Result.Failed(failure.get(), time)
-                    : new Result.Done(time);
+                    : new Result.Done(
+                            time, pauseMillis.stream().mapToObj(Duration::ofMillis).findFirst());
         }
     }
 }

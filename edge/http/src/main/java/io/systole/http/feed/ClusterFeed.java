@@ -6,7 +6,7 @@ import io.systole.control.ClusterView;
 import io.systole.control.ConfigurationDifference;
 import io.systole.control.PastFencing;
 import io.systole.control.Snapshot;
-import io.systole.control.history.EventMessages;
+import io.systole.control.history.ClusterEvents;
 import io.systole.control.status.ClusterStatus;
 import io.systole.control.status.HostStatus;
 import io.systole.control.status.PlacedResource;
@@ -39,7 +39,7 @@ public final class ClusterFeed implements AutoCloseable {
     private final Inbox inbox = new Inbox();
     private final EventLog events;
     private final DecisionWatch decisions;
-    private final EventMessages messages;
+    private final ClusterEvents messages;
     private List<PastFencing> fencings;
     private final Thread thread;
     private volatile Picture latest;
@@ -57,7 +57,7 @@ public final class ClusterFeed implements AutoCloseable {
         cluster.watch(document -> inbox.add(document, time.instant()));
         latest = DeepThread.call(() -> picture(cluster.document()));
         events = new EventLog(latest.index());
-        messages = new EventMessages(latest.document(), time.instant());
+        messages = new ClusterEvents(latest.document(), time.instant());
         decisions = new DecisionWatch(new Arrival(latest.document(), latest.status().at()));
         fencings = cluster.fencings();
         thread = DeepThread.of("feed", this::run);
@@ -211,8 +211,8 @@ public final class ClusterFeed implements AutoCloseable {
         var news = new ArrayList<Event>();
 
         for (Arrival arrival : arrivals) {
-            for (String sentence : messages.after(arrival.document(), arrival.at()))
-                news.add(new Event.News(arrival.at(), sentence));
+            for (var event : messages.after(arrival.document(), arrival.at()))
+                news.add(new Event.News(arrival.at(), event.message()));
         }
         return news;
     }

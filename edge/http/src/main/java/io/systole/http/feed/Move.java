@@ -16,6 +16,7 @@ import java.util.Optional;
 /// @param because  sentences, each the reason of the one before, where they were asked for
 /// @param down     for a start: the seconds in which the resource did not run, if they are known
 /// @param afterLoss whether it had gone down with the host `from`
+/// @param pauseMillis how long a migrated guest stood still, if that is known
 public record Move(
         String resource,
         Manner how,
@@ -27,7 +28,8 @@ public record Move(
         String decision,
         Optional<List<String>> because,
         Optional<Long> down,
-        boolean afterLoss) {
+        boolean afterLoss,
+        Optional<Long> pauseMillis) {
 
     static Move of(Movement movement, String decision) {
         return new Move(
@@ -43,12 +45,15 @@ public record Move(
                 decision,
                 Optional.empty(),
                 movement.down().map(time -> time.plusMillis(500).toSeconds()),
-                movement.isAfterLoss());
+                movement.isAfterLoss(),
+                movement.result() instanceof Result.Done(_, var pause)
+                        ? pause.map(Duration::toMillis)
+                        : Optional.empty());
     }
 
     private static Optional<Duration> took(Result result) {
         return switch (result) {
-            case Result.Done(var took) -> Optional.of(took);
+            case Result.Done(var took, _) -> Optional.of(took);
             case Result.Failed(_, var took) -> Optional.of(took);
             case Result.Unfinished() -> Optional.empty();
         };
@@ -67,7 +72,8 @@ public record Move(
                 decision,
                 Optional.of(because),
                 move.down,
-                move.afterLoss);
+                move.afterLoss,
+                move.pauseMillis);
     }
 
     /// `db moves live to xen2`

@@ -8,12 +8,14 @@ import io.systole.control.Cluster;
 import io.systole.control.DaemonReports;
 import io.systole.control.DomainTrouble;
 import io.systole.control.FenceAction;
+import io.systole.control.HostChecks;
 import io.systole.control.MigrationProgress;
 import io.systole.control.PastFencing;
 import io.systole.control.history.CibUpdate;
 import io.systole.control.quorum.Votes;
 import io.systole.model.NodeName;
-import io.systole.pacemaker.progress.ReportedMigrations;
+import io.systole.pacemaker.migration.ReportedChecks;
+import io.systole.pacemaker.migration.ReportedMigrations;
 import io.systole.pacemaker.tools.CorosyncVotes;
 import io.systole.pacemaker.tools.PacemakerTools;
 import io.systole.pacemaker.tools.Programs;
@@ -50,6 +52,8 @@ public final class LiveCluster implements Cluster, AutoCloseable {
     private final PacemakerTools tools = new PacemakerTools(Programs.ofThisHost());
     private final ReportedMigrations migrations = new ReportedMigrations(tools);
     private final ReportedDomains domains = new ReportedDomains(tools, InstantSource.system());
+
+    private final ReportedChecks checks = new ReportedChecks(tools, InstantSource.system());
 
     /// Listeners may take their time, and change the cluster: what watches it does not wait for them.
     private final ExecutorService telling =
@@ -217,6 +221,31 @@ public final class LiveCluster implements Cluster, AutoCloseable {
     @Override
     public Map<String, MigrationProgress> migrations() {
         return migrations.of(document());
+    }
+
+    @Override
+    public HostChecks checks() {
+        return checks.of(document());
+    }
+
+    @Override
+    public void repeatChecks() throws InterruptedException {
+        checks.repeat(document());
+        reports.clear();
+    }
+
+    @Override
+    public Optional<NodeName> thisHost() {
+        try {
+            return Optional.of(new NodeName(tools.thisNode()));
+        } catch (ToolException unknown) {
+            return Optional.empty();
+        }
+    }
+
+    @Override
+    public Optional<String> reboot(NodeName host) {
+        return refusal(() -> tools.reboot(host.value()));
     }
 
     @Override

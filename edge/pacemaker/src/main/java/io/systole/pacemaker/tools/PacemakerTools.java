@@ -4,6 +4,7 @@ import io.systole.cib.document.Element;
 import io.systole.cib.xml.CibWriter;
 import io.systole.cib.xml.XmlTreeReader;
 import io.systole.control.FenceAction;
+import io.systole.control.FenceDevices;
 import io.systole.control.PastFencing;
 import io.systole.model.PacemakerVersion;
 import io.systole.pacemaker.tools.Programs.Result;
@@ -22,8 +23,8 @@ import java.util.regex.Pattern;
 public final class PacemakerTools {
     private static final Duration LIMIT = Duration.ofSeconds(30);
 
-    /// A host may take long to shut down, and several devices may be tried.
-    private static final Duration FENCING_LIMIT = Duration.ofMinutes(5);
+    /// Beyond the cluster's timeout: several devices may be tried, and each may have a timeout of its own.
+    private static final Duration FENCING_RESERVE = Duration.ofMinutes(5);
 
     // Exit codes that all of Pacemaker's tools share.
     private static final int OK = 0;
@@ -107,6 +108,11 @@ public final class PacemakerTools {
         run("attrd_updater", "--private", "--name", name, "--update", value);
     }
 
+    /// Sets a transient attribute of this host in the document, which ends the running transition.
+    public void setAttribute(String name, String value) throws ToolException {
+        run("attrd_updater", "--name", name, "--update", value);
+    }
+
     public Optional<String> clusterOption(String name) throws ToolException {
         String[] command = {
             "crm_attribute", "--type", "crm_config", "--name", name, "--query", "--quiet"
@@ -133,6 +139,18 @@ public final class PacemakerTools {
         }
     }
 
+    /// Another host than this one is reached by ssh.
+    public void reboot(String host) throws ToolException {
+        var command = new ArrayList<>(List.of("systemctl", "reboot"));
+        if (!host.equals(thisNode()))
+            command.addAll(0, List.of("ssh", "-o", "BatchMode=yes", "--", host));
+        Result result = programs.run(LIMIT, command);
+        if (result.exitCode() != OK)
+            throw new ToolException(
+                    Reason.FAILED,
+                    "`%s` has failed: %s".formatted(String.join(" ", command), result.errors()));
+    }
+
     /// The whole document, with its status.
     public Element document() throws ToolException {
         return xml("cibadmin", "--query");
@@ -156,7 +174,13 @@ public final class PacemakerTools {
                     case ON -> "--unfence";
                     case REBOOT -> "--reboot";
                 };
-        Result result = programs.run(FENCING_LIMIT, List.of("stonith_admin", option, host));
+        // The tool has a default of its own, which the controller does not use.
+        Duration timeout = FenceDevices.timeout(configured());
+        String seconds = String.valueOf(Math.ceilDiv(timeout.toMillis(), 1000));
+        Result result =
+                programs.run(
+                        timeout.plus(FENCING_RESERVE),
+                        List.of("stonith_admin", option, host, "--timeout", seconds));
         if (result.exitCode() == TIMEOUT)
             throw new ToolException(Reason.TIMEOUT, "no fence device has done it in time");
         judge(result, "stonith_admin");

@@ -1,13 +1,9 @@
 package io.systole.pacemaker.xen;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.systole.control.xen.Domain;
 import io.systole.control.xen.Domain.State;
+import io.systole.pacemaker.tools.RootHelper;
 import java.io.IOException;
-import java.net.UnixDomainSocketAddress;
-import java.nio.channels.Channels;
-import java.nio.channels.SocketChannel;
 import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -19,30 +15,18 @@ final class Xl {
             Pattern.compile(
                     "(?m)^(\\S+) +(\\d{1,9}) +\\d+ +\\d+ +([-r][-b][-p][-s]\\S[-d]) +[\\d.]+$");
 
-    /// Takes a request of one line, and returns all that the script writes.
-    @FunctionalInterface
-    interface Script {
-        String ask(String request) throws IOException;
-    }
+    private final RootHelper script;
 
-    private final Script script;
-
-    Xl(Script script) {
+    Xl(RootHelper script) {
         this.script = script;
     }
 
-    /// systemd ends a script that hangs.
     static Xl ofThisHost() {
-        return new Xl(request -> {
-            try (var socket = SocketChannel.open(UnixDomainSocketAddress.of(SOCKET))) {
-                Channels.newOutputStream(socket).write((request + "\n").getBytes(UTF_8));
-                return new String(Channels.newInputStream(socket).readAllBytes(), UTF_8);
-            }
-        });
+        return new Xl(RootHelper.at(SOCKET));
     }
 
     List<Domain> list() throws IOException {
-        String[] parts = ask("list").split("(?m)^--$", -1);
+        String[] parts = script.run("xl", "list").split("(?m)^--$", -1);
         if (parts.length != 3 || !ROW.matcher(parts[1]).find())
             throw new IOException("`xl list` answers in an unknown form");
         // Without the id of each process, which could be taken for that of a domain.
@@ -69,13 +53,6 @@ final class Xl {
 
     /// By its id: a retry may have given the name to another domain.
     void destroy(Domain leftover) throws IOException {
-        ask("destroy " + leftover.id() + " " + leftover.name());
-    }
-
-    private String ask(String request) throws IOException {
-        String answer = script.ask(request).strip();
-        String last = answer.substring(answer.lastIndexOf('\n') + 1);
-        if (last.equals("ok")) return answer;
-        throw new IOException(last.matches("-*") ? "xl does not answer" : last);
+        script.run("xl", "destroy " + leftover.id() + " " + leftover.name());
     }
 }

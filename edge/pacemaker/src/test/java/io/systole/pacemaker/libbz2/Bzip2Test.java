@@ -15,7 +15,7 @@ class Bzip2Test {
     @ParameterizedTest
     @ValueSource(ints = {0, 1, Bzip2Stream.PIECE, Bzip2Stream.PIECE + 1, 350_000})
     void whatIsPackedIsReadAgainHereAndByAnotherLibrary(int length) throws IOException {
-        assumeTrue(Bzip2Stream.isInstalled(), "left out: libbz2 is not installed");
+        assumeTrue(Bzip2Stream.isInstalled(), "libbz2 is not installed: apt install libbz2-1.0");
         byte[] text = new byte[length];
         new Random(length).nextBytes(text);
         var packed = new ByteArrayOutputStream();

@@ -11,7 +11,7 @@ import java.nio.ByteOrder;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -20,8 +20,8 @@ class IpcTest {
     private static final int BUFFER = 128 * 1024;
     private static final Duration PATIENCE = Duration.ofSeconds(20);
 
-    @BeforeAll
-    static void libqbIsHere() {
+    @BeforeEach
+    void libqbIsHere() {
         Libqb.assumeInstalled();
     }
 

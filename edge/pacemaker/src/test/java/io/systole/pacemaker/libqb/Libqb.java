@@ -10,8 +10,7 @@ public final class Libqb {
     private Libqb() {}
 
     public static void assumeInstalled() {
-        assumeTrue(
-                isInstalled(), "left out: libqb is not installed (Debian: apt install libqb100)");
+        assumeTrue(isInstalled(), "libqb is not installed: apt install libqb100");
     }
 
     private static boolean isInstalled() {

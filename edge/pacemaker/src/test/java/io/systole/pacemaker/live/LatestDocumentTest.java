@@ -11,7 +11,7 @@ import io.systole.pacemaker.watch.CibWatch;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class LatestDocumentTest {
@@ -21,8 +21,8 @@ class LatestDocumentTest {
             "systole-slow-" + ProcessHandle.current().pid() + "-" + System.nanoTime();
     private final LatestDocument latest = new LatestDocument();
 
-    @BeforeAll
-    static void libqbIsHere() {
+    @BeforeEach
+    void libqbIsHere() {
         Libqb.assumeInstalled();
     }
 

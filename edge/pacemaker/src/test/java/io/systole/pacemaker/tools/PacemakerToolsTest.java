@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.cib.document.Element;
+import io.systole.control.FenceAction;
 import io.systole.pacemaker.tools.Programs.Result;
 import io.systole.pacemaker.tools.ToolException.Reason;
 import java.io.IOException;
@@ -90,6 +91,37 @@ class PacemakerToolsTest {
         } catch (IOException missing) {
             throw new AssertionError(missing);
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "2.1.5, cluster-name, 1, 60",
+        "2.1.5, stonith-timeout, 10min, 600",
+        "2.1.5, stonith-timeout, soon, 60",
+        "2.1.5, fencing-timeout, 90, 60",
+        "3.0.2, fencing-timeout, 90, 90",
+        "3.0.2, stonith-timeout, 90, 90"
+    })
+    void fencingHasTheTimeoutOfTheCluster(String version, String option, String value, int seconds)
+            throws ToolException {
+        String configuration =
+                """
+                <configuration><crm_config><cluster_property_set id="o">
+                  <nvpair id="v" name="dc-version" value="%s"/><nvpair id="t" name="%s" value="%s"/>
+                </cluster_property_set></crm_config></configuration>
+                """
+                        .formatted(version, option, value);
+        var commands = new ArrayList<String>();
+        new PacemakerTools(
+                        (limit, command) -> {
+                            if (command.getFirst().equals("cibadmin"))
+                                return new Result(0, configuration, "");
+                            assertTrue(limit.toSeconds() > seconds);
+                            commands.add(String.join(" ", command));
+                            return new Result(0, "", "");
+                        })
+                .fence("xen2", FenceAction.REBOOT);
+        assertEquals(List.of("stonith_admin --reboot xen2 --timeout " + seconds), commands);
     }
 
     /// The answer is that of Pacemaker 2.1.5.

@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -24,8 +24,8 @@ class CibWatchTest {
     private final String service =
             "systole-watch-" + ProcessHandle.current().pid() + "-" + System.nanoTime();
 
-    @BeforeAll
-    static void libqbIsHere() {
+    @BeforeEach
+    void libqbIsHere() {
         Libqb.assumeInstalled();
     }
 

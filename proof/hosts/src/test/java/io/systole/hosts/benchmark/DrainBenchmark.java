@@ -9,13 +9,16 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.systole.hosts.cluster.Cluster;
 import io.systole.hosts.cluster.ClusterSetup;
 import io.systole.hosts.cluster.ConfigurationPart;
+import io.systole.hosts.cluster.Operation;
 import io.systole.hosts.cluster.RealHosts;
 import io.systole.hosts.cluster.Scheduler;
+import io.systole.hosts.cluster.ServiceWatch;
 import io.systole.hosts.machine.Host;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -63,11 +66,24 @@ class DrainBenchmark {
             until(
                     name + " has left nothing behind",
                     () -> !watch.operations("stop", name).isEmpty());
-        double seconds = Duration.between(began, Instant.now()).toMillis() / 1000.0;
+        double arrived = secondsUntilLast("migrate_from", watch, began);
+        double cleaned = secondsUntilLast("stop", watch, began);
         cluster.endStandby(full);
         cluster.untilIdle();
         System.out.printf(
-                "%-30s %5.1f s, %d interruptions%n", title, seconds, watch.interruptions().size());
+                "%-30s all have arrived after %5.1f s, the host is empty after %5.1f s, %d interruptions%n",
+                title, arrived, cleaned, watch.interruptions().size());
         return watch.interruptions();
+    }
+
+    /// The stop on the source ends 5 s after the arrival: the agent looks five times for the guest that has left.
+    private static double secondsUntilLast(String action, ServiceWatch watch, Instant began) {
+        Instant last =
+                GUESTS.stream()
+                        .flatMap(it -> watch.operations(action, it).stream())
+                        .map(Operation::at)
+                        .max(Comparator.naturalOrder())
+                        .orElse(began);
+        return Duration.between(began, last).toMillis() / 1000.0;
     }
 }

@@ -1,6 +1,8 @@
 package io.systole.hosts.benchmark;
 
 import static io.systole.hosts.cluster.Await.until;
+import static io.systole.hosts.cluster.Software.CURL;
+import static io.systole.hosts.cluster.Software.GUESTS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.systole.hosts.cluster.Cluster;
@@ -18,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /// What the installed package costs a host.
-@RealHosts
+@RealHosts({GUESTS, CURL})
 class PackageBenchmark {
     private static final String DAEMONS =
             "pgrep -f '[s]ystole-schedulerd.jar'; pgrep -f '[s]ystole-operator.jar'";

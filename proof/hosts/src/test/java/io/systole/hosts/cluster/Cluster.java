@@ -272,6 +272,15 @@ public final class Cluster implements AutoCloseable {
                 .toList();
     }
 
+    /// The lines in which `crm_mon` shows a failed resource, a failed operation or a fail count.
+    public List<String> failures() {
+        return anyHost()
+                .run("crm_mon --one-shot --inactive --failcounts")
+                .lines()
+                .filter(Pattern.compile("FAILED|Failed Resource Actions|fail-count").asPredicate())
+                .toList();
+    }
+
     /// Whether a host was without quorum at some time in between, so that it had to stop its resources.
     public boolean hadNoQuorum(String host, Instant from, Instant until) {
         return Quorum.read(log(host, "corosync/corosync.log")).wasLost(from, until);

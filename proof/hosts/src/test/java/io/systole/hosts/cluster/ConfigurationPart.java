@@ -145,9 +145,11 @@ public record ConfigurationPart(String section, String xml, List<String> guests)
         return with("meta_attributes", pairs(id(), Map.of(name, value)));
     }
 
-    /// The same primitive with one more parameter.
+    /// The same primitive with one more parameter, or with another value of one.
     public ConfigurationPart withParameter(String name, String value) {
-        return with("instance_attributes", pairs(id(), Map.of(name, value)));
+        String former = "<nvpair id=\"%s-%s\"[^>]*>".formatted(id(), name);
+        return resource(xml.replaceFirst(former, ""), guests)
+                .with("instance_attributes", pairs(id(), Map.of(name, value)));
     }
 
     private ConfigurationPart with(String parent, String child) {

@@ -1,6 +1,6 @@
 package io.systole.hosts.cluster;
 
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
+import static org.junit.jupiter.api.Assumptions.abort;
 
 import io.systole.hosts.machine.Host;
 import io.systole.hosts.machine.Hosts;
@@ -11,34 +11,36 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 
-/// Packages to install on hosts. If one is missing, the test is skipped and the reason printed.
+/// Packages to install on hosts. If one is missing, the test is skipped.
 public final class Packages {
     private Packages() {}
 
     /// The Debian package of this build.
     public static Path systole() throws IOException {
-        return built("*.deb");
+        return built("*.deb", "dpkg-deb");
     }
 
     public static Path systoleRpm() throws IOException {
-        return built("*.rpm");
+        return built("*.rpm", "rpmbuild");
     }
 
     /// The Debian package of an earlier version.
     public static Path former() {
         String file = System.getProperty("systole.former.package", "");
         return file.isEmpty()
-                ? skip("no earlier package is named by -Dsystole.former.package=FILE")
+                ? abort("not requested: -Dsystole.former.package=FILE names an earlier package")
                 : Path.of(file);
     }
 
-    private static Path built(String pattern) throws IOException {
+    private static Path built(String pattern, String tool) throws IOException {
         Path folder =
                 Path.of(System.getProperty("systole.home"))
                         .resolve(System.getProperty("systole.packages.folder"));
         return last(folder, pattern)
                 .orElseGet(() ->
-                        skip("there is no %s in %s. Add -Ppackages.".formatted(pattern, folder)));
+                        abort(
+                                "no %s was built: it takes -Ppackages and %s"
+                                        .formatted(pattern, tool)));
     }
 
     private static Optional<Path> last(Path folder, String pattern) throws IOException {
@@ -53,15 +55,15 @@ public final class Packages {
         if (!Hosts.tree().equals(Path.of("/")))
             return last(Hosts.tree().resolve("var/cache/apt/archives"), "pacemaker_*.deb")
                     .orElseGet(
-                            () -> skip("apt has not kept Pacemaker's package in " + Hosts.tree()));
+                            () -> abort("apt has not kept Pacemaker's package in " + Hosts.tree()));
         int code =
-                new ProcessBuilder("apt-get", "download", "pacemaker")
+                new ProcessBuilder("sh", "-c", "apt-get download pacemaker")
                         .directory(folder.toFile())
                         .redirectErrorStream(true)
                         .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                         .start()
                         .waitFor();
-        if (code != 0) return skip("`apt-get download pacemaker` does not work here");
+        if (code != 0) return abort("`apt-get download pacemaker` does not work here");
         try (Stream<Path> files = Files.list(folder)) {
             return files.findFirst().orElseThrow();
         }
@@ -71,11 +73,5 @@ public final class Packages {
         host.receive(file, "/tmp/package.deb");
         // Nobody reads man pages there, and their index takes a minute.
         host.attempt("dpkg --no-triggers --install /tmp/package.deb").expectSuccess();
-    }
-
-    private static Path skip(String reason) {
-        System.out.println("Skipped: " + reason);
-        assumeTrue(false, reason);
-        throw new AssertionError("unreachable");
     }
 }

@@ -1,7 +1,5 @@
 package io.systole.hosts.cluster;
 
-import static java.util.Map.entry;
-import static org.junit.jupiter.api.extension.ConditionEvaluationResult.disabled;
 import static org.junit.jupiter.api.extension.ConditionEvaluationResult.enabled;
 
 import io.systole.hosts.machine.Hosts;
@@ -10,84 +8,61 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.extension.ConditionEvaluationResult;
 import org.junit.jupiter.api.extension.ExecutionCondition;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
-/// Marks tests that need hosts. Where hosts can't be created, the tests are skipped and the reason is printed.
+/// Marks tests that need hosts. Where hosts can't be created, the tests are skipped.
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)
 @ExtendWith(RealHosts.Condition.class)
 public @interface RealHosts {
 
+    /// What all tests of the class need besides [Software#CLUSTER].
+    Software[] value() default Software.GUESTS;
+
     final class Condition implements ExecutionCondition {
-        private static final AtomicBoolean REPORTED = new AtomicBoolean();
-
-        /// A program of each Debian package that the hosts need.
-        private static final Map<String, String> PACKAGES =
-                new TreeMap<>(
-                        Map.ofEntries(
-                                entry("corosync", "corosync"),
-                                entry("pacemakerd", "pacemaker"),
-                                entry("cibadmin", "pacemaker-cli-utils"),
-                                entry("ocf-tester", "resource-agents"),
-                                entry("qemu-system-x86_64", "qemu-system-x86"),
-                                entry("ip", "iproute2"),
-                                entry("ping", "iputils-ping"),
-                                entry("fuser", "psmisc"),
-                                entry("modprobe", "kmod"),
-                                entry("gcc", "gcc"),
-                                entry("rpmbuild", "rpm"),
-                                entry("qemu-x86_64", "qemu-user"),
-                                entry("fence_ipmilan", "fence-agents"),
-                                entry("ipmi_sim", "openipmi"),
-                                entry("libvirtd", "libvirt-daemon libvirt-daemon-driver-qemu"),
-                                entry("virsh", "libvirt-clients")));
-
         @Override
         public ConditionEvaluationResult evaluateExecutionCondition(ExtensionContext context) {
-            return missing()
-                    .map(reason -> {
-                        if (!REPORTED.getAndSet(true)) {
-                            System.out.println("Tests on real hosts are skipped: " + reason);
-                        }
-                        return disabled(reason);
-                    })
+            Software[] needed =
+                    context.getTestMethod()
+                            .map(method -> method.getAnnotation(Needs.class))
+                            .map(Needs::value)
+                            .orElseGet(() ->
+                                    context.getRequiredTestClass()
+                                            .getAnnotation(RealHosts.class)
+                                            .value());
+            return missing(needed)
+                    .map(ConditionEvaluationResult::disabled)
                     .orElseGet(() -> enabled("hosts can be created"));
         }
 
-        /// Why hosts can't be created here, as a sentence; empty if they can.
-        public static Optional<String> missing() {
-            if (!System.getProperty("user.name").equals("root")) {
-                return Optional.of("only root can create hosts.");
-            }
-            List<String> missing =
-                    PACKAGES.entrySet().stream()
-                            .filter(program -> !isInstalled(program.getKey()))
-                            .map(Map.Entry::getValue)
+        /// Why hosts with this software can't be created here, and what to do; empty if they can.
+        public static Optional<String> missing(Software... needed) {
+            if (!System.getProperty("user.name").equals("root"))
+                return Optional.of("real hosts need root: run .ci/run as root on Debian");
+            List<String> packages =
+                    Stream.concat(Stream.of(Software.CLUSTER), Stream.of(needed))
+                            .filter(software -> !software.isInstalled())
+                            .flatMap(software -> software.packages().stream())
                             .toList();
-            if (!missing.isEmpty()) {
+            if (packages.containsAll(Software.CLUSTER.packages()))
                 return Optional.of(
-                        "programs are missing. Try: apt-get install --no-install-recommends "
-                                + String.join(" ", missing));
-            }
+                        "real hosts need Pacemaker and more: apt install $(cat proof/hosts/debian-packages)");
+            if (!packages.isEmpty())
+                return Optional.of(
+                        "real hosts lack programs: apt install " + String.join(" ", packages));
+            if (!Hosts.arePermitted())
+                return Optional.of(
+                        "real hosts need namespaces and mounts: use a VM or a privileged container");
             return Scheduler.folder()
                     .filter(folder -> !Files.exists(folder.resolve("pacemaker-schedulerd")))
-                    .map(folder -> "there is no scheduler to test in " + folder + ".");
-        }
-
-        private static boolean isInstalled(String program) {
-            return Stream.of("/usr/sbin", "/usr/bin", "/sbin", "/bin")
-                    .anyMatch(
-                            folder -> Files.isExecutable(Path.of(Hosts.tree() + folder, program)));
+                    .map(folder ->
+                            "there is no scheduler to test in " + folder + ": run mvn package");
         }
     }
 }

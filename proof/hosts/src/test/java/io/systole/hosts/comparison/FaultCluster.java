@@ -53,7 +53,7 @@ public final class FaultCluster implements AutoCloseable {
         return cluster.host(cluster.where("vm1"));
     }
 
-    String guest() {
+    public String guest() {
         return domain;
     }
 

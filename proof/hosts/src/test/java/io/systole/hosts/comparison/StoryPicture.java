@@ -13,6 +13,7 @@ public final class StoryPicture {
     private static final int LEFT = 196;
     private static final int RIGHT = 868;
 
+    @SuppressWarnings("InlineFormatString") // a template of forty lines
     private static final String FRAME =
             """
             <svg xmlns="http://www.w3.org/2000/svg" width="900" height="360" viewBox="0 0 900 360" role="img" aria-labelledby="title story">

@@ -30,6 +30,12 @@ public final class Hosts implements AutoCloseable {
         return Path.of(System.getProperty("systole.hosts.tree", "/"));
     }
 
+    /// Whether this process may create namespaces and mount in them. In most containers even root may not.
+    public static boolean arePermitted() {
+        String trial = "unshare --mount --net --pid --fork mount -t tmpfs tmpfs /mnt";
+        return Command.run(List.of("sh", "-c", trial)).succeeded();
+    }
+
     /// Boots hosts with these names. Their addresses are 10.77.0.1, 10.77.0.2 and so on.
     public static Hosts boot(List<String> names) {
         try {

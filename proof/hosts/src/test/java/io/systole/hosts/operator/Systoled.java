@@ -13,6 +13,7 @@ import java.util.List;
 public final class Systoled implements AutoCloseable {
     private static final String PASSWORD_CHECK = "/run/systole-check-password.sock";
     private static final String XEN = "/run/systole-xen.sock";
+    private static final String MIGRATION = "/run/systole-migration.sock";
     private static final String LOG = "/var/log/systoled.log";
 
     private final Host host;
@@ -48,13 +49,16 @@ public final class Systoled implements AutoCloseable {
                 """);
         HostJava java = HostJava.on(host);
         serve(host, PASSWORD_CHECK, java.program(PasswordCheck.class));
-        host.receive(
-                Path.of(
-                        System.getProperty("systole.home"),
-                        "app/packages/src/main/systole/xen-domains"),
-                "/opt/xen-domains");
-        serve(host, XEN, List.of("/bin/sh", "/opt/xen-domains"));
+        serveScript(host, XEN, "xen-domains");
+        serveScript(host, MIGRATION, "migration-helper");
         return new Systoled(host, java);
+    }
+
+    private static void serveScript(Host host, String socket, String name) {
+        host.receive(
+                Path.of(System.getProperty("systole.home"), "app/packages/src/main/systole", name),
+                "/opt/" + name);
+        serve(host, socket, List.of("/bin/sh", "/opt/" + name));
     }
 
     /// As a socket of the package, but without systemd as process 1.
@@ -72,7 +76,12 @@ public final class Systoled implements AutoCloseable {
 
     /// What the command line answers on this host.
     public String systole(String arguments) {
-        return host.attempt(command(io.systole.cli.Main.class) + " " + arguments).expectSuccess();
+        return attempt(arguments).expectSuccess();
+    }
+
+    /// The same for a command that may fail.
+    public Command attempt(String arguments) {
+        return host.attempt(command(io.systole.cli.Main.class) + " " + arguments);
     }
 
     /// The same for another user than root.

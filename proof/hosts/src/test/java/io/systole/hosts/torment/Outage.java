@@ -16,7 +16,12 @@ record Outage(String guest, String host, Instant from, Instant until) {
                 GuestStay before = places.get(i - 1);
                 GuestStay after = places.get(i);
                 if (after.boot() > before.boot())
-                    outages.add(new Outage(guest, before.host(), before.until(), after.from()));
+                    outages.add(
+                            new Outage(
+                                    guest,
+                                    before.host(),
+                                    /* from= */ before.until(),
+                                    /* until= */ after.from()));
             }
         });
         return outages;

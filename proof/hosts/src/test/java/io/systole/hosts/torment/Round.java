@@ -18,6 +18,9 @@ import java.util.function.Consumer;
 final class Round {
     private static final int SECONDS = 25;
 
+    private static final String ABORT_ALL =
+            "pgrep -af '[x]l migrate ' | awk '{ print $(NF - 1) }' | while read -r vm; do echo abort $vm | sh /opt/migration-helper; done";
+
     /// @param after    time since the beginning of the round
     /// @param injected whether it is a failure, not a change by the administrator
     record Event(Duration after, String sentence, boolean injected, Consumer<Cluster> action) {
@@ -41,6 +44,7 @@ final class Round {
         var round = new Round(seed);
         round.draw();
         round.suspicions(seed);
+        round.aborts();
         round.events.sort(Comparator.comparing(Event::after));
         return List.copyOf(round.events);
     }
@@ -86,6 +90,26 @@ final class Round {
                     "%s gets shutdown_timeout=%s".formatted(changed, seconds),
                     cluster -> cluster.setParameter(changed, "shutdown_timeout", seconds));
         }
+    }
+
+    /// A guest is suspended for a while at the end of its migration, so that an abort can come then, too.
+    private void aborts() {
+        int seconds = random.nextInt(3);
+        change(
+                Duration.ZERO,
+                "the final pause of migrations takes %d s".formatted(seconds),
+                cluster ->
+                        cluster.hosts()
+                                .getFirst()
+                                .run("echo %d >/shared/suspension-seconds".formatted(seconds)));
+        for (int i = 1 + random.nextInt(3); i > 0; i--)
+            inject(
+                    randomTime(),
+                    "all running migrations are aborted",
+                    cluster ->
+                            cluster.hosts().stream()
+                                    .filter(Host::isOn)
+                                    .forEach(host -> host.attempt(ABORT_ALL)));
     }
 
     private void alarm(Duration after, String guest, String bash, String what) {

@@ -11,6 +11,8 @@
  * the first number stays and the second grows by one. The BIOS does the rest: its clock wakes the guest, its disk
  * service reads and writes.
  *
+ * With BUSY it also rewrites 4 MiB of its memory 18 times a second, and reboots if a page has lost a write.
+ *
  * `make-guest` compiles it.
  */
 
@@ -46,12 +48,26 @@ static void tell(unsigned tick, char end) {
     text("boot "), number(*boots), text(" tick "), number(tick), send(end);
 }
 
+static void sleep(unsigned sweeps) {
+    __asm__ volatile("sti; hlt"); /* the clock of the BIOS ticks 18 times a second */
+#ifdef BUSY
+    /* A change of CR0.WP flushes the emulator's TLB, without which a migration misses writes. It checks no segment limits. */
+#define FLUSH __asm__ volatile("mov %%cr0, %%eax; btc $16, %%eax; mov %%eax, %%cr0" ::: "eax", "memory")
+    FLUSH;
+    for (unsigned *page = (unsigned *)0x100000; page < (unsigned *)0x500000; page += 1024) {
+        if (sweeps && *page != sweeps) __asm__ volatile("ljmp $0xffff, $0");
+        *page = sweeps + 1;
+    }
+    FLUSH;
+#endif
+}
+
 void live(void) {
     disk(READ);
     ++*boots;
     disk(WRITE);
     for (unsigned tick = 1;; tick++) {
         tell(tick, '|'), tell(tick, '\n');
-        __asm__ volatile("sti; hlt; hlt"); /* the clock of the BIOS ticks 18 times a second */
+        for (unsigned half = 0; half < 2; half++) sleep(2 * (tick - 1) + half);
     }
 }

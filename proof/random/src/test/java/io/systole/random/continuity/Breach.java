@@ -8,6 +8,7 @@ record Breach(Promise promise, String resource, String how) {
         DEPENDANTS_KEEP_RUNNING(
                 "a resource is not interrupted if its dependencies stay or migrate live"),
         EVACUATED("a healthy resource leaves a reachable node before that is fenced"),
+        NEVER_WORSE("no healthy resource is stopped that Pacemaker keeps running or migrates live"),
         HARMLESS("the plan check finds nothing"),
         APART("resources that must not share a node never do"),
         CAPACITY("no node ever exceeds its capacity"),

@@ -18,7 +18,6 @@ import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.inventory.Resource;
 import io.systole.scheduler.situation.Activity;
-import io.systole.scheduler.situation.FailedOperation;
 import io.systole.scheduler.situation.OperationHistory;
 import io.systole.scheduler.situation.Situation;
 import io.systole.scheduler.status.InterpretedStatus;
@@ -64,8 +63,10 @@ final class DocumentFacts {
                     true;
             case Difference.ReloadNeeded _,
                     Difference.CheckNeeded _,
+                    Difference.Doubted _,
                     Difference.Reschedule _,
                     Difference.Cancel _,
+                    Difference.FailedConfirmation _,
                     Difference.ClearFailures _,
                     Difference.Unfence _ ->
                     false;
@@ -108,17 +109,16 @@ final class DocumentFacts {
         return !failures.isEmpty() && failures.stream().allMatch(TaskName::isMigration);
     }
 
-    /// Its migration was reported as failed, and the source, which alone could tell whether it was complete, is gone. The
-    /// situation then records a failed probe that no transition has run; no other failure looks like that.
+    /// After a failed post-copy migration the guest may be paused for ever, and its agent can't tell.
     boolean mayBeIncompleteCopy(Primitive resource) {
-        return situation.failedOperations().stream()
-                .filter(failure -> failure.resource() == resource)
-                .map(FailedOperation::entry)
-                .anyMatch(entry ->
-                        entry.isProbe()
-                                && entry.attribute("transition-key")
-                                        .filter(key -> key.startsWith("-1:-1:"))
-                                        .isPresent());
+        return situation
+                        .parameters(resource, Optional.empty())
+                        .getOrDefault("migrate_options", "")
+                        .contains("--postcopy")
+                && situation.failedOperations().stream()
+                        .anyMatch(it ->
+                                it.resource() == resource
+                                        && it.entry().task().equals(Task.MIGRATE_TO));
     }
 
     /// A shutdown waits for three failed migrations, or for one until its time runs out.
@@ -149,8 +149,18 @@ final class DocumentFacts {
         var activity = of(resource);
         var real = new HashSet<>(activity.active());
         real.removeAll(activity.danglingSources());
-        activity.partialMigration().ifPresent(move -> real.remove(move.target()));
+        activity.halfDone().ifPresent(move -> real.remove(move.target()));
         return real.size() > 1;
+    }
+
+    /// It has left a drained node for one that must be fenced, so it can neither stay nor return.
+    boolean isSentToDoomedNode(Primitive resource) {
+        return of(resource)
+                .halfDone()
+                .filter(it ->
+                        situation.of(it.source()).isDrained()
+                                && !situation.of(it.target()).isClean())
+                .isPresent();
     }
 
     boolean isNotWanted(Primitive resource) {

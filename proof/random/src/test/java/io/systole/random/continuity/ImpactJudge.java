@@ -86,7 +86,8 @@ final class ImpactJudge {
         if (activity.startPending()) return Optional.of(Necessity.UNFINISHED);
         if (facts.isActiveTwice(resource)) return Optional.of(Necessity.ACTIVE_TWICE);
         if (facts.isChanged(resource)) return Optional.of(Necessity.CHANGED);
-        if (!facts.isReachable(home)) return Optional.of(Necessity.NODE_LOST);
+        if (!facts.isReachable(home) || facts.isSentToDoomedNode(resource))
+            return Optional.of(Necessity.NODE_LOST);
         if (isInside(home)) return Optional.of(Necessity.HOST_RESTARTS);
         if (resource.isBundled() && bundleIsInterrupted(resource))
             return Optional.of(Necessity.HOST_RESTARTS);
@@ -142,7 +143,7 @@ final class ImpactJudge {
                 .findFirst();
     }
 
-    private static boolean allowsInterruption(Primitive resource) {
+    static boolean allowsInterruption(Primitive resource) {
         String value = resource.meta("on-drain").orElse("");
         return value.equals("relocate") || value.equals("stop");
     }
@@ -169,6 +170,12 @@ final class ImpactJudge {
 
     private boolean isInterrupted(Primitive other) {
         return fate(other) instanceof ResourceFate.Interrupted;
+    }
+
+    boolean hasLostDependency(Primitive resource) {
+        return needs.of(resource).stream()
+                .anyMatch(
+                        need -> need.of().stream().noneMatch(facts::runs) && !need.of().isEmpty());
     }
 
     /// Whether a dependency becomes unavailable, and whether that is necessary in turn.
@@ -237,7 +244,7 @@ final class ImpactJudge {
 
     /// A partner on another node, or on none, is not lost: the resource has been running without it. During a migration it has
     /// partners on both nodes.
-    private boolean hasLostPartner(Primitive resource) {
+    boolean hasLostPartner(Primitive resource) {
         for (Primitive other : facts.primitives()) {
             if (other == resource) continue;
             for (var rule : facts.constraints().withThis(other)) {
@@ -256,7 +263,7 @@ final class ImpactJudge {
     }
 
     private Optional<Node> arrival(Primitive resource) {
-        return facts.of(resource).partialMigration().map(move -> move.target());
+        return facts.of(resource).halfDone().map(move -> move.target());
     }
 
     /// Unavailable, and not because the plan chose so.

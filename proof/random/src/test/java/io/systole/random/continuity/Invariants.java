@@ -64,6 +64,7 @@ public final class Invariants {
         for (var harm : schedule.breaches())
             breaches.add(new Breach(Promise.HARMLESS, harm.step().key(), harm.words()));
         checkCompletion();
+        new PacemakerComparison(cib, now, facts, judge, changes).check(breaches::add);
     }
 
     public static Invariants check(Cib cib, Instant now, Schedule schedule) {
@@ -89,6 +90,12 @@ public final class Invariants {
                         && changes.all(resource, Task.MIGRATE_FROM).isEmpty())
                 || facts.isWithoutQuorum(resource)
                 || (isUntouchable && (isRecovery || situation.of(node).shuttingDown()));
+    }
+
+    /// Whether the host is lost, or about to be fenced.
+    public boolean isGone(NodeName host) {
+        var situation = facts.situation();
+        return !situation.of(situation.inventory().node(host.value()).orElseThrow()).isClean();
     }
 
     private void checkInterruption(Primitive resource) {

@@ -9,7 +9,7 @@ enum Necessity {
             Origin.WORLD),
     CHANGED("its configuration has changed in a way that takes a restart", Origin.WORLD),
     FAILED("it has failed", Origin.WORLD),
-    INCOMPLETE_COPY("its migration was reported as failed, and its source is gone", Origin.WORLD),
+    INCOMPLETE_COPY("its post-copy migration has failed", Origin.WORLD),
     UNFINISHED("its start has not finished", Origin.WORLD),
     ACTIVE_TWICE("it is active on more than one node", Origin.WORLD),
     NODE_LOST("its node is lost, or fenced", Origin.WORLD),

@@ -46,9 +46,7 @@ class RecordedPlansTest {
         var needs = new EnumMap<Necessity, Integer>(Necessity.class);
         for (Path file : documents(folder)) judge(file, found, needs);
         System.out.println(set + ": necessary interruptions: " + needs);
-        var open = KnownBreaches.of(HOME, set);
-        assertEquals(List.of(), open.unlisted(found), "promises broken");
-        assertEquals(List.of(), open.fixed(found), "no longer broken: remove them from the list");
+        assertEquals(Set.of(), found, "promises broken");
     }
 
     private static List<Path> documents(Path folder) throws IOException {

@@ -113,7 +113,7 @@ final class ResourceDependencies {
     private List<Need> needsFromClone(String id, Clone clone, Primitive resource) {
         var needs = new ArrayList<>(needsFromClone(id, clone, facts.home(resource)));
         facts.of(resource)
-                .partialMigration()
+                .halfDone()
                 .ifPresent(move ->
                         needs.addAll(needsFromClone(id, clone, Optional.of(move.target()))));
         return needs;

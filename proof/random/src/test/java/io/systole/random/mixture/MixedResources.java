@@ -3,6 +3,7 @@ package io.systole.random.mixture;
 import io.systole.cib.document.Element;
 import io.systole.random.Choices;
 import io.systole.random.Pairs;
+import io.systole.random.ResourceParts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -14,6 +15,7 @@ import java.util.stream.Stream;
 final class MixedResources {
     private final Choices choices;
     private final Sets sets;
+    private final ResourceParts parts;
     private final List<String> topLevel = new ArrayList<>();
     private final List<String> promotable = new ArrayList<>();
     private final List<String> primitives = new ArrayList<>();
@@ -24,6 +26,12 @@ final class MixedResources {
     MixedResources(Choices choices, Pairs pairs) {
         this.choices = choices;
         this.sets = new Sets(choices, pairs);
+        this.parts =
+                new ResourceParts(
+                        choices,
+                        pairs,
+                        List.of("nothing", "quorum", "fencing", "unfencing"),
+                        List.of("block", "stop", "fence", "standby", "restart", "ignore"));
     }
 
     /// Ids that constraints may use.
@@ -67,7 +75,6 @@ final class MixedResources {
                                             "pacemaker",
                                             "type",
                                             "Dummy"),
-                                    "pattern",
                                     false));
         }
         if (fences) section = section.adding(device());
@@ -82,18 +89,19 @@ final class MixedResources {
         var meta = sets.sometimes(sets.empty("meta_attributes"), 5, "provides", "unfencing");
         if (!meta.children().isEmpty()) device = device.adding(meta);
         primitives.add("fence");
-        return device.adding(Element.of("operations").adding(operation("fence", "monitor", "60s")));
+        return device.adding(
+                Element.of("operations").adding(parts.operation("fence", "monitor", "60s")));
     }
 
     private Element resource(String id) {
         return switch (choices.below(14)) {
-            case 4, 5 -> named(group("g" + id, id));
+            case 4, 5 -> named(group(id));
             case 6 -> named(clone("c" + id, primitive(id, "Dummy"), false));
             case 7, 8 -> {
                 promotable.add("p" + id);
                 yield named(clone("p" + id, primitive(id, "Stateful"), true));
             }
-            case 9 -> named(clone("c" + id, group("g" + id, id), false));
+            case 9 -> named(clone("c" + id, group(id), false));
             case 10 -> {
                 boolean roles = choices.oneIn(2);
                 if (roles) promotable.add("b" + id);
@@ -110,27 +118,17 @@ final class MixedResources {
         return resource;
     }
 
-    private Element group(String id, String member) {
-        var group = Element.of("group", "id", id).adding(meta(sets.empty("meta_attributes")));
-        int count = 1 + choices.below(3);
-        for (int i = 0; i < count; i++)
-            group = group.adding(primitive(member + (char) ('a' + i), "Dummy"));
-        return group;
+    private Element group(String id) {
+        return parts.group(id, member -> primitive(member, "Dummy"));
     }
 
     private Element clone(String id, Element inside, boolean roles) {
-        var meta = sets.empty("meta_attributes");
-        if (roles) meta = meta.adding(sets.pair("promotable", "true"));
-        if (roles) meta = sets.sometimes(meta, 4, "promoted-max", "2", "0");
-        meta = sets.sometimes(meta, 2, "interleave", "true");
-        meta = sets.sometimes(meta, 4, "clone-max", "2", "1", "3", "0");
+        var meta = parts.cloneMeta(roles);
         if (choices.oneIn(8)) {
             meta = meta.adding(sets.pair("globally-unique", "true"));
             meta = sets.sometimes(meta, 2, "clone-node-max", "2");
         }
-        meta = sets.sometimes(meta, 3, "notify", "true");
-        meta = sets.sometimes(meta, 8, "clone-min", "1", "2");
-        return Element.of("clone", "id", id).adding(meta(meta)).adding(inside);
+        return Element.of("clone", "id", id).adding(meta).adding(inside);
     }
 
     private Element bundle(String id, String inside, boolean roles) {
@@ -144,7 +142,7 @@ final class MixedResources {
         else network = network.with("control-port", "3121");
         var bundle =
                 Element.of("bundle", "id", id)
-                        .adding(meta(sets.empty("meta_attributes")))
+                        .adding(parts.meta(sets.empty("meta_attributes")))
                         .adding(container)
                         .adding(network);
         return choices.oneIn(8)
@@ -169,7 +167,7 @@ final class MixedResources {
         var attributes = sets.empty("instance_attributes").adding(sets.pair("server", "h" + id));
         attributes = sets.sometimes(attributes, 4, "reconnect_interval", "60s");
         return remote.adding(attributes)
-                .adding(Element.of("operations").adding(operation(id, "monitor", "30s")));
+                .adding(Element.of("operations").adding(parts.operation(id, "monitor", "30s")));
     }
 
     private Element guest(String id) {
@@ -183,32 +181,16 @@ final class MixedResources {
                 Stream.concat(Stream.of(meta), machine.children().stream()).toList());
     }
 
-    private Element meta(Element set) {
-        set = sets.sometimes(set, 15, "target-role", "Stopped", "Started");
-        set = sets.sometimes(set, 25, "is-managed", "false");
-        set = sets.sometimes(set, 30, "maintenance", "true");
-        set = sets.sometimes(set, 6, "priority", "10", "-5");
-        set = sets.sometimes(set, 8, "resource-stickiness", "50", "INFINITY", "0");
-        return sets.sometimes(set, 12, "critical", "false");
-    }
-
     private Element primitive(String id, String type) {
         primitives.add(id);
         var primitive = Element.of("primitive", "id", id);
         if (template && type.equals("Dummy") && choices.oneIn(3))
             return primitive.with("template", "pattern");
         primitive = primitive.with("class", "ocf").with("provider", "pacemaker").with("type", type);
-        return configured(primitive, id, type.equals("Stateful"));
+        return configured(primitive, type.equals("Stateful"));
     }
 
-    private Element configured(Element primitive, String id, boolean roles) {
-        var meta = meta(sets.empty("meta_attributes"));
-        meta = sets.sometimes(meta, 2, "allow-migrate", "true");
-        meta = sets.sometimes(meta, 10, "migration-threshold", "1", "2");
-        meta = sets.sometimes(meta, 10, "failure-timeout", "30s");
-        meta = sets.sometimes(meta, 8, "multiple-active", "block", "stop_only", "stop_unexpected");
-        meta = sets.sometimes(meta, 8, "requires", "nothing", "quorum", "fencing", "unfencing");
-        primitive = primitive.adding(meta);
+    private Element configured(Element primitive, boolean roles) {
         if (choices.oneIn(6)) {
             var parameters = sets.empty("instance_attributes");
             if (choices.oneIn(2))
@@ -216,41 +198,6 @@ final class MixedResources {
             primitive =
                     primitive.adding(parameters.adding(sets.pair("fake", choices.of("1", "2"))));
         }
-        if (choices.oneIn(3))
-            primitive =
-                    primitive.adding(
-                            sets.empty("utilization")
-                                    .adding(sets.pair("memory", choices.of("1", "3", "6"))));
-        return primitive.adding(operations(id, roles));
-    }
-
-    private Element operations(String id, boolean roles) {
-        var operations = Element.of("operations").adding(operation(id, "monitor", "10s"));
-        if (roles)
-            operations =
-                    operations.adding(operation(id, "monitor", "11s").with("role", "Promoted"));
-        if (choices.oneIn(6))
-            operations = operations.adding(operation(id, "monitor", "12s").with("role", "Stopped"));
-        if (choices.oneIn(8)) operations = operations.adding(operation(id, "start", "0"));
-        if (choices.oneIn(8)) {
-            var stop = Element.of("op", "id", id + "-stop-0", "name", "stop", "interval", "0");
-            operations = operations.adding(stop.with("on-fail", choices.of("block", "fence")));
-        }
-        return operations;
-    }
-
-    private Element operation(String id, String name, String interval) {
-        var operation =
-                Element.of(
-                        "op",
-                        "id",
-                        id + "-" + name + "-" + interval,
-                        "name",
-                        name,
-                        "interval",
-                        interval);
-        if (!choices.oneIn(4)) return operation;
-        return operation.with(
-                "on-fail", choices.of("block", "stop", "fence", "standby", "restart", "ignore"));
+        return parts.configured(primitive, roles);
     }
 }

@@ -8,18 +8,8 @@ import java.util.random.RandomGenerator;
 /// A random cluster of VMs that can migrate, with their dependencies and dependants, as a careful administrator might configure
 /// it. Orderings never form a cycle.
 final class MigratableCluster {
-    /// A cloned resource that a VM uses on its host.
-    ///
-    /// @param colocated the VM can't run on a host without it
-    record Disk(String machine, String resource, boolean promoted, boolean colocated) {}
-
     private final RandomGenerator random;
-    private final List<Disk> disks = new ArrayList<>();
     private final List<String> nodes = new ArrayList<>();
-    private final List<String> machines = new ArrayList<>();
-    private final List<String> singles = new ArrayList<>();
-    private final List<String> keptOnChange = new ArrayList<>();
-    private final List<String> askedAgain = new ArrayList<>();
     private final List<Element> resources = new ArrayList<>();
     private final List<Element> constraints = new ArrayList<>();
     private final boolean fencing;
@@ -34,43 +24,6 @@ final class MigratableCluster {
         for (int i = 1; i <= count; i++) nodes.add("n" + i);
         int patterns = 1 + random.nextInt(3);
         for (int i = 0; i < patterns; i++) addPattern();
-    }
-
-    List<String> nodes() {
-        return List.copyOf(nodes);
-    }
-
-    /// Resources that can migrate live.
-    List<String> machines() {
-        return List.copyOf(machines);
-    }
-
-    /// Resources that may run only once.
-    List<String> singles() {
-        return List.copyOf(singles);
-    }
-
-    /// Resources with a monitor whose failure gets a second opinion.
-    List<String> askedAgain() {
-        return List.copyOf(askedAgain);
-    }
-
-    /// VMs with `on-change=keep`.
-    List<String> keptOnChange() {
-        return List.copyOf(keptOnChange);
-    }
-
-    List<Disk> disks() {
-        return List.copyOf(disks);
-    }
-
-    /// Ids of the top-level resources.
-    List<String> resources() {
-        return resources.stream().map(Element::id).toList();
-    }
-
-    boolean hasFencing() {
-        return fencing;
     }
 
     Element document() {
@@ -177,7 +130,6 @@ final class MigratableCluster {
     private void addMachinesOnStorage() {
         boolean promotable = oneIn(4);
         var parts = !promotable && oneIn(3) ? List.of(service(), service()) : List.of(service());
-        parts.forEach(part -> singles.remove(part.id()));
         boolean anyInstance = !promotable && oneIn(6);
         var meta =
                 Element.of("meta_attributes", "id", id("set"))
@@ -208,9 +160,6 @@ final class MigratableCluster {
                 constraints.add(
                         colocation(vm, storage, "INFINITY")
                                 .with("with-rsc-role", promotable ? "Promoted" : "Started"));
-            if (colocated || !anyInstance)
-                for (Element part : parts)
-                    disks.add(new Disk(vm, part.id(), promotable, colocated));
             if (oneIn(3)) order(vm, add(machine()));
         }
     }
@@ -222,16 +171,12 @@ final class MigratableCluster {
 
     private Element machine() {
         String name = "vm" + ++ids;
-        machines.add(name);
         var meta =
                 Element.of("meta_attributes", "id", id("set"))
                         .adding(pair("allow-migrate", "true"));
         if (oneIn(12))
             meta = meta.adding(pair("on-drain", one("relocate", "stop", "stay", "live")));
-        if (oneIn(3)) {
-            keptOnChange.add(name);
-            meta = meta.adding(pair("on-change", "keep"));
-        }
+        if (oneIn(3)) meta = meta.adding(pair("on-change", "keep"));
         return primitive(name, "VirtualDomain").adding(meta);
     }
 
@@ -240,7 +185,6 @@ final class MigratableCluster {
     }
 
     private Element primitive(String name, String type) {
-        singles.add(name);
         var primitive =
                 Element.of(
                         "primitive",
@@ -264,9 +208,8 @@ final class MigratableCluster {
     private Element watched(Element primitive) {
         var operations = Element.of("operations").adding(monitor("10s"));
         if (oneIn(6)) operations = operations.adding(monitor("30s"));
-        boolean isMachine = machines.contains(primitive.id());
+        boolean isMachine = primitive.id().startsWith("vm");
         if (!isMachine && oneIn(2)) return primitive.adding(operations);
-        askedAgain.add(primitive.id());
         var meta = Element.of("meta_attributes", "id", id("set"));
         if (!isMachine) meta = meta.adding(pair("monitor-retries", "3"));
         if (oneIn(8)) meta = meta.adding(pair("migration-threshold", "2"));

@@ -10,6 +10,7 @@ import java.time.ZonedDateTime;
 import java.util.Date;
 import java.util.function.Supplier;
 
+@SuppressWarnings({"JavaTimeDefaultTimeZone", "JavaUtilDate"}) // wrong on purpose
 public final class Clocks {
     private Clocks() {}
 

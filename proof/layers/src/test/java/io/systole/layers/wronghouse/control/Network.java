@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.net.Socket;
 
+@SuppressWarnings("AddressSelection") // wrong on purpose
 public final class Network {
     private Network() {}
 

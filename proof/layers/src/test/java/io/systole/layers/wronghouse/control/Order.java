@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
+@SuppressWarnings("NonApiType") // wrong on purpose
 public final class Order {
     private Order() {}
 

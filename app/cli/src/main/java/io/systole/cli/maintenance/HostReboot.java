@@ -1,0 +1,108 @@
+package io.systole.cli.maintenance;
+
+import io.systole.cib.document.Element;
+import io.systole.cli.request.RequestExecution;
+import io.systole.control.CibDocument;
+import io.systole.control.ClusterView;
+import io.systole.control.MaintenanceRun;
+import io.systole.control.quorum.Shutdown;
+import io.systole.control.request.OperatedCluster;
+import io.systole.control.request.Progress;
+import io.systole.control.text.ShutdownText;
+import io.systole.model.NodeName;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+
+/// Does the work on an empty host, and reboots it. The cluster refills the host when it is back with a new boot id, also if this
+/// command has ended by then.
+final class HostReboot {
+    /// How long a host may take to begin its shutdown after a command whose result is unclear.
+    private static final Duration GOING_DOWN = Duration.ofSeconds(30);
+
+    private final OperatedCluster cluster;
+    private final RequestExecution teller;
+    private final NodeName host;
+
+    HostReboot(OperatedCluster cluster, RequestExecution teller, NodeName host) {
+        this.cluster = cluster;
+        this.teller = teller;
+        this.host = host;
+    }
+
+    static String unknownBoot(NodeName host) {
+        return "The reboot of %s could not be seen, because systoled does not run there. Start it: systemctl enable --now systoled"
+                .formatted(host);
+    }
+
+    /// Returns when the host is going down.
+    Optional<HostWork.Unfinished> after(HostWork work) throws InterruptedException {
+        Optional<String> noted = MaintenanceRun.formerBoot(cluster.document(), host);
+        if (noted.isPresent() && isLeaving(cluster.view(), noted.get())) return Optional.empty();
+        Optional<String> known = cluster.cluster().checks().boot(host);
+        if (known.isEmpty()) return HostWork.failed(unknownBoot(host));
+        String boot = known.get();
+        // If the work reboots this host, nothing can be noted afterwards. Another host must not be
+        // refilled during its work.
+        boolean isThisHost = cluster.cluster().thisHost().equals(Optional.of(host));
+        Optional<HostWork.Unfinished> refused =
+                note(document ->
+                        isThisHost
+                                ? MaintenanceRun.awaitingBoot(document, host, boot)
+                                : MaintenanceRun.working(document, host));
+        if (refused.isPresent()) return refused;
+        Optional<HostWork.Unfinished> unfinished = work.on(host);
+        if (unfinished.isPresent() && !(unfinished.get().mayBeReboot() && leavesSoon(boot)))
+            return unfinished;
+        refused = note(document -> MaintenanceRun.awaitingBoot(document, host, boot));
+        return refused.isPresent() ? refused : reboot(boot, isThisHost);
+    }
+
+    private Optional<HostWork.Unfinished> reboot(String boot, boolean isThisHost)
+            throws InterruptedException {
+        boolean isNewBoot =
+                cluster.cluster().checks().boot(host).filter(it -> !it.equals(boot)).isPresent();
+        if (isNewBoot || isLeaving(cluster.view(), boot)) return Optional.empty();
+        // Another host may have been lost during the work.
+        Shutdown shutdown = cluster.view().shutdown(host);
+        if (!shutdown.isHarmless())
+            return HostWork.failed(
+                    "%s was not rebooted. %s"
+                            .formatted(host, ShutdownText.ofEmpty(host, shutdown)));
+        teller.tell(
+                "Rebooting %s.".formatted(host)
+                        + (isThisHost
+                                ? " This command ends with it. The cluster refills the host when it is back: systole maintenance status"
+                                : ""));
+        Optional<String> refusal = cluster.cluster().reboot(host);
+        return refusal.isEmpty() || leavesSoon(boot)
+                ? Optional.empty()
+                : HostWork.failed(
+                        "%s was not rebooted: %s."
+                                .formatted(host, refusal.get().replaceFirst("\\.$", "")));
+    }
+
+    private Optional<HostWork.Unfinished> note(UnaryOperator<Element> change) {
+        return cluster.change(change)
+                .flatMap(refusal ->
+                        HostWork.failed("The cluster refused a change: %s.".formatted(refusal)));
+    }
+
+    private boolean leavesSoon(String boot) throws InterruptedException {
+        return teller.follower()
+                        .until(
+                                view ->
+                                        isLeaving(view, boot)
+                                                ? new Progress.Done("")
+                                                : new Progress.UnderWay(""),
+                                cluster.now().plus(GOING_DOWN))
+                instanceof Progress.Done;
+    }
+
+    private boolean isLeaving(ClusterView view, String boot) {
+        Element document = view.document();
+        return !CibDocument.isOnline(document, host)
+                || CibDocument.isShuttingDown(document, host)
+                || MaintenanceRun.hasRebooted(view.snapshot(), host, boot);
+    }
+}

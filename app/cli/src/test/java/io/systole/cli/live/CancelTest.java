@@ -1,0 +1,138 @@
+package io.systole.cli.live;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.systole.cib.document.Element;
+import io.systole.cib.status.OperationHistories;
+import io.systole.control.CibDocument;
+import io.systole.rehearsal.RehearsedCluster;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/// A migration is ended while it is copying.
+class CancelTest extends RehearsedCommands {
+    @BeforeEach
+    void useLibvirt() {
+        cluster = started("VirtualDomain");
+    }
+
+    @Test
+    void aCancelledVmNeverLeavesAndNoConstraintRemains() {
+        Element before = cluster.document();
+        begin("migrate domU1 xen2");
+        assertEquals(0, type("cancel domU1"), () -> out + err);
+        assertTold("0 resources move live");
+        assertTold("domU1 stays on xen1: its migration to xen2 is cancelled.");
+        assertTold("domU1 could not migrate from xen1 to xen2: it was cancelled.");
+        assertTold("domU1 runs on xen1");
+        assertNeverLeft();
+        assertTrue(CibDocument.isSame(before, cluster.document()));
+    }
+
+    @Test
+    void undrainCancelsWhatIsLeaving() {
+        begin("drain xen1");
+        assertEquals(0, type("undrain xen1"), () -> out + err);
+        assertNeverLeft();
+    }
+
+    @Test
+    void duringADrainTheVmStaysUntilTheDrainIsRepeated() {
+        begin("drain xen1");
+        assertEquals(0, type("cancel domU1"), () -> out + err);
+        assertTold("To move it after all: systole drain xen1");
+        assertNeverLeft();
+        type("why xen1");
+        assertTold(
+                "domU1 stays, for its migration was cancelled. To let it go: systole drain xen1");
+
+        assertEquals(0, type("drain xen1"), () -> out + err);
+        assertEquals(Optional.of(XEN2), host("domU1"));
+        assertNothingStopped();
+    }
+
+    @Test
+    void aShutdownMigratesAVmThatWasToStay() {
+        begin("drain xen1");
+        type("cancel domU1");
+        cluster.shutDown(XEN1);
+        cluster.runTo(cluster.now().plusSeconds(120));
+        assertEquals(Optional.of(XEN2), host("domU1"));
+        assertNothingStopped();
+    }
+
+    @Test
+    void aCancelledMigrationCanBeRepeatedAtOnce() {
+        begin("migrate domU1 xen2");
+        type("cancel domU1");
+        assertEquals(List.of(), OperationHistories.of(cluster.document()).migrations());
+        begin("migrate domU1 xen2");
+    }
+
+    @Test
+    void aPinnedVmIsRefused() {
+        begin("pin domU1 xen2");
+        assertRefused("`systole unpin domU1`");
+    }
+
+    @Test
+    void xenCanBeCancelledToo() {
+        cluster = started("Xen");
+        begin("migrate domU1 xen2");
+        assertEquals(0, type("cancel domU1"), () -> out + err);
+        assertNeverLeft();
+    }
+
+    @Test
+    void anotherAgentIsRefused() {
+        cluster = started("Dummy");
+        begin("migrate domU1 xen2");
+        assertRefused("only migrations by the agents VirtualDomain (with QEMU) and Xen");
+    }
+
+    @Test
+    void withoutAMigrationNothingChanges() {
+        Element before = cluster.document();
+        assertEquals(0, type("cancel domU1"), () -> out + err);
+        assertTold("domU1 is not being migrated.");
+        assertEquals(before, cluster.document());
+    }
+
+    private void begin(String command) {
+        assertEquals(0, type(command + " --no-wait"), () -> out + err);
+        cluster.runTo(cluster.now().plusSeconds(3));
+        assertTrue(cluster.migrations().containsKey("domU1"));
+    }
+
+    private void assertRefused(String why) {
+        Element before = cluster.document();
+        assertEquals(12, type("cancel domU1"), () -> out + err);
+        assertTrue(err.contains(why), err);
+        assertEquals(before, cluster.document());
+    }
+
+    private void assertNeverLeft() {
+        cluster.runTo(cluster.now().plusSeconds(600));
+        assertEquals(Optional.of(XEN1), host("domU1"));
+        assertEquals(0, cluster.running().measured("domU1", cluster.now()).migrations());
+        assertNothingStopped();
+    }
+
+    private static RehearsedCluster started(String agent) {
+        var made = started(document -> withAgent(document, agent));
+        made.change(made.document(), withoutHomes(made.document()));
+        made.runTo(made.now().plusSeconds(60));
+        return made;
+    }
+
+    private static Element withAgent(Element element, String type) {
+        boolean isVm = element.is("primitive") && element.id().startsWith("domU");
+        return isVm
+                ? element.with("type", type)
+                : element.withChildren(
+                        element.children().stream().map(it -> withAgent(it, type)).toList());
+    }
+}

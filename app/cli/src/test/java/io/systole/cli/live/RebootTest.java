@@ -1,0 +1,85 @@
+package io.systole.cli.live;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import io.systole.control.CibDocument;
+import io.systole.control.ClusterView;
+import io.systole.control.FollowUp;
+import io.systole.control.MaintenanceRun;
+import io.systole.control.Snapshot;
+import io.systole.model.Policy;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/// `maintenance run --reboot`, and a host that reboots without a drain.
+class RebootTest extends RehearsedCommands {
+    @Test
+    void eachHostIsRefilledOnlyAfterANewBoot() {
+        var refilledAt = new ArrayList<String>();
+        cluster.watch(document ->
+                MaintenanceRun.of(document)
+                        .forEach((host, state) -> {
+                            String boot = host + " " + cluster.checks().boot(host).orElse("off");
+                            if (state == MaintenanceRun.State.RETURNING
+                                    && !refilledAt.contains(boot)) refilledAt.add(boot);
+                        }));
+        assertEquals(0, type("maintenance run xen1 xen2 --reboot"), () -> out + err);
+        assertEquals(List.of("xen1 2", "xen2 2"), refilledAt);
+        assertEquals(Optional.of(XEN1), host("domU1"));
+        assertNothingStopped();
+    }
+
+    @Test
+    void theClusterRefillsTheHostIfTheCommandHasEnded() {
+        type("maintenance run xen1 --reboot --timeout 60s");
+        type("maintenance status");
+        assertTold("xen1: waiting for its reboot");
+        assertEquals(Optional.empty(), FollowUp.due(view()));
+
+        cluster.runTo(cluster.now().plusSeconds(120));
+        assertEquals(
+                MaintenanceRun.State.RETURNING,
+                MaintenanceRun.of(FollowUp.due(view()).orElseThrow()).get(XEN1));
+    }
+
+    @Test
+    void failedWorkIsNotFollowedByAReboot() {
+        assertEquals(1, type("maintenance run xen1 --reboot --work false"), () -> out + err);
+        assertTold("systole maintenance resume --reboot --work 'false'");
+        assertFalse(CibDocument.isShuttingDown(cluster.document(), XEN1));
+    }
+
+    @Test
+    void aHostIsNotRebootedIfTheQuorumHasComeToNeedIt() {
+        cluster.watch(document -> {
+            if (MaintenanceRun.formerBoot(document, XEN1).isPresent()
+                    && !CibDocument.isShuttingDown(document, XEN2)) cluster.shutDown(XEN2);
+        });
+        assertEquals(
+                1, type("maintenance run xen1 --reboot --work true --timeout 5m"), () -> out + err);
+        assertTold("xen1 was not rebooted.");
+        assertFalse(out.contains("Rebooting"), out);
+    }
+
+    @Test
+    void aHostThatShutsDownIsShownWithItsVms() {
+        cluster.shutDown(XEN1);
+        cluster.runTo(cluster.now().plusSeconds(5));
+        type("status");
+        assertTold("In maintenance: xen1 is shutting down; domU1 has yet to leave.");
+        type("why xen1");
+        assertTold("xen1 is shutting down; domU1 has yet to leave.");
+    }
+
+    private ClusterView view() {
+        return ClusterView.of(
+                new Snapshot(
+                        cluster.document(),
+                        cluster.now(),
+                        _ -> Policy.CONTINUITY,
+                        cluster.reports()));
+    }
+}

@@ -1,0 +1,47 @@
+package io.systole.cib.config;
+
+import io.systole.cib.document.Element;
+import io.systole.model.LenientParser;
+import java.util.List;
+import java.util.stream.Stream;
+
+/// Whether the hosts run SBD, and how. The CIB shows the daemon by `have-watchdog`, which Pacemaker sets itself, and a
+/// shared disk by the fence device that writes to it.
+public enum Sbd {
+    NONE,
+
+    /// A host keeps running as long as it can read most of the disks.
+    WITH_DISK,
+
+    /// A host resets within seconds when it has no quorum, or when Pacemaker's own library calls it unclean, pending or
+    /// offline. Neither Systole's plan nor maintenance mode nor another fence device prevents that.
+    WATCHDOG_ONLY;
+
+    private static final List<String> DISK_AGENTS = List.of("fence_sbd", "external/sbd");
+
+    /// @param cib the root element
+    public static Sbd of(Element cib) {
+        boolean runs =
+                section(cib, "crm_config")
+                        .filter(it -> it.attribute("name", "").equals("have-watchdog"))
+                        .anyMatch(it -> LenientParser.isTrue(it.attribute("value", "")));
+        if (!runs) return NONE;
+        List<String> disks =
+                section(cib, "resources")
+                        .filter(it -> it.attribute("class", "").equals("stonith"))
+                        .filter(it -> DISK_AGENTS.contains(it.attribute("type", "")))
+                        .map(Element::id)
+                        .toList();
+        boolean hasDisk =
+                section(cib, "resources")
+                        .filter(it -> it.is("primitive"))
+                        .anyMatch(it -> disks.contains(it.attribute("template", it.id())));
+        return hasDisk ? WITH_DISK : WATCHDOG_ONLY;
+    }
+
+    private static Stream<Element> section(Element cib, String name) {
+        return cib.children("configuration")
+                .flatMap(it -> it.children(name))
+                .flatMap(Element::everything);
+    }
+}

@@ -1,0 +1,142 @@
+package io.systole.cib.status;
+
+import io.systole.model.ExitCode;
+import io.systole.model.Task;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/// The order of a resource's operations, as far as their entries show it.
+///
+/// Operations on one node are numbered. Between nodes only the times of the last change can be compared. The order is
+/// not always transitive, so the entries are sorted by a plain merge sort that doesn't check for it.
+public final class HistoryOrder {
+    private HistoryOrder() {}
+
+    /// Oldest first. Entries that compare equal end up in *reverse* document order.
+    public static List<HistoryEntry> sorted(List<HistoryEntry> inDocumentOrder) {
+        return sort(inDocumentOrder.reversed());
+    }
+
+    /// A recurring monitor keeps the number of its first call. So its failure would come before probes and monitors that
+    /// began later but reported earlier, and these would cancel it.
+    public static List<HistoryEntry> withLateFailureLast(List<HistoryEntry> sorted) {
+        for (int at = 0; at < sorted.size() - 1; at++) {
+            HistoryEntry failure = sorted.get(at);
+            if (!failure.interval().isRecurring() || !failure.isLastFailure()) continue;
+            boolean isLatest =
+                    sorted.subList(at + 1, sorted.size()).stream()
+                            .allMatch(it -> isOutdatedBy(failure, it));
+            if (!isLatest) break;
+            var moved = new ArrayList<>(sorted);
+            moved.add(moved.remove(at));
+            return moved;
+        }
+        return sorted;
+    }
+
+    private static boolean isOutdatedBy(HistoryEntry failure, HistoryEntry entry) {
+        return entry.task().equals(Task.NOTIFY)
+                || (entry.task().equals(Task.MONITOR)
+                        && !entry.key().equals(failure.key())
+                        && entry.exitCode() != ExitCode.NOT_RUNNING
+                        && byTime(entry, failure) < 0);
+    }
+
+    private static List<HistoryEntry> sort(List<HistoryEntry> entries) {
+        if (entries.size() < 2) return entries;
+        int half = (entries.size() + 1) / 2;
+        return merge(sort(entries.subList(0, half)), sort(entries.subList(half, entries.size())));
+    }
+
+    private static List<HistoryEntry> merge(List<HistoryEntry> left, List<HistoryEntry> right) {
+        var merged = new ArrayList<HistoryEntry>(left.size() + right.size());
+        int i = 0;
+        int j = 0;
+        while (i < left.size() && j < right.size()) {
+            merged.add(compare(left.get(i), right.get(j)) <= 0 ? left.get(i++) : right.get(j++));
+        }
+        merged.addAll(left.subList(i, left.size()));
+        merged.addAll(right.subList(j, right.size()));
+        return merged;
+    }
+
+    /// The newest matching entry.
+    public static Optional<HistoryEntry> newest(
+            List<HistoryEntry> entries, Predicate<HistoryEntry> matches) {
+        HistoryEntry newest = null;
+        for (HistoryEntry entry : entries) {
+            if (!matches.test(entry)) continue;
+            if (newest == null || isNewer(entry, newest)) newest = entry;
+        }
+        return Optional.ofNullable(newest);
+    }
+
+    public static boolean isNewer(HistoryEntry b, HistoryEntry a) {
+        return compare(a, b) < 0;
+    }
+
+    /// Negative if a happened before b, 0 if the order is unknown.
+    public static int compare(HistoryEntry a, HistoryEntry b) {
+        boolean sameNode = isSame(a.node(), b.node());
+        if (sameNode && a.id().equals(b.id())) return 0;
+        if (a.callId() == -1 && b.callId() == -1) return 0;
+        if (sameNode && a.callId() >= 0 && a.callId() < b.callId()) return -1;
+        if (sameNode && b.callId() >= 0 && b.callId() < a.callId()) return 1;
+        if (a.callId() >= 0 && b.callId() >= 0) return byTime(a, b);
+        return byTransition(a, b);
+    }
+
+    /// Compares two one-time operations on different nodes: negative if a happened before b, 0 if the order is unknown.
+    ///
+    /// Uses the numbers of transitions if both belong to the same cluster, otherwise the times of the last change.
+    public static int compareAcrossNodes(HistoryEntry a, HistoryEntry b) {
+        var keyOfA = keyOf(a);
+        var keyOfB = keyOf(b);
+        boolean numbered =
+                !a.interval().isRecurring()
+                        && !b.interval().isRecurring()
+                        && keyOfA.isPresent()
+                        && keyOfB.isPresent()
+                        && keyOfA.get().uuid().equals(keyOfB.get().uuid());
+        if (numbered) {
+            long transitionOfA = keyOfA.get().transition();
+            long transitionOfB = keyOfB.get().transition();
+            if (transitionOfA >= 0 && transitionOfB >= 0 && transitionOfA != transitionOfB)
+                return Long.compare(transitionOfA, transitionOfB);
+        }
+        return byTime(a, b);
+    }
+
+    private static boolean isSame(Optional<String> a, Optional<String> b) {
+        if (a.isEmpty() || b.isEmpty()) return a.isEmpty() && b.isEmpty();
+        return a.get().equalsIgnoreCase(b.get());
+    }
+
+    private static int byTime(HistoryEntry a, HistoryEntry b) {
+        if (a.lastChange() >= 0 && a.lastChange() < b.lastChange()) return -1;
+        if (b.lastChange() >= 0 && b.lastChange() < a.lastChange()) return 1;
+        return 0;
+    }
+
+    /// One of the two is still pending. It is the later one if both belong to the same transition or to different
+    /// clusters.
+    private static int byTransition(HistoryEntry a, HistoryEntry b) {
+        var keyOfA = keyOf(a);
+        var keyOfB = keyOf(b);
+        if (keyOfA.isEmpty() || keyOfB.isEmpty()) return 0;
+        long transitionOfA = keyOfA.get().transition();
+        long transitionOfB = keyOfB.get().transition();
+        if (!keyOfA.get().uuid().equals(keyOfB.get().uuid()) || transitionOfA == transitionOfB) {
+            return a.callId() < 0 ? 1 : -1;
+        }
+        if (transitionOfA == -1) return 1;
+        if (transitionOfB == -1) return -1;
+        return Long.compare(transitionOfA, transitionOfB);
+    }
+
+    private static Optional<TransitionKey> keyOf(HistoryEntry entry) {
+        return entry.attribute("transition-magic").flatMap(TransitionKey::ofMagic);
+    }
+}

@@ -1,0 +1,83 @@
+package io.systole.cib.status;
+
+import io.systole.cib.document.Element;
+import io.systole.model.LenientParser;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/// What `systoled` knows about an operation of a live migration, and the agent doesn't report. A host keeps its reports in one
+/// transient attribute: `KEY aborted TEXT|KEY failed TEXT|KEY paused MILLISECONDS`.
+public sealed interface MigrationReport {
+    /// Pacemaker's tools don't show names that begin with `#`.
+    String ATTRIBUTE = "#systole-migration-reports";
+
+    /// The transition key of the operation.
+    String key();
+
+    /// `migrate_to` was aborted for a reason outside of the migration. That is no failed attempt.
+    record Aborted(String key, String reason) implements MigrationReport {}
+
+    /// Why `migrate_to` has failed.
+    record Failed(String key, String error) implements MigrationReport {}
+
+    /// How long the guest stood still before `migrate_from`.
+    record Paused(String key, Duration pause) implements MigrationReport {}
+
+    static List<MigrationReport> in(Element nodeState) {
+        for (Element attributes : nodeState.children())
+            if (attributes.is("transient_attributes"))
+                for (Element block : attributes.children())
+                    for (Element pair : block.children())
+                        if (pair.attribute("name", "").equals(ATTRIBUTE))
+                            return parse(pair.attribute("value", ""));
+        return List.of();
+    }
+
+    /// Those of all hosts, by key.
+    static Map<String, MigrationReport> all(Element document) {
+        var reports = new LinkedHashMap<String, MigrationReport>();
+        document.children("status")
+                .flatMap(status -> status.children("node_state"))
+                .forEach(state -> in(state).forEach(it -> reports.put(it.key(), it)));
+        return reports;
+    }
+
+    /// Skips what it doesn't understand: a later version may have written it.
+    private static List<MigrationReport> parse(String value) {
+        var reports = new ArrayList<MigrationReport>();
+        for (String each : value.split("\\|", -1)) {
+            String[] words = each.split(" ", 3);
+            if (words.length < 3) continue;
+            switch (words[1]) {
+                case "aborted" -> reports.add(new Aborted(words[0], words[2]));
+                case "failed" -> reports.add(new Failed(words[0], words[2]));
+                case "paused" ->
+                        LenientParser.integer(words[2])
+                                .ifPresent(it ->
+                                        reports.add(new Paused(words[0], Duration.ofMillis(it))));
+                default -> {}
+            }
+        }
+        return reports;
+    }
+
+    /// The value of the attribute.
+    static String format(Collection<MigrationReport> reports) {
+        return reports.stream()
+                .map(it -> it.format().replaceAll("[|\\p{Cntrl}]", " "))
+                .collect(Collectors.joining("|"));
+    }
+
+    private String format() {
+        return switch (this) {
+            case Aborted(var key, var reason) -> key + " aborted " + reason;
+            case Failed(var key, var error) -> key + " failed " + error;
+            case Paused(var key, var pause) -> key + " paused " + pause.toMillis();
+        };
+    }
+}

@@ -1,0 +1,148 @@
+package io.systole.cib.status;
+
+import io.systole.cib.document.Element;
+import io.systole.model.ExecutionStatus;
+import io.systole.model.ExitCode;
+import io.systole.model.NodeName;
+import io.systole.model.StepNumber;
+import io.systole.model.Task;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/// What the nodes have recorded, by resource and node. Facts only; for one thread at a time.
+public final class OperationHistories {
+    private final Map<String, List<NodeState>> states = new LinkedHashMap<>();
+    private final Map<String, Map<String, List<HistoryEntry>>> entries = new HashMap<>();
+
+    private final Map<String, List<RecordedMigration>> migrations = new LinkedHashMap<>();
+    private final Set<String> troubled = new HashSet<>();
+
+    public OperationHistories(Status status) {
+        for (NodeState state : status.nodes()) {
+            for (ResourceHistory history : state.resources()) note(state, history);
+            state.name()
+                    .ifPresent(name ->
+                            states.computeIfAbsent(name, _ -> new ArrayList<>(1)).add(state));
+        }
+    }
+
+    /// Reads only the histories of a document, which costs far less than reading all of it.
+    public static OperationHistories of(Element document) {
+        var nodes =
+                document.children("status")
+                        .flatMap(status -> status.children("node_state"))
+                        .map(it ->
+                                new NodeState(
+                                        it.attributes(),
+                                        List.of(),
+                                        List.of(),
+                                        ResourceHistory.in(it)))
+                        .toList();
+        return new OperationHistories(new Status(nodes, List.of()));
+    }
+
+    private void note(NodeState state, ResourceHistory history) {
+        for (HistoryEntry entry : history.entries()) {
+            if (entry.task().isMigration()) {
+                var recorded = migrations.computeIfAbsent(history.id(), _ -> new ArrayList<>());
+                state.name()
+                        .flatMap(host -> RecordedMigration.of(history.id(), host, entry))
+                        .ifPresent(recorded::add);
+            } else if (!isAsExpected(entry)) troubled.add(history.id());
+        }
+    }
+
+    private static boolean isAsExpected(HistoryEntry entry) {
+        return entry.status() == ExecutionStatus.DONE.code()
+                && (entry.exitCode() == ExitCode.OK
+                        || (entry.exitCode() == ExitCode.NOT_RUNNING && entry.isProbe()))
+                && !(entry.note() instanceof StepNumber.Note.MigrationFailures);
+    }
+
+    /// Neither a migration nor a failure is recorded. That holds for most resources, and spares a look at each node.
+    public boolean isUneventful(String resource) {
+        return !migrations.containsKey(resource) && !troubled.contains(resource);
+    }
+
+    /// The live migrations of all resources.
+    public List<RecordedMigration> migrations() {
+        return migrations.values().stream().flatMap(List::stream).toList();
+    }
+
+    /// The live migrations of the resource with exactly this name, in document order.
+    public List<RecordedMigration> migrations(String resource) {
+        return Collections.unmodifiableList(migrations.getOrDefault(resource, List.of()));
+    }
+
+    /// The entry for leaving by this route; empty if there are several.
+    public Optional<HistoryEntry> departure(String resource, Route route) {
+        return only(resource, route.source(), Task.MIGRATE_TO, "migrate_target", route.target());
+    }
+
+    /// The entry for arriving by this route; empty if there are several. A node keeps only its last arrival, so this may
+    /// belong to an earlier migration.
+    public Optional<HistoryEntry> arrival(String resource, Route route) {
+        return only(resource, route.target(), Task.MIGRATE_FROM, "migrate_source", route.source());
+    }
+
+    /// The arrival that belongs to this departure: it did not end before it.
+    public Optional<HistoryEntry> arrivalOf(RecordedMigration departure) {
+        return departure
+                .route()
+                .flatMap(route -> arrival(departure.resource(), route))
+                .filter(it -> HistoryOrder.compareAcrossNodes(it, departure.entry()) >= 0);
+    }
+
+    private Optional<HistoryEntry> only(
+            String resource, NodeName node, Task task, String peerAttribute, NodeName peer) {
+        var found =
+                entries(node.value(), resource).stream()
+                        .filter(it -> it.task().equals(task))
+                        .filter(it -> it.attribute(peerAttribute, "").equals(peer.value()))
+                        .toList();
+        return found.size() == 1 ? Optional.of(found.getFirst()) : Optional.empty();
+    }
+
+    /// Whether no operation of the resource has completed there.
+    public boolean isUnknownOn(String node, String resource) {
+        return entries(node, resource).stream().allMatch(it -> it.exitCode() == ExitCode.NONE_YET);
+    }
+
+    /// Names of the nodes with histories, in document order.
+    public List<String> nodes() {
+        return List.copyOf(states.keySet());
+    }
+
+    /// Entries in document order. Both names must match exactly.
+    public List<HistoryEntry> entries(String node, String resource) {
+        return entries.computeIfAbsent(node, this::index).getOrDefault(resource, List.of());
+    }
+
+    /// The entries of a node by resource, in document order.
+    public Map<String, List<HistoryEntry>> on(String node) {
+        return Collections.unmodifiableMap(entries.computeIfAbsent(node, this::index));
+    }
+
+    private Map<String, List<HistoryEntry>> index(String node) {
+        var index = new LinkedHashMap<String, List<HistoryEntry>>();
+        for (NodeState state : states.getOrDefault(node, List.of())) {
+            for (ResourceHistory history : state.resources()) {
+                index.merge(history.id(), history.entries(), OperationHistories::joined);
+            }
+        }
+        return index;
+    }
+
+    private static List<HistoryEntry> joined(List<HistoryEntry> first, List<HistoryEntry> second) {
+        var all = new ArrayList<>(first);
+        all.addAll(second);
+        return all;
+    }
+}

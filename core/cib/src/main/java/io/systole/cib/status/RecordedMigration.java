@@ -1,0 +1,99 @@
+package io.systole.cib.status;
+
+import io.systole.model.ExecutionStatus;
+import io.systole.model.ExitCode;
+import io.systole.model.StepNumber;
+import io.systole.model.Task;
+import java.util.Optional;
+
+/// One attempt at live migration, as one of its ends has recorded it: the source by `migrate_to`, the target by `migrate_from`.
+///
+/// @param resource its id in the histories
+/// @param host     the node that recorded the entry
+/// @param route    empty if the entry doesn't name both nodes; then only its own host is known
+public record RecordedMigration(
+        String resource, String host, Optional<Route> route, HistoryEntry entry) {
+
+    /// Empty for other operations, and for an entry that names another node than the one that recorded it.
+    static Optional<RecordedMigration> of(String resource, String host, HistoryEntry entry) {
+        if (!entry.task().isMigration()) return Optional.empty();
+        return Optional.of(new RecordedMigration(resource, host, entry.route(), entry))
+                .filter(it -> it.isDeparture() ? it.leaves(host) : it.goesTo(host));
+    }
+
+    public boolean isDeparture() {
+        return entry.task().equals(Task.MIGRATE_TO);
+    }
+
+    /// Whether the agent is at work on it. Never with `record-pending=false`.
+    public boolean isPending() {
+        return entry.isPending();
+    }
+
+    public boolean hasFailed() {
+        return entry.hasFailed();
+    }
+
+    /// Whether the policy `continuity` has planned it. The cluster option doesn't prove that: Pacemaker's scheduler ignores it.
+    public boolean isPlannedByContinuity() {
+        return entry.note() instanceof StepNumber.Note.MigrationFailures;
+    }
+
+    public String transitionKey() {
+        return entry.attribute("transition-key", "");
+    }
+
+    /// Whether the source's agent has reported that the resource did not leave. An agent that was killed has not
+    /// reported anything, and "not running" leaves open where the resource went.
+    public boolean isDenied() {
+        return isDeparture()
+                && isAnswered()
+                && entry.exitCode() != ExitCode.OK
+                && entry.exitCode() != ExitCode.NOT_RUNNING;
+    }
+
+    /// The resource had left before, for example because a new DC has repeated the migration.
+    public boolean foundNothingToMigrate() {
+        return isDeparture() && entry.exitCode() == ExitCode.NOT_RUNNING;
+    }
+
+    /// Whether the agent has ended by itself.
+    public boolean isAnswered() {
+        return entry.status() == ExecutionStatus.DONE.code()
+                || entry.status() == ExecutionStatus.ERROR.code();
+    }
+
+    public boolean namesBothNodes() {
+        return route.isPresent();
+    }
+
+    /// The host that recorded the entry, if that doesn't name both nodes.
+    public String source() {
+        return route.map(it -> it.source().value()).orElse(host);
+    }
+
+    /// The host that recorded the entry, if that doesn't name both nodes.
+    public String target() {
+        return route.map(it -> it.target().value()).orElse(host);
+    }
+
+    public boolean leaves(String node) {
+        return (namesBothNodes() || isDeparture()) && source().equalsIgnoreCase(node);
+    }
+
+    public boolean goesTo(String node) {
+        return (namesBothNodes() || !isDeparture()) && target().equalsIgnoreCase(node);
+    }
+
+    public boolean isEnd(String node) {
+        return leaves(node) || goesTo(node);
+    }
+
+    /// Whether the other entry is an arrival by the same route.
+    public boolean hasArrival(HistoryEntry other) {
+        return other.task().equals(Task.MIGRATE_FROM)
+                && other.route()
+                        .filter(it -> leaves(it.source().value()) && goesTo(it.target().value()))
+                        .isPresent();
+    }
+}

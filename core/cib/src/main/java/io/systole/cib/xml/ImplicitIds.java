@@ -1,0 +1,111 @@
+package io.systole.cib.xml;
+
+import io.systole.cib.Problem;
+import io.systole.cib.config.BundleReplicas;
+import io.systole.cib.config.ResourceDefinition.BundleDefinition;
+import io.systole.cib.document.Element;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/// Refuses a CIB in which an implicit resource has the id of another resource.
+///
+/// Guest nodes and bundles imply resources that are not written in the CIB, so Pacemaker's schema does not keep their ids unique.
+/// History and actions name a resource only by its id: with two of them, no plan can tell which one runs.
+final class ImplicitIds {
+    private static final Set<String> RESOURCES =
+            Set.of("primitive", "group", "clone", "master", "bundle");
+
+    /// @param implied what it is of the element, as `the guest node`; empty for the element itself
+    private record Owner(Element element, String implied) {
+        String describe() {
+            return "%s '%s'"
+                    .formatted(implied.isEmpty() ? element.name() : implied + " of", element.id());
+        }
+    }
+
+    private final String file;
+    private final Map<String, Owner> owners = new HashMap<>();
+    private final Map<String, Problem> problems = new LinkedHashMap<>();
+
+    private ImplicitIds(String file) {
+        this.file = file;
+    }
+
+    static List<Problem> collisions(Element root, String file) {
+        var ids = new ImplicitIds(file);
+        root.child("configuration")
+                .flatMap(configuration -> configuration.child("resources"))
+                .ifPresent(resources -> ids.addChildren(resources, true));
+        return List.copyOf(ids.problems.values());
+    }
+
+    /// @param hasGuests only top-level primitives and members of top-level groups can be guest nodes
+    private void addChildren(Element parent, boolean hasGuests) {
+        for (Element element : parent.children()) {
+            if (!RESOURCES.contains(element.name())) continue;
+            if (!element.id().isEmpty()) claim(element.id(), new Owner(element, ""));
+            if (element.is("bundle")) addParts(element);
+            if (!element.is("primitive"))
+                addChildren(element, element.is("group") && parent.is("resources"));
+            else if (hasGuests) addGuestNode(element);
+        }
+    }
+
+    /// Only literal pairs define a guest node, and the last one counts.
+    private void addGuestNode(Element primitive) {
+        String name = "";
+        for (Element block : primitive.children())
+            if (block.is("meta_attributes"))
+                for (Element pair : block.children())
+                    if (pair.is("nvpair") && pair.attribute("name", "").equals("remote-node"))
+                        name = pair.attribute("value", "");
+        if (!name.isEmpty()) claim(name, new Owner(primitive, "the guest node"));
+    }
+
+    private void addParts(Element bundle) {
+        var container = BundleDefinition.ENGINES.stream().flatMap(bundle::children).findFirst();
+        if (container.isEmpty()) return;
+        var network = bundle.child("network").map(Element::attributes).orElse(Map.of());
+        var replicas = BundleReplicas.of(container.get().attributes(), network);
+        boolean hasPrimitive = bundle.child("primitive").isPresent();
+        String prefix = bundle.id() + "-";
+        if (hasPrimitive)
+            claim(
+                    prefix + (replicas.promotedMax() > 0 ? "master" : "clone"),
+                    new Owner(bundle, "the clone"));
+        for (String address : replicas.addresses())
+            claim(prefix + "ip-" + address.replace(':', '.'), new Owner(bundle, "an IP address"));
+        for (int number = 0; number < replicas.count(); number++) {
+            claim(prefix + container.get().name() + "-" + number, new Owner(bundle, "a container"));
+            if (hasPrimitive && !isConfigured(prefix + number))
+                claim(prefix + number, new Owner(bundle, "a node"));
+        }
+    }
+
+    /// A bundle avoids the id of an earlier resource for its node, as in Pacemaker.
+    private boolean isConfigured(String id) {
+        Owner owner = owners.get(id);
+        return owner != null && owner.implied().isEmpty();
+    }
+
+    private void claim(String id, Owner owner) {
+        Owner earlier = owners.putIfAbsent(id, owner);
+        // Two written ids are a matter for the schema, and for `IdChecks`.
+        if (earlier == null || (earlier.implied().isEmpty() && owner.implied().isEmpty())) return;
+        problems.putIfAbsent(
+                id,
+                Problem.refusal(
+                        file,
+                        owner.element().line(),
+                        "the id '%s' is used twice: by %s, and by %s in line %d"
+                                .formatted(
+                                        id,
+                                        owner.describe(),
+                                        earlier.describe(),
+                                        earlier.element().line()),
+                        "Rename one of them."));
+    }
+}

@@ -1,0 +1,100 @@
+package io.systole.control.history;
+
+import io.systole.model.NodeName;
+import io.systole.model.Task;
+import java.util.List;
+
+/// Something that has just happened in the cluster, and that an operator is informed of.
+public sealed interface ClusterEvent {
+    record DrainBegan(NodeName host) implements ClusterEvent {}
+
+    record DrainEnded(NodeName host) implements ClusterEvent {}
+
+    record MembershipChanged(NodeName host, HostEvent.Kind what) implements ClusterEvent {}
+
+    record WentDown(NodeName host, List<String> resources, boolean awaitsFencing)
+            implements ClusterEvent {}
+
+    record MigrationBegan(String resource, NodeName source, NodeName target)
+            implements ClusterEvent {}
+
+    record Arrived(String resource, NodeName host) implements ClusterEvent {}
+
+    /// A probe has found it on the target of a migration.
+    record FoundRunning(String resource, NodeName host) implements ClusterEvent {}
+
+    record Started(String resource, NodeName host) implements ClusterEvent {}
+
+    record Stopped(String resource, NodeName host) implements ClusterEvent {}
+
+    record Promoted(String resource, NodeName host) implements ClusterEvent {}
+
+    record Demoted(String resource, NodeName host) implements ClusterEvent {}
+
+    record MigrationFailed(String resource, NodeName source, NodeName target, String reason)
+            implements ClusterEvent {}
+
+    /// The hypervisor's error, which comes after the failure.
+    record MigrationExplained(String resource, String error) implements ClusterEvent {}
+
+    record ArrivalFailed(String resource, NodeName host, String reason) implements ClusterEvent {}
+
+    /// @param task a start, stop, promote or demote
+    record OperationFailed(String resource, NodeName host, Task task, String reason)
+            implements ClusterEvent {}
+
+    record MonitorFailed(String resource, NodeName host, String reason) implements ClusterEvent {}
+
+    record AlarmRefuted(String resource, NodeName host) implements ClusterEvent {}
+
+    default String message() {
+        return switch (this) {
+            case DrainBegan(var host) -> host + " is being drained.";
+            case DrainEnded(var host) -> host + " is back in service.";
+            case MembershipChanged(var host, var what) -> host + describe(what);
+            case WentDown(var host, var resources, var awaitsFencing) ->
+                    "%s went down with %s.".formatted(String.join(", ", resources), host)
+                            + (awaitsFencing
+                                    ? " The recovery waits until it is fenced: `systole fence status`."
+                                    : "");
+            case MigrationBegan(var resource, var source, var target) ->
+                    "%s migrates from %s to %s.".formatted(resource, source, target);
+            case Arrived(var resource, var host) ->
+                    "%s has arrived on %s.".formatted(resource, host);
+            case FoundRunning(var resource, var host) ->
+                    "%s was found running on %s.".formatted(resource, host);
+            case Started(var resource, var host) ->
+                    "%s is started on %s.".formatted(resource, host);
+            case Stopped(var resource, var host) ->
+                    "%s is stopped on %s.".formatted(resource, host);
+            case Promoted(var resource, var host) ->
+                    "%s is promoted on %s.".formatted(resource, host);
+            case Demoted(var resource, var host) ->
+                    "%s is demoted on %s.".formatted(resource, host);
+            case MigrationFailed(var resource, var source, var target, var reason) ->
+                    "%s could not migrate from %s to %s: %s."
+                            .formatted(resource, source, target, reason);
+            case MigrationExplained(var resource, var error) ->
+                    "The hypervisor reports about %s: %s.".formatted(resource, error);
+            case ArrivalFailed(var resource, var host, var reason) ->
+                    "%s could not finish its migration to %s: %s."
+                            .formatted(resource, host, reason);
+            case OperationFailed(var resource, var host, var task, var reason) ->
+                    "%s could not %s on %s: %s.".formatted(resource, task, host, reason);
+            case MonitorFailed(var resource, var host, var reason) ->
+                    "%s is reported as failed on %s: %s.".formatted(resource, host, reason);
+            case AlarmRefuted(var resource, var host) ->
+                    "%s runs on %s after all: it was a false alarm.".formatted(resource, host);
+        };
+    }
+
+    private static String describe(HostEvent.Kind what) {
+        return switch (what) {
+            case JOINED -> " is online.";
+            case LOST -> " is lost.";
+            case FENCED, CONFIRMED_OFF -> " has been fenced.";
+            case FENCING_FAILED -> " could not be fenced.";
+            case LEFT -> " has left the cluster.";
+        };
+    }
+}

@@ -1,0 +1,135 @@
+package io.systole.control.history;
+
+import io.systole.cib.document.Element;
+import io.systole.cib.secret.Secrets;
+import io.systole.cib.status.MigrationReport;
+import io.systole.cib.xml.CibReader;
+import io.systole.control.CibDocument;
+import io.systole.control.Drain;
+import io.systole.model.NodeName;
+import io.systole.model.Task;
+import io.systole.scheduler.Scheduler;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// Finds the events between one CIB and the next. To be given each document in turn, by one thread at a time.
+public final class ClusterEvents {
+    /// How much the clocks of two hosts may differ.
+    private static final Duration DIFFERENCE = Duration.ofSeconds(10);
+
+    private final ClusterChanges changes;
+    private final Instant beginning;
+    private Element last;
+
+    /// The resources of failed migrations without a report, by transition key. The report follows within seconds, or never.
+    private final Map<String, String> unexplained = new HashMap<>();
+
+    /// @param now by the cluster's clock
+    public ClusterEvents(Element first, Instant now) {
+        changes = new ClusterChanges(first, now);
+        beginning = now.minus(DIFFERENCE);
+        last = first;
+    }
+
+    public List<ClusterEvent> after(Element document, Instant now) {
+        var events = new ArrayList<ClusterEvent>();
+        for (NodeName host : CibDocument.hosts(document).keySet()) {
+            boolean is = Drain.isOn(document, host);
+            if (is != Drain.isOn(last, host))
+                events.add(
+                        is ? new ClusterEvent.DrainBegan(host) : new ClusterEvent.DrainEnded(host));
+        }
+
+        Map<String, MigrationReport> reports = MigrationReport.all(document);
+        last = document;
+        var news = changes.in(document, now);
+        for (HostEvent event : news.hosts()) {
+            events.add(new ClusterEvent.MembershipChanged(event.host(), event.what()));
+            if (!event.resources().isEmpty()) events.add(wentDown(event, now));
+        }
+        for (PastOperation operation : news.operations())
+            if (operation.isPending() || !operation.ended().isBefore(beginning))
+                eventOf(operation.with(reports)).ifPresent(events::add);
+        events.addAll(lateErrors(news.operations(), reports));
+        for (FalseAlarm alarm : news.alarms())
+            events.add(new ClusterEvent.AlarmRefuted(alarm.resource(), alarm.host()));
+        return events;
+    }
+
+    /// The errors of migrations whose failure was an event before.
+    private List<ClusterEvent> lateErrors(
+            List<PastOperation> news, Map<String, MigrationReport> reports) {
+        var events = new ArrayList<ClusterEvent>();
+        for (MigrationReport report : reports.values()) {
+            String resource = unexplained.remove(report.key());
+            if (resource != null && report instanceof MigrationReport.Failed(_, var error))
+                events.add(new ClusterEvent.MigrationExplained(resource, error));
+        }
+        for (PastOperation it : news)
+            if (it.is(Task.MIGRATE_TO)
+                    && it.entry().hasFailed()
+                    && !reports.containsKey(it.key())) {
+                unexplained.values().remove(it.resource());
+                unexplained.put(it.key(), it.resource());
+            }
+        return events;
+    }
+
+    private ClusterEvent wentDown(HostEvent event, Instant now) {
+        boolean awaitsFencing =
+                event.what() == HostEvent.Kind.LOST
+                        && Scheduler.observe(CibReader.understand(last), now).isFencingEnabled();
+        return new ClusterEvent.WentDown(event.host(), event.resources(), awaitsFencing);
+    }
+
+    private Optional<ClusterEvent> eventOf(PastOperation operation) {
+        if (operation.hasWorked()) return success(operation);
+        boolean isProbe = operation.is(Task.MONITOR) && !operation.isRecurring();
+        if (!operation.isPending() && !isProbe) return failure(operation);
+        return operation.is(Task.MIGRATE_TO)
+                ? Optional.of(
+                        new ClusterEvent.MigrationBegan(
+                                operation.resource(), operation.host(), operation.target()))
+                : Optional.empty();
+    }
+
+    private static Optional<ClusterEvent> success(PastOperation operation) {
+        String resource = operation.resource();
+        NodeName host = operation.host();
+        return Optional.ofNullable(
+                switch (operation.task()) {
+                    case Task.MIGRATE_FROM ->
+                            operation.isProbedArrival()
+                                    ? new ClusterEvent.FoundRunning(resource, host)
+                                    : new ClusterEvent.Arrived(resource, host);
+                    case Task.START -> new ClusterEvent.Started(resource, host);
+                    case Task.STOP -> new ClusterEvent.Stopped(resource, host);
+                    case Task.PROMOTE -> new ClusterEvent.Promoted(resource, host);
+                    case Task.DEMOTE -> new ClusterEvent.Demoted(resource, host);
+                    default -> null;
+                });
+    }
+
+    private Optional<ClusterEvent> failure(PastOperation operation) {
+        if (!(operation.task() instanceof Task task)) return Optional.empty();
+        String resource = operation.resource();
+        NodeName host = operation.host();
+        String reason = Secrets.of(last).maskedIn(operation.failure().orElseThrow());
+        return Optional.ofNullable(
+                switch (task) {
+                    case MIGRATE_TO ->
+                            new ClusterEvent.MigrationFailed(
+                                    resource, host, operation.target(), reason);
+                    case MIGRATE_FROM -> new ClusterEvent.ArrivalFailed(resource, host, reason);
+                    case START, STOP, PROMOTE, DEMOTE ->
+                            new ClusterEvent.OperationFailed(resource, host, task, reason);
+                    case MONITOR -> new ClusterEvent.MonitorFailed(resource, host, reason);
+                    default -> null;
+                });
+    }
+}

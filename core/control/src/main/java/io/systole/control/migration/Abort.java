@@ -1,0 +1,74 @@
+package io.systole.control.migration;
+
+import io.systole.cib.status.OperationHistories;
+import io.systole.control.CibDocument;
+import io.systole.control.Drain;
+import io.systole.control.Migration;
+import io.systole.control.Snapshot;
+import io.systole.scheduler.observe.RunningMigration;
+import io.systole.scheduler.observe.RunningMigration.Obstacle;
+import java.util.List;
+import java.util.Optional;
+
+/// Decides whether a change in the cluster aborts a running migration. Pacemaker's controller plans nothing while an operation
+/// runs, so a long migration would delay each fencing and recovery.
+public final class Abort {
+    /// After so many aborts only a fencing is urgent enough. A resource that fails again and again must not keep a drain from
+    /// finishing.
+    private static final int MAX_ABORTS = 2;
+
+    private Abort() {}
+
+    /// Only what has happened since the migration began counts. Work that was due before is part of the same plan.
+    ///
+    /// @param before the cluster just before the migration began
+    /// @param aborts how often the migration of this VM has been aborted for urgent work
+    public static Optional<AbortReason> reason(
+            RunningMigration migration, Snapshot before, Snapshot now, int aborts) {
+        if (!isPossible(migration, before, now)) return Optional.empty();
+        if (isCancelled(migration, now) && !isCancelled(migration, before))
+            return Optional.of(new AbortReason.Cancelled());
+        List<UrgentWork> due =
+                UrgentWork.in(now).stream()
+                        .filter(it -> it instanceof UrgentWork.Fencing || aborts < MAX_ABORTS)
+                        .toList();
+        if (due.isEmpty()) return Optional.empty();
+        List<UrgentWork> planned = UrgentWork.in(before);
+        return due.stream()
+                .filter(it -> !planned.contains(it))
+                .findFirst()
+                .map(AbortReason.Delays::new);
+    }
+
+    /// A new DC does not wait for the operations of the former one, and may use another scheduler.
+    static boolean isPossible(RunningMigration migration, Snapshot before, Snapshot now) {
+        return CibDocument.coordinator(now.document())
+                        .equals(CibDocument.coordinator(before.document()))
+                && obstacle(migration, now).isEmpty();
+    }
+
+    public static Optional<Obstacle> obstacle(RunningMigration migration, Snapshot now) {
+        boolean isPlannedByContinuity =
+                OperationHistories.of(now.document()).migrations(migration.resource()).stream()
+                        .anyMatch(it ->
+                                it.isDeparture() && it.isPending() && it.isPlannedByContinuity());
+        return migration
+                .obstacle()
+                .or(() -> Optional.of(Obstacle.POLICY).filter(_ -> !isPlannedByContinuity));
+    }
+
+    public static boolean isCancelled(RunningMigration migration, Snapshot cluster) {
+        return Migration.isRequested(cluster.document(), migration.resource(), migration.source())
+                || Drain.cancelled(cluster.document(), migration.source())
+                        .contains(migration.resource());
+    }
+
+    /// The migrations whose `migrate_to` is running, in the order of the document.
+    public static List<RunningMigration> candidates(Snapshot cluster) {
+        return OperationHistories.of(cluster.document()).migrations().stream()
+                .filter(it -> it.isDeparture() && it.isPending())
+                .flatMap(it -> cluster.observe().runningMigration(it.resource()).stream())
+                .distinct()
+                .toList();
+    }
+}

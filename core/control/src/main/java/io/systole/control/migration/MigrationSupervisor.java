@@ -1,0 +1,157 @@
+package io.systole.control.migration;
+
+import io.systole.cib.secret.Secrets;
+import io.systole.cib.status.MigrationReport;
+import io.systole.cib.status.OperationHistories;
+import io.systole.cib.status.RecordedMigration;
+import io.systole.control.CibDocument;
+import io.systole.control.MigrationProgress;
+import io.systole.control.Snapshot;
+import io.systole.model.NodeName;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/// Follows the migrations of one host through a series of documents. To be used by one thread.
+public final class MigrationSupervisor {
+    /// How long an abort counts towards the limit in [Abort].
+    private static final Duration MEMORY = Duration.ofHours(1);
+
+    private record Yield(String resource, Instant at) {}
+
+    private final NodeName host;
+    private final Hypervisor hypervisor;
+    private final Reports reports;
+    private final Consumer<String> log;
+
+    /// By transition key.
+    private final Map<String, Departure> departures = new LinkedHashMap<>();
+
+    private final Set<String> ended = new HashSet<>();
+    private final List<Yield> yields = new ArrayList<>();
+    private boolean isAnyMigrating;
+    private @Nullable Snapshot last;
+
+    /// @param writer sets [MigrationReport#ATTRIBUTE] of the host, and returns whether that has worked
+    public MigrationSupervisor(
+            NodeName host, Hypervisor hypervisor, Predicate<String> writer, Consumer<String> log) {
+        this.host = host;
+        this.hypervisor = hypervisor;
+        this.reports = new Reports(writer);
+        this.log = log;
+    }
+
+    /// To be called every second while the document is up to date.
+    ///
+    /// @return the progress of the VMs that are leaving, as far as the hypervisor reports it
+    public Map<String, MigrationProgress> update(Snapshot now) {
+        if (last == null || last.document() != now.document()) follow(now);
+        // Queued migrations would have to wait for the longest running one.
+        else if (!isAnyMigrating) reports.publishDeferred();
+        var progress = new TreeMap<String, MigrationProgress>();
+        for (Departure departure : departures.values()) {
+            Optional<Hypervisor.Job> job = hypervisor.job(departure.guest());
+            job.ifPresent(it -> progress.put(departure.resource(), it.progress()));
+            departure.update(job, now.now());
+        }
+        return progress;
+    }
+
+    /// Whether time alone may give it something to do.
+    public boolean isBusy() {
+        return !departures.isEmpty() || reports.hasDeferred();
+    }
+
+    private void follow(Snapshot now) {
+        List<RecordedMigration> all = OperationHistories.of(now.document()).migrations();
+        isAnyMigrating =
+                all.stream()
+                        .anyMatch(it ->
+                                it.isPending()
+                                        && CibDocument.isOnline(
+                                                now.document(), new NodeName(it.host())));
+        List<RecordedMigration> own = all.stream().filter(it -> host.isSame(it.host())).toList();
+        if (last == null)
+            CibDocument.nodeState(now.document(), host)
+                    .map(MigrationReport::in)
+                    .ifPresent(reports::adopt);
+        for (RecordedMigration it : own)
+            if (!it.isPending()
+                    && ended.add(it.transitionKey())
+                    && last != null
+                    && it.isPlannedByContinuity()) report(it, now);
+        Set<String> keys =
+                own.stream().map(RecordedMigration::transitionKey).collect(Collectors.toSet());
+        ended.retainAll(keys);
+        reports.retain(keys);
+        followDepartures(
+                own.stream().filter(it -> it.isDeparture() && it.isPending()).toList(), now);
+        last = now;
+    }
+
+    private void followDepartures(List<RecordedMigration> pending, Snapshot now) {
+        Set<String> keys =
+                pending.stream().map(RecordedMigration::transitionKey).collect(Collectors.toSet());
+        departures.forEach((key, it) -> {
+            if (!keys.contains(key) && it.hasYielded())
+                yields.add(new Yield(it.resource(), now.now()));
+        });
+        departures.keySet().retainAll(keys);
+        yields.removeIf(it -> it.at().plus(MEMORY).isBefore(now.now()));
+        for (RecordedMigration it : pending)
+            if (!departures.containsKey(it.transitionKey()))
+                now.observe()
+                        .runningMigration(it.resource())
+                        .ifPresent(migration ->
+                                departures.put(
+                                        it.transitionKey(),
+                                        new Departure(
+                                                it.transitionKey(),
+                                                migration,
+                                                last == null ? now : last,
+                                                guest(it, now),
+                                                hypervisor,
+                                                reports,
+                                                log)));
+        for (Departure it : departures.values())
+            it.changed(
+                    now,
+                    (int)
+                            yields.stream()
+                                    .filter(each -> each.resource().equals(it.resource()))
+                                    .count());
+    }
+
+    private void report(RecordedMigration operation, Snapshot now) {
+        String key = operation.transitionKey();
+        if (operation.isDeparture() && !operation.hasFailed())
+            yields.removeIf(it -> it.resource().equals(operation.resource()));
+        if (!operation.isDeparture() && !operation.hasFailed())
+            hypervisor
+                    .lastPause(guest(operation, now))
+                    .ifPresent(it -> reports.defer(new MigrationReport.Paused(key, it)));
+        boolean wasAborted =
+                Optional.ofNullable(departures.get(key)).filter(Departure::wasAborted).isPresent();
+        if (operation.isDenied() && !wasAborted)
+            hypervisor
+                    .lastError(guest(operation, now))
+                    .map(Secrets.of(now.document())::maskedIn)
+                    .ifPresent(it -> reports.publish(new MigrationReport.Failed(key, it)));
+    }
+
+    private Hypervisor.Guest guest(RecordedMigration operation, Snapshot now) {
+        return new Hypervisor.Guest(
+                operation.resource(), now.observe().parameters(operation.resource(), host));
+    }
+}

@@ -1,0 +1,129 @@
+package io.systole.control.migration;
+
+import io.systole.cib.document.Element;
+import io.systole.control.ActiveOnHost;
+import io.systole.control.ConfiguredResources;
+import io.systole.control.MigrationProblem;
+import io.systole.control.MigrationProblem.Kind;
+import io.systole.control.Snapshot;
+import io.systole.model.NodeName;
+import io.systole.scheduler.observe.Observation;
+import io.systole.scheduler.observe.PrimitiveState;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/// Decides what a host checks before migrations, and which results of all hosts are problems.
+public final class Preflight {
+    private Preflight() {}
+
+    /// The running VMs that may migrate live.
+    public static List<Hypervisor.Guest> guests(Snapshot cluster, NodeName host) {
+        Observation observed = cluster.observe();
+        Set<String> single = ConfiguredResources.of(cluster.cib()).single();
+        return observed.primitives().stream()
+                .filter(it -> it.migratable() && !it.nodes().isEmpty() && single.contains(it.id()))
+                .map(it -> new Hypervisor.Guest(it.id(), observed.parameters(it.id(), host)))
+                .filter(it -> it.definition().isPresent())
+                .toList();
+    }
+
+    /// Those of the VMs whose files must be on the host now. Storage or a bridge that the cluster starts with the VM would look
+    /// missing.
+    public static List<Hypervisor.Guest> checkable(
+            List<Hypervisor.Guest> guests, Snapshot cluster, NodeName host) {
+        var needs = new LocalNeeds(cluster.cib());
+        Set<String> ready =
+                cluster.observe().primitives().stream()
+                        .filter(it ->
+                                it.nodes().contains(host)
+                                        && it.pending()
+                                                .filter(pending -> pending.task().changesState())
+                                                .isEmpty()
+                                        && !it.failed())
+                        .map(PrimitiveState::id)
+                        .collect(Collectors.toSet());
+        Set<String> machines = new HashSet<>(ConfiguredResources.of(cluster.cib()).machines());
+        return guests.stream()
+                .filter(vm ->
+                        needs.of(vm.resource()).stream()
+                                .allMatch(it -> ready.contains(it) || machines.contains(it)))
+                .toList();
+    }
+
+    /// @param results by the host that has reported them
+    public static List<MigrationProblem> problems(
+            Map<NodeName, List<CheckResult>> results, Element document) {
+        var places = new HashMap<String, NodeName>();
+        for (NodeName host : results.keySet())
+            for (String resource : ActiveOnHost.on(document, host))
+                places.putIfAbsent(resource, host);
+        var atSource = new HashMap<String, List<CheckResult>>();
+        results.forEach((host, all) ->
+                all.stream()
+                        .filter(it -> host.equals(places.get(it.resource())))
+                        .forEach(it ->
+                                atSource.computeIfAbsent(it.resource(), _ -> new ArrayList<>())
+                                        .add(it)));
+        var problems = new ArrayList<MigrationProblem>();
+        results.forEach((host, all) -> {
+            for (CheckResult result : all)
+                problem(
+                                result,
+                                host,
+                                Optional.ofNullable(places.get(result.resource())),
+                                atSource.getOrDefault(result.resource(), List.of()))
+                        .ifPresent(problems::add);
+        });
+        return problems;
+    }
+
+    private static Optional<MigrationProblem> problem(
+            CheckResult result,
+            NodeName host,
+            Optional<NodeName> source,
+            List<CheckResult> atSource) {
+        boolean isSource = source.equals(Optional.of(host));
+        return switch (result) {
+            case CheckResult.Unreachable(var vm, var target, var error) ->
+                    Optional.of(new MigrationProblem(vm, target, Kind.UNREACHABLE, error))
+                            .filter(_ -> isSource);
+            // What the guest runs without, it doesn't need: a bridge may be isolated on purpose,
+            // and a disk may have been detached.
+            case CheckResult.Lacks(var vm, var kind, var subject) ->
+                    Optional.of(new MigrationProblem(vm, host, kind, subject))
+                            .filter(_ ->
+                                    !isSource
+                                            && (kind == Kind.DEFINITION_MISSING
+                                                    || !atSource.contains(result)));
+            case CheckResult.Defined there ->
+                    atSource.stream()
+                            .filter(CheckResult.Defined.class::isInstance)
+                            .findFirst()
+                            .flatMap(here ->
+                                    difference(
+                                            (CheckResult.Defined) here,
+                                            there,
+                                            source.orElseThrow(),
+                                            host));
+        };
+    }
+
+    private static Optional<MigrationProblem> difference(
+            CheckResult.Defined here, CheckResult.Defined there, NodeName source, NodeName target) {
+        if (!here.domain().equals(there.domain()))
+            return Optional.of(
+                    new MigrationProblem(
+                            there.resource(), target, Kind.OTHER_NAME, there.domain()));
+        return here.equals(there)
+                ? Optional.empty()
+                : Optional.of(
+                        new MigrationProblem(
+                                there.resource(), target, Kind.DEFINITION_DIFFERS, source.value()));
+    }
+}

@@ -1,0 +1,6 @@
+/// Supervises the running migrations of a host: makes busy guests converge, aborts a migration that delays a fencing or a
+/// recovery, and reports what the agents don't.
+@NullMarked
+package io.systole.control.migration;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,120 @@
+package io.systole.control.request;
+
+import io.systole.cib.document.Element;
+import io.systole.cib.status.OperationHistories;
+import io.systole.cib.status.RecordedMigration;
+import io.systole.control.ActiveOnHost;
+import io.systole.control.ClusterView;
+import io.systole.control.Drain;
+import io.systole.control.Migration;
+import io.systole.control.Snapshot;
+import io.systole.control.migration.Abort;
+import io.systole.model.NodeName;
+import io.systole.scheduler.observe.RunningMigration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/// Ends a migration that is running or waiting. `systoled` on the source aborts a running one when it sees the change.
+///
+/// In a drain the host notes the VM, which then stays. Otherwise a request to migrate to the source replaces the earlier request.
+public record CancelMigration(String resource) implements ResourceRequest {
+    @Override
+    public Element in(Element document, Instant now) {
+        Optional<NodeName> drained = source(document).filter(it -> Drain.isOn(document, it));
+        if (drained.isPresent())
+            return Drain.cancel(
+                    Migration.end(document, movable(document)),
+                    drained.get(),
+                    Names.parts(document, resource));
+        // A queued migration may begin before the change arrives.
+        return source(document)
+                .map(it -> Migration.begin(document, movable(document), it, now))
+                .orElse(document);
+    }
+
+    @Override
+    public Optional<String> objection(Element document) {
+        boolean isLeaving =
+                source(document)
+                        .filter(it ->
+                                Drain.isOn(document, it)
+                                        && !Drain.cancelled(document, it)
+                                                .containsAll(Names.parts(document, resource)))
+                        .isPresent();
+        boolean isRequested =
+                Migration.isUnderWay(document, movable(document)) && source(document).isPresent();
+        return running(document).isPresent() || isLeaving || isRequested
+                ? Optional.empty()
+                : Optional.of(resource + " is not being migrated.");
+    }
+
+    @Override
+    public Optional<String> refusal(ChangePlan plan) {
+        return running(plan.before().document())
+                .flatMap(it -> obstacle(it, plan))
+                .map(why -> "The migration of %s can't be cancelled: %s.".formatted(resource, why));
+    }
+
+    private Optional<String> obstacle(RecordedMigration attempt, ChangePlan plan) {
+        Snapshot cluster = plan.before();
+        var migration = cluster.observe().runningMigration(attempt.resource());
+        if (migration.isEmpty()) return Optional.of("it is unclear how far it has come");
+        var obstacle = Abort.obstacle(migration.get(), cluster);
+        if (obstacle.isPresent()) return obstacle.map(RunningMigration.Obstacle::reason);
+        return Abort.isCancelled(migration.get(), cluster.with(plan.changed()))
+                ? Optional.empty()
+                : Optional.of(
+                        "it is pinned. Run `systole unpin %s` first"
+                                .formatted(movable(cluster.document())));
+    }
+
+    @Override
+    public Progress progress(ClusterView view) {
+        Element document = view.document();
+        if (Migration.isUnderWay(document, movable(document)) || !view.isSettled(resource))
+            return new Progress.UnderWay("");
+        Progress running = StartResource.running(view, resource);
+        Optional<NodeName> drained = source(document).filter(it -> Drain.isOn(document, it));
+        return running instanceof Progress.Done(var sentence) && drained.isPresent()
+                ? new Progress.Done(
+                        "%s To move it after all: systole drain %s"
+                                .formatted(sentence, drained.get()))
+                : running;
+    }
+
+    @Override
+    public String command() {
+        return "systole cancel " + resource;
+    }
+
+    @Override
+    public String meanwhile() {
+        return "systoled on its host aborts the migration. `systole status` shows where %s runs."
+                .formatted(resource);
+    }
+
+    private Optional<NodeName> source(Element document) {
+        return running(document)
+                .map(it -> new NodeName(it.source()))
+                .or(() ->
+                        Optional.of(ActiveOnHost.hosts(document, resource))
+                                .filter(it -> it.size() == 1)
+                                .map(List::getFirst));
+    }
+
+    private Optional<RecordedMigration> running(Element document) {
+        List<String> parts = Names.parts(document, resource);
+        return OperationHistories.of(document).migrations().stream()
+                .filter(it -> it.isDeparture() && it.isPending() && parts.contains(it.resource()))
+                .findFirst();
+    }
+
+    /// The resource itself, or its group.
+    private String movable(Element document) {
+        return Names.movable(document).stream()
+                .filter(it -> Names.parts(document, it).contains(resource))
+                .findFirst()
+                .orElse(resource);
+    }
+}

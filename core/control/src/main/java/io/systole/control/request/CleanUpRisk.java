@@ -1,0 +1,33 @@
+package io.systole.control.request;
+
+import io.systole.cib.document.Element;
+import io.systole.control.Snapshot;
+import io.systole.scheduler.migrationhistory.Doubt;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/// A clean-up erases operation histories. For a VM in [Doubt] that needs the operator's consent.
+public final class CleanUpRisk {
+    private CleanUpRisk() {}
+
+    /// The risk and what to do first, as sentences.
+    public static Optional<String> of(Snapshot cluster, String resource) {
+        Element document = cluster.document();
+        // Pacemaker cleans up the whole group or clone of a member.
+        List<String> erased =
+                Names.startable(document).stream()
+                        .map(it -> Names.parts(document, it))
+                        .filter(it -> it.contains(resource))
+                        .flatMap(List::stream)
+                        .toList();
+        List<String> parts = Names.parts(document, resource);
+        String risks =
+                cluster.observe().primitives().stream()
+                        .filter(it -> parts.contains(it.id()) || erased.contains(it.id()))
+                        .flatMap(it -> it.doubt().stream())
+                        .map(Doubt::cleanUpRisk)
+                        .collect(Collectors.joining(" "));
+        return Optional.of(risks).filter(it -> !it.isEmpty());
+    }
+}

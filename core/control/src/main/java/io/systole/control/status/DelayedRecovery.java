@@ -1,0 +1,64 @@
+package io.systole.control.status;
+
+import io.systole.control.CibDocument;
+import io.systole.control.Snapshot;
+import io.systole.control.migration.Abort;
+import io.systole.control.migration.UrgentWork;
+import io.systole.model.NodeName;
+import io.systole.scheduler.observe.RunningMigration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/// Finds a fencing or a recovery that waits for a running migration.
+final class DelayedRecovery {
+    private DelayedRecovery() {}
+
+    static Optional<Protection> of(Snapshot cluster) {
+        List<RunningMigration> running =
+                Abort.candidates(cluster).stream()
+                        .filter(it -> CibDocument.isOnline(cluster.document(), it.source()))
+                        .toList();
+        if (running.isEmpty()) return Optional.empty();
+        return UrgentWork.in(cluster).stream()
+                .filter(it -> !hasBegun(it, cluster))
+                .min(Comparator.comparing(it -> !(it instanceof UrgentWork.Fencing)))
+                .map(work ->
+                        Protection.of(
+                                Protection.Level.AT_RISK,
+                                "%s waits for the migration of %s"
+                                        .formatted(
+                                                work.describe(),
+                                                running.stream()
+                                                        .map(RunningMigration::resource)
+                                                        .collect(Collectors.joining(" and "))),
+                                remedy(running.getFirst(), cluster)));
+    }
+
+    /// Then it is part of the same transition.
+    private static boolean hasBegun(UrgentWork work, Snapshot cluster) {
+        return switch (work) {
+            case UrgentWork.Fencing(var host) -> cluster.fencing(new NodeName(host)).isPresent();
+            case UrgentWork.Recovery(var resource) -> isBusy(resource, cluster);
+            case UrgentWork.RepeatedMonitor(var resource) -> isBusy(resource, cluster);
+        };
+    }
+
+    private static boolean isBusy(String resource, Snapshot cluster) {
+        return cluster.observe().primitives().stream()
+                .anyMatch(it -> it.id().equals(resource) && it.pending().isPresent());
+    }
+
+    private static String remedy(RunningMigration migration, Snapshot cluster) {
+        return Abort.obstacle(migration, cluster)
+                .map(obstacle ->
+                        "It is not aborted: %s. It ends at %s at the latest."
+                                .formatted(
+                                        obstacle.reason(),
+                                        migration.since().plus(migration.timeout())))
+                .orElseGet(() ->
+                        "To end it: `systole cancel %s`, with systoled running on %s."
+                                .formatted(migration.resource(), migration.source()));
+    }
+}

@@ -1,0 +1,58 @@
+package io.systole.model;
+
+/// A rule in which the policy `continuity` differs from Pacemaker's scheduler. Code asks [Policy#has], so a search for
+/// the constant finds all parts of the rule. Each constant has a row in ARCHITECTURE.md.
+public enum Behavior {
+    /// After a failed migration, probes find out where the VM runs; then it tries another target.
+    PROBE_AFTER_FAILED_MIGRATION,
+    /// The two halves of a migration are matched by their age, also for anonymous clone instances.
+    MATCH_MIGRATION_HALVES,
+    /// The timeout of a migration grows with the VM's memory and after each failure.
+    GROW_MIGRATION_TIMEOUT,
+    /// A busy guest is throttled, and its final pause may grow (`migration-throttle`, `migration-max-pause`).
+    CONVERGE_BUSY_GUESTS,
+    /// A monitor checks the VM after a migration (`migration-check`).
+    CHECK_AFTER_MIGRATION,
+    /// VMs that depend on each other migrate together, two per host at a time (`migration-limit`).
+    MIGRATE_IN_PARALLEL,
+    /// Migrations start in the order of their priority.
+    MIGRATE_BY_PRIORITY,
+    /// Voluntary migrations wait for the start of what is down.
+    RECOVER_BEFORE_MIGRATING,
+    /// A promotable instance on a drained host stops after the migrations away from it.
+    STOP_PROMOTABLE_LAST,
+    /// A failed or unanswered monitor is repeated before it counts (`monitor-retries`).
+    RETRY_FAILED_MONITOR,
+    /// A failure counts even if the history shows it out of order or as pending.
+    READ_HIDDEN_FAILURES,
+    /// After a parameter has changed, a monitor with the new value can replace the restart (`on-change`).
+    KEEP_AFTER_CHANGE,
+    /// Nothing is interrupted without consent: it is held where it runs, with what it needs (`on-move`, `on-drain`).
+    HOLD_WITHOUT_CONSENT,
+    /// No service is stopped for a mere preference (`on-preference`).
+    IGNORE_MERE_PREFERENCES,
+    /// Load is balanced only for a lasting gain, and not during a migration.
+    BALANCE_CALMLY,
+    /// What a VM needs is ready before it arrives, and stops only after it has left.
+    ORDER_AROUND_MIGRATIONS,
+    /// A resource depends only on the clone or bundle instances that it uses.
+    DEPEND_ON_USED_INSTANCES,
+    /// A VM keeps running if a resource that it is colocated with is blocked or can't start.
+    KEEP_BESIDE_BLOCKED,
+    /// No action waits forever for itself or for one that can't run.
+    RESOLVE_STUCK_ACTIONS,
+    /// Steps that the plan check objects to are left out, and the graph carries notes for the next plan.
+    CHECK_PLAN,
+    /// A guest node stays up while its VM migrates.
+    KEEP_GUEST_NODES,
+    /// An instance is promoted only after the probes of its clone.
+    PROBE_BEFORE_PROMOTION,
+    /// A host shuts down only after its probes and after migrations to it.
+    WAIT_BEFORE_SHUTDOWN,
+    /// A member of an unmanaged group or clone is left alone, because it could not start again.
+    FOLLOW_UNMANAGED_PARENT,
+    /// No running resource is restarted to unfence its node.
+    UNFENCE_WITHOUT_RESTART,
+    /// VMs leave a host before it is fenced (`evacuate-before-fencing`).
+    EVACUATE_BEFORE_FENCING,
+}

@@ -1,0 +1,40 @@
+package io.systole.scheduler.hold;
+
+import io.systole.model.Task;
+import io.systole.scheduler.inventory.Node;
+import io.systole.scheduler.inventory.Primitive;
+import io.systole.scheduler.need.Needs;
+import io.systole.scheduler.outage.ImpactAnalysis;
+import io.systole.scheduler.placement.BanReason;
+import io.systole.scheduler.plan.PlannedAction;
+import io.systole.scheduler.plan.PlannedInput;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// Refuses a target where what the VM needs starts only after a fencing that waits for the VM's migration.
+record LateDependency(ImpactAnalysis analysis, Needs needs) implements TargetCheck {
+    @Override
+    public Optional<BanReason> refuses(Primitive vm, Node target) {
+        return analysis.chosen(vm).stream()
+                .filter(action -> action.is(Task.MIGRATE_TO))
+                .flatMap(this::droppedInputs)
+                .filter(it -> it.is(Task.START) || it.is(Task.PROMOTE))
+                .filter(it -> it.isOn(target) && it.isRequired() && !it.isPseudo())
+                .flatMap(it -> it.primitive().stream())
+                .filter(it ->
+                        needs.of(vm).stream()
+                                .anyMatch(need -> !need.whenPromoted() && need.includes(it)))
+                .findFirst()
+                .map(BanReason.StartsAfterFencing::new);
+    }
+
+    private Stream<PlannedAction> droppedInputs(PlannedAction migration) {
+        var inputs = analysis.plan().inputs(migration);
+        return inputs.stream()
+                .filter(PlannedInput::isDisabled)
+                .map(PlannedInput::action)
+                .filter(it ->
+                        inputs.stream()
+                                .noneMatch(input -> input.action() == it && input.isTaken()));
+    }
+}

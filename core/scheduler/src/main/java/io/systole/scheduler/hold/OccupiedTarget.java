@@ -1,0 +1,42 @@
+package io.systole.scheduler.hold;
+
+import io.systole.scheduler.inventory.Node;
+import io.systole.scheduler.inventory.Primitive;
+import io.systole.scheduler.placement.BanReason;
+import io.systole.scheduler.plan.Deadlock;
+import io.systole.scheduler.situation.Situation;
+import java.util.List;
+import java.util.Optional;
+
+/// Refuses a target for an evacuation if room is made there only after the fencing, as by a clone with notifications.
+final class OccupiedTarget implements TargetCheck {
+    private final Situation situation;
+    private final List<Deadlock.Conflict> conflicts;
+
+    OccupiedTarget(PlanReview review) {
+        this.situation = review.situation();
+        this.conflicts =
+                situation.inventory().nodes().stream().anyMatch(this::isEvacuated)
+                        ? new ArrivalConflicts(
+                                        situation, review.analysis().plan(), review.running())
+                                .find()
+                        : List.of();
+    }
+
+    @Override
+    public Optional<BanReason> refuses(Primitive vm, Node target) {
+        return conflicts.stream()
+                .filter(it ->
+                        it.arriving() == vm
+                                && situation.of(vm).active().stream().allMatch(this::isEvacuated))
+                .map(Deadlock.Conflict::residents)
+                .filter(residents -> residents.stream().allMatch(it -> it.options().notifies()))
+                .flatMap(List::stream)
+                .findFirst()
+                .map(BanReason.Occupied::new);
+    }
+
+    private boolean isEvacuated(Node node) {
+        return situation.of(node).isBeingEvacuated();
+    }
+}

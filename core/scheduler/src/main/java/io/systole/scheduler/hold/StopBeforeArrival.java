@@ -1,0 +1,25 @@
+package io.systole.scheduler.hold;
+
+import io.systole.scheduler.inventory.Primitive;
+import io.systole.scheduler.outage.Interruption;
+import io.systole.scheduler.placement.Hold;
+import io.systole.scheduler.placement.HoldReason;
+import java.util.Optional;
+
+/// Prevents that a dependency breaks off a half-done migration. The VM already runs on the target, so a stop on the source
+/// would only lose track of it. The migration is finished, and the next plan deals with the dependency.
+record StopBeforeArrival(PlanReview review) implements HoldRule {
+    @Override
+    public Optional<Prevention> prevent(Interruption interruption) {
+        Primitive vm = interruption.resource();
+        boolean applies =
+                review.situation().of(vm).halfDone().isPresent()
+                        && interruption.cause().root() != vm
+                        && review.running().canBeHeld(vm)
+                        && !review.holds().keepsRunning(vm);
+        if (!applies) return Optional.empty();
+        var reason = new HoldReason.Migration(review.situation().of(vm).migration());
+        return Optional.of(
+                Prevention.by(review.running().hold(vm, Hold.Strength.KEEP_RUNNING, reason)));
+    }
+}

@@ -1,0 +1,51 @@
+package io.systole.scheduler.migrationhistory;
+
+import io.systole.model.Behavior;
+import io.systole.model.Interval;
+import io.systole.model.LenientParser;
+import io.systole.model.Policy;
+import io.systole.scheduler.inventory.Primitive;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+
+/// What may be done to a libvirt guest that changes its memory faster than it is copied. Only under `continuity`.
+///
+/// @param throttles whether QEMU may slow down its CPUs (`migration-throttle`)
+/// @param maxPause  how long it may stand still at the end (`migration-max-pause`); zero leaves that to libvirt
+public record Convergence(boolean throttles, Duration maxPause) {
+    private static final Duration MAX_PAUSE = Duration.ofSeconds(1);
+    private static final String AUTO_CONVERGE = "--auto-converge";
+
+    /// @param parameters those of the agent
+    public static Convergence of(Policy policy, Primitive vm, Map<String, String> parameters) {
+        if (!policy.has(Behavior.CONVERGE_BUSY_GUESTS) || !isQemu(vm, parameters))
+            return new Convergence(false, Duration.ZERO);
+        boolean hasOwnPause =
+                LenientParser.atLeast(parameters.getOrDefault("migration_downtime", "0"), 0) > 0;
+        return new Convergence(
+                vm.meta("migration-throttle").flatMap(LenientParser::bool).orElse(true),
+                hasOwnPause || Transfer.of(parameters) == Transfer.POST_COPY
+                        ? Duration.ZERO
+                        : vm.meta("migration-max-pause")
+                                .flatMap(Interval::parse)
+                                .map(Interval::toDuration)
+                                .orElse(MAX_PAUSE));
+    }
+
+    /// Without the parameter `hypervisor` the agent uses libvirt's default, which is QEMU on all but Xen hosts.
+    public static boolean isQemu(Primitive vm, Map<String, String> parameters) {
+        String hypervisor = parameters.getOrDefault("hypervisor", "");
+        return vm.agent().type().equals("VirtualDomain")
+                && (hypervisor.isEmpty() || hypervisor.startsWith("qemu"));
+    }
+
+    /// The value of `migrate_options` for `migrate_to`, if it differs from the configured one. Other operations must not get it:
+    /// their parameters are compared with the configuration, and a difference restarts the VM.
+    public Optional<String> migrateOptions(Map<String, String> parameters) {
+        String options = parameters.getOrDefault("migrate_options", "");
+        return throttles && !options.contains(AUTO_CONVERGE)
+                ? Optional.of((options + " " + AUTO_CONVERGE).strip())
+                : Optional.empty();
+    }
+}

@@ -1,0 +1,194 @@
+package io.systole.scheduler.migrationhistory;
+
+import static io.systole.scheduler.migrationhistory.MigrationConclusion.Place.HERE;
+import static io.systole.scheduler.migrationhistory.MigrationConclusion.Place.LEFTOVER;
+import static io.systole.scheduler.migrationhistory.MigrationConclusion.Place.NOT_HERE;
+
+import io.systole.cib.status.HistoryEntry;
+import io.systole.cib.status.RecordedMigration;
+import io.systole.model.ExitCode;
+import io.systole.scheduler.inventory.InventoryBuilder;
+import io.systole.scheduler.inventory.Node;
+import io.systole.scheduler.inventory.Primitive;
+import io.systole.scheduler.migrationhistory.MigrationConclusion.Place;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/// The cases in which the answers of the two hosts must not be taken at their word. They come before [LocationDecision].
+///
+/// | finding | why the answers mislead | conclusion |
+/// |---|---|---|
+/// | `migrate_from` could not even look for the guest | that agent's probe says "not running", and its stop "done" | `Unseen` |
+/// | no `migrate_from` was run, and the target denies the guest | the same may be the case | `AwaitingArrival` |
+/// | `migrate_to` was killed, and neither host denies the guest | libvirt may still be copying | `StillCopying` |
+/// | the migration has failed, and the source is gone without an answer | the copy on the target may be incomplete | it is stopped |
+/// | a post-copy migration has failed, and the guest is on the source | it may be paused for ever, without its memory | it is restarted |
+final class EvidenceRules {
+    /// The agent has refused its parameters or missed a file, before it looked at anything.
+    private static final Set<Integer> REFUSALS =
+            Set.of(
+                    ExitCode.INVALID_PARAMETER,
+                    ExitCode.INSUFFICIENT_PRIVILEGES,
+                    ExitCode.NOT_INSTALLED,
+                    ExitCode.NOT_CONFIGURED);
+
+    /// Without options that make it outlive its agent, a migration has ended so long after the agent.
+    private static final Duration LONGEST_AFTERMATH = Duration.ofSeconds(20);
+
+    private static final long SHORTEST_PAUSE_SECONDS = 5;
+    private static final long LONGEST_PAUSE_SECONDS = 60;
+
+    /// One end of the migration, and what it has reported since.
+    record End(Node node, NodeReachability reach, NodeReport report) {
+        boolean isReachable() {
+            return reach == NodeReachability.REACHABLE;
+        }
+
+        boolean says(ProbeAnswer answer) {
+            return isReachable() && report.answer() == answer;
+        }
+
+        boolean mayHaveIt() {
+            return says(ProbeAnswer.RUNS) || says(ProbeAnswer.FAILED);
+        }
+    }
+
+    private final InventoryBuilder inventory;
+    private final Primitive resource;
+    private final RecordedMigration attempt;
+    private final End source;
+    private final End target;
+    private final Transfer transfer;
+
+    EvidenceRules(
+            InventoryBuilder inventory,
+            Primitive resource,
+            RecordedMigration attempt,
+            End source,
+            End target) {
+        this.inventory = inventory;
+        this.resource = resource;
+        this.attempt = attempt;
+        this.source = source;
+        this.target = target;
+        this.transfer = Transfer.of(inventory.parameters(resource, Optional.of(source.node())));
+    }
+
+    /// Empty if the answers can be believed.
+    Optional<MigrationConclusion> conclusion() {
+        if (resource.isConnection() || target.report().hasArrived()) return Optional.empty();
+        return unseen().or(this::arrivalDue)
+                .or(this::stillCopying)
+                .or(this::withoutSource)
+                .or(this::brokenPostCopy);
+    }
+
+    /// The copy that must be stopped if the source never answers.
+    Optional<Node> suspectCopy() {
+        boolean isSuspect = attempt.isDenied() || mayHaveBrokenPostCopy();
+        return Optional.of(target.node())
+                .filter(_ -> isSuspect && target.isReachable() && !target.says(ProbeAnswer.ABSENT));
+    }
+
+    private Optional<MigrationConclusion> unseen() {
+        HistoryEntry entry = attempt.entry();
+        boolean applies =
+                !attempt.isDeparture()
+                        && REFUSALS.contains(entry.exitCode())
+                        && target.isReachable()
+                        && !target.says(ProbeAnswer.RUNS)
+                        && !source.says(ProbeAnswer.RUNS);
+        if (!applies) return Optional.empty();
+        List<Node> toProbe = ends().filter(it -> it.says(ProbeAnswer.OPEN)).map(End::node).toList();
+        return in(NOT_HERE, HERE, new MigrationState.Unseen(target.node(), toProbe));
+    }
+
+    private Optional<MigrationConclusion> arrivalDue() {
+        boolean applies =
+                attempt.isDeparture()
+                        && source.report().lacksStop()
+                        && resource.agent().isMachine()
+                        && !resource.options().unmanaged()
+                        && source.says(ProbeAnswer.ABSENT)
+                        && target.says(ProbeAnswer.ABSENT)
+                        && !target.report().hasStopped();
+        if (!applies) return Optional.empty();
+        return in(
+                HERE,
+                HERE,
+                new MigrationState.AwaitingArrival(
+                        source.node(), target.node(), attempt.entry().began()));
+    }
+
+    /// Both hosts are probed again, the less often the longer it lasts.
+    private Optional<MigrationConclusion> stillCopying() {
+        boolean wasKilled = attempt.isDeparture() && attempt.hasFailed() && !attempt.isAnswered();
+        if (!wasKilled || !source.mayHaveIt() || !target.mayHaveIt()) return Optional.empty();
+        long answered = Math.min(source.report().answeredAt(), target.report().answeredAt());
+        long age = answered - attempt.entry().end();
+        if (!transfer.outlivesAgent() && age >= LONGEST_AFTERMATH.toSeconds())
+            return Optional.empty();
+        long pause = Math.clamp(age / 10, SHORTEST_PAUSE_SECONDS, LONGEST_PAUSE_SECONDS);
+        boolean isDue = inventory.now().getEpochSecond() - pause >= answered;
+        if (!isDue && answered <= inventory.now().plus(Duration.ofDays(1)).getEpochSecond())
+            inventory.changes().at(Instant.ofEpochSecond(answered + pause));
+        return in(
+                HERE,
+                NOT_HERE,
+                new MigrationState.StillCopying(
+                        source.node(),
+                        target.node(),
+                        isDue ? ends().map(End::node).toList() : List.of()));
+    }
+
+    private Optional<MigrationConclusion> withoutSource() {
+        if (source.isReachable()
+                || source.report().answer() == ProbeAnswer.ABSENT
+                || suspectCopy().isEmpty()) return Optional.empty();
+        return in(
+                source.reach() == NodeReachability.LOST ? HERE : NOT_HERE,
+                LEFTOVER,
+                new MigrationState.None());
+    }
+
+    private Optional<MigrationConclusion> brokenPostCopy() {
+        boolean applies =
+                isPostCopy()
+                        && attempt.isDeparture()
+                        && attempt.hasFailed()
+                        && source.mayHaveIt()
+                        && !target.says(ProbeAnswer.OPEN);
+        if (!applies) return Optional.empty();
+        return in(HERE, target.mayHaveIt() ? LEFTOVER : NOT_HERE, new MigrationState.None())
+                .map(MigrationConclusion::damaged);
+    }
+
+    /// "Not running" means that the guest had left before this attempt, so nothing was half copied.
+    private boolean mayHaveBrokenPostCopy() {
+        return attempt.isDeparture()
+                && isPostCopy()
+                && !attempt.entry().succeeded()
+                && !attempt.foundNothingToMigrate();
+    }
+
+    private boolean isPostCopy() {
+        return transfer == Transfer.POST_COPY;
+    }
+
+    private Stream<End> ends() {
+        return Stream.of(source, target);
+    }
+
+    private Optional<MigrationConclusion> in(Place atSource, Place atTarget, MigrationState state) {
+        Map<Node, Place> places = new LinkedHashMap<>();
+        places.put(source.node(), atSource);
+        places.put(target.node(), atTarget);
+        return Optional.of(new MigrationConclusion(places, state));
+    }
+}

@@ -1,0 +1,143 @@
+package io.systole.scheduler.migrationhistory;
+
+import io.systole.cib.status.Route;
+import io.systole.scheduler.inventory.Node;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/// How far the latest live migration of a resource has come. `docs/migration-states.md` has the diagram.
+///
+/// Failed targets and leftover copies are no states: they occur beside any of them.
+public sealed interface MigrationState {
+
+    record None() implements MigrationState {}
+
+    /// `migrate_to` is pending.
+    record Copying(Node source, Node target, Instant since) implements MigrationState {}
+
+    /// `migrate_to` has succeeded, and `migrate_from` is due or pending.
+    record AwaitingArrival(Node source, Node target, Instant since) implements MigrationState {}
+
+    /// `migrate_from` is pending on a target that has no other history, for example without probes. Pacemaker's rules don't
+    /// take that for a half-done migration, so it requires no node.
+    record ArrivingUnprobed(Route ends, Instant since) implements MigrationState {}
+
+    /// It runs on the host, and has yet to be stopped where something of it may be left.
+    record Arrived(Node host) implements MigrationState {}
+
+    /// The migration has failed or was cut off, and probes must find out where the resource runs.
+    ///
+    /// @param arrival present while `migrate_from` is pending
+    record Uncertain(Node likely, List<Node> toProbe, Optional<ArrivingUnprobed> arrival)
+            implements MigrationState {
+        public Uncertain {
+            toProbe = List.copyOf(toProbe);
+        }
+
+        public Uncertain(Node likely, List<Node> toProbe) {
+            this(likely, toProbe, Optional.empty());
+        }
+    }
+
+    /// `migrate_to` was killed at its timeout, and both hosts report the guest: libvirt may still be copying it. A stop on the
+    /// target would destroy the guest if the migration ended meanwhile.
+    ///
+    /// @param toProbe empty during the pause between two rounds of probes
+    record StillCopying(Node source, Node target, List<Node> toProbe) implements MigrationState {
+        public StillCopying {
+            toProbe = List.copyOf(toProbe);
+        }
+    }
+
+    /// It has left its source, but the agent on the target can't look for it, for example without the domain XML. It probably
+    /// runs there, and is blocked until an operator cleans it up.
+    record Unseen(Node target, List<Node> toProbe) implements MigrationState {
+        public Unseen {
+            toProbe = List.copyOf(toProbe);
+        }
+    }
+
+    /// Too many attempts have failed. It stays on the host until a target may be tried again.
+    record GivenUp(Node host) implements MigrationState {}
+
+    /// Where the resource is, or will be before anything else can happen to it.
+    default Optional<Node> node() {
+        return switch (this) {
+            case None _, ArrivingUnprobed _ -> Optional.empty();
+            case Copying it -> Optional.of(it.target());
+            case AwaitingArrival it -> Optional.of(it.target());
+            case Arrived it -> Optional.of(it.host());
+            case Uncertain it -> Optional.of(it.likely());
+            case StillCopying it -> Optional.of(it.source());
+            case Unseen it -> Optional.of(it.target());
+            case GivenUp it -> Optional.of(it.host());
+        };
+    }
+
+    /// The ends of a migration that is under way.
+    default Optional<Route> route() {
+        return switch (this) {
+            case Copying it -> Optional.of(new Route(it.source().name(), it.target().name()));
+            case AwaitingArrival it ->
+                    Optional.of(new Route(it.source().name(), it.target().name()));
+            case StillCopying it -> Optional.of(new Route(it.source().name(), it.target().name()));
+            case ArrivingUnprobed it -> Optional.of(it.ends());
+            case Uncertain it -> it.arrival().map(ArrivingUnprobed::ends);
+            case None _, Arrived _, Unseen _, GivenUp _ -> Optional.empty();
+        };
+    }
+
+    /// When the migration that is under way began.
+    default Optional<Instant> began() {
+        return switch (this) {
+            case Copying it -> Optional.of(it.since());
+            case AwaitingArrival it -> Optional.of(it.since());
+            case ArrivingUnprobed it -> Optional.of(it.since());
+            case Uncertain it -> it.arrival().map(ArrivingUnprobed::since);
+            case None _, Arrived _, StillCopying _, Unseen _, GivenUp _ -> Optional.empty();
+        };
+    }
+
+    /// Whether it is unknown where the resource runs, so that nothing but probes may touch it.
+    default boolean isInDoubt() {
+        return switch (this) {
+            case Uncertain _, StillCopying _, Unseen _ -> true;
+            case None _, Copying _, AwaitingArrival _, ArrivingUnprobed _, Arrived _, GivenUp _ ->
+                    false;
+        };
+    }
+
+    /// Whether it can't move, because it is in doubt or has used up its attempts.
+    default boolean isWaiting() {
+        return isInDoubt() || this instanceof GivenUp;
+    }
+
+    /// The nodes on which it may run while it is in doubt, apart from [#node].
+    default List<Node> possibleNodes() {
+        return this instanceof StillCopying it ? List.of(it.source(), it.target()) : toProbe();
+    }
+
+    default List<Node> toProbe() {
+        return List.of();
+    }
+
+    /// Why the resource must be on [#node].
+    default String describe() {
+        return switch (this) {
+            case None _ -> "it is not migrating";
+            case Copying _, ArrivingUnprobed _ -> "a migration there is under way";
+            case AwaitingArrival _ -> "a migration there is half done and will be finished first";
+            case Arrived _ -> "a migration there was completed, and what it left behind goes first";
+            case Uncertain _ ->
+                    "a migration failed, and where it runs now is still being found out";
+            case StillCopying it ->
+                    "its migration to %s has timed out, and may still be copying"
+                            .formatted(it.target());
+            case Unseen it ->
+                    "it has migrated to %s and probably runs there, but its agent can't check that"
+                            .formatted(it.target());
+            case GivenUp _ -> "live migration has failed too often; it will be tried again later";
+        };
+    }
+}

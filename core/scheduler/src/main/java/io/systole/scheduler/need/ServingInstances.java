@@ -1,0 +1,171 @@
+package io.systole.scheduler.need;
+
+import io.systole.model.Role;
+import io.systole.model.Task;
+import io.systole.model.TaskName;
+import io.systole.scheduler.constraint.Ordering;
+import io.systole.scheduler.constraint.Ordering.Event;
+import io.systole.scheduler.inventory.Clone;
+import io.systole.scheduler.inventory.Node;
+import io.systole.scheduler.inventory.Primitive;
+import io.systole.scheduler.inventory.Resource;
+import io.systole.scheduler.placement.Assignment;
+import io.systole.scheduler.situation.Situation;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/// Finds the instances that a dependant uses: of a clone those on its node, or else any; of any other resource all.
+///
+/// If the order is about promotion, only promoted instances count.
+public final class ServingInstances {
+    /// The instances that a dependant uses now.
+    ///
+    /// @param isLocal they run on its node, and it needs each of them; otherwise any of them is enough
+    public record InUse(List<Primitive> instances, boolean isLocal) {}
+
+    /// What a dependant uses after the transition.
+    public enum ServedBy {
+        /// Nothing, because it will not run.
+        NOTHING,
+        /// The instances on its node.
+        SAME_NODE,
+        /// Instances on other nodes, which stay up.
+        OTHER_NODES,
+        /// The whole first resource, because too few instances stay up.
+        ALL
+    }
+
+    /// The instances of a clone by node.
+    private record Instances(Map<Node, List<Primitive>> now, Map<Node, List<Primitive>> then) {}
+
+    private final Situation situation;
+    private final Assignment assignment;
+    private final Map<Resource, Instances> byClone = new HashMap<>();
+
+    public ServingInstances(Situation situation, Assignment assignment) {
+        this.situation = situation;
+        this.assignment = assignment;
+    }
+
+    /// Which of several interchangeable instances a dependant on these nodes uses now.
+    public InUse among(List<Primitive> instances, List<Node> nodes) {
+        var local =
+                instances.stream()
+                        .filter(it -> !Collections.disjoint(situation.of(it).active(), nodes))
+                        .toList();
+        return local.isEmpty() ? new InUse(instances, false) : new InUse(local, true);
+    }
+
+    /// The instance and those that can replace it: the others of its clone; in a cloned group, of the same member.
+    public static List<Primitive> interchangeableWith(Primitive instance) {
+        return instance.top().primitives().stream()
+                .filter(it -> it.baseId().equals(instance.baseId()))
+                .toList();
+    }
+
+    /// Whether the instance runs only on this node, and has not failed.
+    public boolean isReadyOn(Primitive instance, Node node) {
+        var activity = situation.of(instance);
+        return activity.active().equals(List.of(node)) && !activity.failed();
+    }
+
+    public ServedBy servedBy(Event supplier, Primitive dependant) {
+        var to = assignment.node(dependant);
+        if (to.isEmpty()) return ServedBy.NOTHING;
+        var beside = then(supplier.resource(), supplier.task(), to.get());
+        boolean lacksMember =
+                supplier.resource() instanceof Clone clone
+                        && clone.children().stream()
+                                .anyMatch(it -> beside.size() < it.children().size());
+        if (!beside.isEmpty() && !lacksMember) return ServedBy.SAME_NODE;
+        if (!staysUp(supplier.resource(), supplier.task())) return ServedBy.ALL;
+        return beside.isEmpty() ? ServedBy.OTHER_NODES : ServedBy.SAME_NODE;
+    }
+
+    /// The instances in use on these nodes now.
+    public Set<Primitive> now(Resource supplier, TaskName task, List<Node> nodes) {
+        if (!(supplier instanceof Clone)) return new LinkedHashSet<>(supplier.primitives());
+        var serving = new LinkedHashSet<Primitive>();
+        for (Node node : nodes)
+            for (Primitive instance : instancesOf(supplier).now.getOrDefault(node, List.of()))
+                if (isUp(instance, task)) serving.add(instance);
+        return serving;
+    }
+
+    /// The instances in use on this node after the transition.
+    public Set<Primitive> then(Resource supplier, TaskName task, Node node) {
+        if (!(supplier instanceof Clone)) return new LinkedHashSet<>(supplier.primitives());
+        var serving = new LinkedHashSet<Primitive>();
+        for (Primitive instance : instancesOf(supplier).then.getOrDefault(node, List.of()))
+            if (willBeUp(instance, task)) serving.add(instance);
+        return serving;
+    }
+
+    /// Whether it is up all the time: any instance of a clone, every member of a group.
+    public boolean staysUp(Resource supplier, TaskName task) {
+        if (supplier instanceof Primitive primitive) return staysUp(primitive, task);
+        boolean oneIsEnough = supplier instanceof Clone;
+        for (Resource child : supplier.children())
+            if (staysUp(child, task) == oneIsEnough) return oneIsEnough;
+        return !oneIsEnough;
+    }
+
+    private boolean staysUp(Primitive primitive, TaskName task) {
+        var activity = situation.of(primitive);
+        var to = assignment.node(primitive);
+        if (to.isEmpty()
+                || activity.failed()
+                || !isUp(primitive, task)
+                || !willBeUp(primitive, task)) return false;
+        boolean stays = activity.active().equals(List.of(to.get()));
+        boolean leavesLive = primitive.isMigratable() && activity.migratable();
+        return stays || leavesLive;
+    }
+
+    /// How many of the firsts are up all the time.
+    public int countStayingUp(Ordering.AtLeast ordering) {
+        return (int)
+                ordering.firsts().stream().filter(it -> staysUp(it.resource(), it.task())).count();
+    }
+
+    public boolean isUp(Primitive primitive, TaskName task) {
+        return situation.of(primitive).isActive()
+                && (!needsPromotion(task) || assignment.currentRole(primitive) == Role.PROMOTED);
+    }
+
+    private boolean willBeUp(Primitive primitive, TaskName task) {
+        Role next = assignment.nextRole(primitive);
+        return next != Role.STOPPED && (!needsPromotion(task) || next == Role.PROMOTED);
+    }
+
+    private static boolean needsPromotion(TaskName task) {
+        return switch (task) {
+            case Task.PROMOTE, Task.DEMOTE -> true;
+            default -> false;
+        };
+    }
+
+    private Instances instancesOf(Resource clone) {
+        return byClone.computeIfAbsent(
+                clone,
+                _ -> {
+                    var instances = new Instances(new HashMap<>(), new HashMap<>());
+                    clone.forEachPrimitive(primitive -> add(primitive, instances));
+                    return instances;
+                });
+    }
+
+    private void add(Primitive primitive, Instances instances) {
+        for (Node node : situation.of(primitive).active())
+            instances.now.computeIfAbsent(node, _ -> new ArrayList<>(1)).add(primitive);
+        Optional<Node> to = assignment.node(primitive);
+        if (to.isPresent())
+            instances.then.computeIfAbsent(to.get(), _ -> new ArrayList<>(1)).add(primitive);
+    }
+}

@@ -1,0 +1,90 @@
+package io.systole.scheduler.observe;
+
+import io.systole.model.Behavior;
+import io.systole.model.Interval;
+import io.systole.model.NodeName;
+import io.systole.model.Task;
+import io.systole.scheduler.inventory.Node;
+import io.systole.scheduler.inventory.OperationOptions;
+import io.systole.scheduler.inventory.Primitive;
+import io.systole.scheduler.migrationhistory.Convergence;
+import io.systole.scheduler.migrationhistory.MigrationOptions;
+import io.systole.scheduler.migrationhistory.MigrationState;
+import io.systole.scheduler.migrationhistory.Transfer;
+import io.systole.scheduler.situation.Situation;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// A migration whose `migrate_to` is running, and whether it may be aborted. After an abort the VM stays on its source.
+///
+/// @param maxPause how far the final pause may be raised; zero: not at all
+/// @param obstacle why it must not be aborted
+public record RunningMigration(
+        String resource,
+        NodeName source,
+        NodeName target,
+        Instant since,
+        Duration timeout,
+        Duration maxPause,
+        Optional<Obstacle> obstacle) {
+    public enum Obstacle {
+        POLICY("without the policy continuity the VM would be restarted"),
+        AGENT("only migrations by the agents VirtualDomain (with QEMU) and Xen can be aborted"),
+        POST_COPY("an aborted post-copy migration loses the guest"),
+        ON_FAIL("its on-fail would apply"),
+        NOT_HEALTHY("the VM is unmanaged, or has failed"),
+        SOURCE_LEAVES("its host is about to shut down or be fenced");
+
+        private final String reason;
+
+        Obstacle(String reason) {
+            this.reason = reason;
+        }
+
+        /// As part of a sentence.
+        public String reason() {
+            return reason;
+        }
+    }
+
+    static Optional<RunningMigration> of(Primitive vm, Situation situation) {
+        var activity = situation.of(vm);
+        if (!(activity.migration()
+                instanceof MigrationState.Copying(var source, var target, var since)))
+            return Optional.empty();
+        var inventory = situation.inventory();
+        var parameters = inventory.parameters(vm, Optional.of(source));
+        return Optional.of(
+                new RunningMigration(
+                        vm.id(),
+                        source.name(),
+                        target.name(),
+                        since,
+                        PrimitiveState.limit(vm, situation).orElseThrow(),
+                        Convergence.of(inventory.policy(), vm, parameters).maxPause(),
+                        obstacle(vm, source, situation)));
+    }
+
+    private static Optional<Obstacle> obstacle(Primitive vm, Node source, Situation situation) {
+        var inventory = situation.inventory();
+        if (!inventory.policy().has(Behavior.PROBE_AFTER_FAILED_MIGRATION))
+            return Optional.of(Obstacle.POLICY);
+        var parameters = inventory.parameters(vm, Optional.of(source));
+        boolean isSupported = Convergence.isQemu(vm, parameters) || vm.agent().type().equals("Xen");
+        if (!isSupported || !vm.isUnique()) return Optional.of(Obstacle.AGENT);
+        if (Transfer.of(parameters) == Transfer.POST_COPY) return Optional.of(Obstacle.POST_COPY);
+        boolean hasOnFail =
+                Stream.of(Task.MIGRATE_TO, Task.MIGRATE_FROM)
+                        .map(task ->
+                                OperationOptions.of(
+                                        inventory, vm, task, Interval.ONCE, Optional.empty()))
+                        .anyMatch(it -> !MigrationOptions.leavesFailureToPolicy(it));
+        if (hasOnFail) return Optional.of(Obstacle.ON_FAIL);
+        if (!situation.of(vm).managed() || situation.of(vm).failed())
+            return Optional.of(Obstacle.NOT_HEALTHY);
+        boolean stays = situation.of(source).isClean() && !situation.of(source).shuttingDown();
+        return stays ? Optional.empty() : Optional.of(Obstacle.SOURCE_LEAVES);
+    }
+}

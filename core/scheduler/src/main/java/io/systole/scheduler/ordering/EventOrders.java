@@ -1,0 +1,44 @@
+package io.systole.scheduler.ordering;
+
+import io.systole.model.Task;
+import io.systole.scheduler.constraint.Ordering;
+import io.systole.scheduler.constraint.Ordering.Event;
+import io.systole.scheduler.constraint.Ordering.Force;
+import io.systole.scheduler.inventory.Primitive;
+import io.systole.scheduler.plan.ActionOrder;
+import io.systole.scheduler.plan.OrderFlag;
+import io.systole.scheduler.plan.OrderFlags;
+import io.systole.scheduler.plan.PlanDraft;
+import io.systole.scheduler.situation.Situation;
+import java.util.List;
+
+/// Adds orders between the events that constraints name.
+record EventOrders(PlanDraft draft, Situation situation) {
+    void add(Event first, Event then, OrderFlag flag, OrderFlag... more) {
+        add(first, then, OrderFlags.of(flag, more));
+    }
+
+    void add(Event first, Event then, OrderFlags flags) {
+        draft.order(
+                ActionOrder.side(first.resource(), first.task()),
+                ActionOrder.side(then.resource(), then.task()),
+                flags);
+    }
+
+    /// An order after a cloned group, or after a bundle with notifications, would wait only for its beginning.
+    void awaitEnd(Event first, Event then) {
+        if (first.resource() instanceof Primitive || !first.comesUp() || !then.comesUp()) return;
+        var end = first.task().equals(Task.START) ? Task.RUNNING : Task.PROMOTED;
+        add(new Event(first.resource(), end), then, OrderFlag.PLAIN, OrderFlag.YIELDS);
+    }
+
+    /// The parts of a dependant, separately if any of them runs.
+    List<Event> dependants(Event event) {
+        return situation.of(event.resource()).isActive() ? event.parts() : List.of(event);
+    }
+
+    /// An optional order is dropped where it can't be kept.
+    static OrderFlags withYield(OrderFlags flags, Ordering.Pair pair) {
+        return pair.force() == Force.OPTIONAL ? flags.with(OrderFlag.YIELDS) : flags;
+    }
+}

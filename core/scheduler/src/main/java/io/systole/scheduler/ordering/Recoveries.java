@@ -1,0 +1,49 @@
+package io.systole.scheduler.ordering;
+
+import io.systole.model.Role;
+import io.systole.model.Task;
+import io.systole.scheduler.inventory.Primitive;
+import io.systole.scheduler.need.ServingInstances;
+import io.systole.scheduler.plan.PlanPaths;
+import io.systole.scheduler.plan.PlannedAction;
+import io.systole.scheduler.situation.Situation;
+import java.util.List;
+import java.util.Set;
+
+/// The actions of a plan that bring up what is down.
+final class Recoveries {
+    private Recoveries() {}
+
+    /// The starts and promotions of what has failed, is lost or is stopped, and of what restarts with it. Not those of
+    /// fence devices, nor of an anonymous clone instance while another one serves.
+    static Set<PlannedAction> in(PlanPaths paths, Situation situation) {
+        var found = paths.from(paths.chosen(it -> bringsUp(it) && isDown(it, situation)));
+        found.removeIf(it -> !bringsUp(it) || (isAnonymous(it) && !isDown(it, situation)));
+        return found;
+    }
+
+    static boolean bringsUp(PlannedAction action) {
+        return (action.is(Task.START) || action.is(Task.PROMOTE))
+                && !action.isPseudo()
+                && action.primitive().filter(it -> !it.isFenceDevice()).isPresent();
+    }
+
+    static boolean isAnonymous(PlannedAction action) {
+        return action.primitive().filter(it -> !it.isUnique()).isPresent();
+    }
+
+    private static boolean isDown(PlannedAction action, Situation situation) {
+        Primitive resource = action.primitive().orElseThrow();
+        var instances =
+                resource.isUnique()
+                        ? List.of(resource)
+                        : ServingInstances.interchangeableWith(resource);
+        return instances.stream()
+                .map(situation::of)
+                .noneMatch(it ->
+                        !it.failed()
+                                && it.active().stream()
+                                        .anyMatch(node -> situation.of(node).isClean())
+                                && (action.is(Task.START) || it.role() == Role.PROMOTED));
+    }
+}

@@ -1,0 +1,55 @@
+package io.systole.scheduler.placement;
+
+import io.systole.scheduler.inventory.Primitive;
+import java.util.Optional;
+
+/// Why a resource must avoid a node in this transition.
+public sealed interface BanReason {
+    /// It must not run with a resource that is held there.
+    record Excluded(Primitive held) implements BanReason {}
+
+    /// A resource that is held on another node must run with it.
+    record NeededElsewhere(Primitive held) implements BanReason {}
+
+    /// The instance of a cloned group that it must run with lacks a member there.
+    record MemberMissing(Primitive member) implements BanReason {}
+
+    /// It must leave before its host is fenced, but what it needs there starts only afterwards.
+    record StartsAfterFencing(Primitive needed) implements BanReason {}
+
+    /// It must leave before its host is fenced, but there is room only afterwards.
+    record Occupied(Primitive resident) implements BanReason {}
+
+    /// The instance that it needs would arrive together with it, and another node has one already.
+    record InstanceNotReady(Primitive instance) implements BanReason {}
+
+    /// It is stopped so that its host can shut down.
+    record Shutdown() implements BanReason {}
+
+    /// The resource whose hold, if it has one, explains the ban.
+    default Optional<Primitive> relatedResource() {
+        return switch (this) {
+            case Excluded it -> Optional.of(it.held());
+            case NeededElsewhere it -> Optional.of(it.held());
+            case MemberMissing it -> Optional.of(it.member());
+            case StartsAfterFencing it -> Optional.of(it.needed());
+            case Occupied it -> Optional.of(it.resident());
+            case InstanceNotReady it -> Optional.of(it.instance());
+            case Shutdown _ -> Optional.empty();
+        };
+    }
+
+    default String describe() {
+        String other = relatedResource().map(Primitive::plainName).orElse("");
+        return switch (this) {
+            case Excluded _ -> "it must not run with " + other + ", which is held there";
+            case NeededElsewhere _ -> other + " needs it, and is held on another node";
+            case MemberMissing _ -> "it needs " + other + ", which can't run there";
+            case StartsAfterFencing _ ->
+                    "it needs " + other + ", which starts there only after the fencing";
+            case Occupied _ -> other + " leaves that node only after the fencing";
+            case InstanceNotReady _ -> "it needs " + other + ", which is not ready there";
+            case Shutdown _ -> "no other node is ready for it, and a shutdown can't wait";
+        };
+    }
+}

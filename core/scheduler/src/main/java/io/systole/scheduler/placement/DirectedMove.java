@@ -1,0 +1,42 @@
+package io.systole.scheduler.placement;
+
+import io.systole.scheduler.inventory.Node;
+import io.systole.scheduler.inventory.Primitive;
+import java.util.Optional;
+
+/// A resource that goes to a node which placement would not choose. A [Hold] on the same resource replaces it.
+public record DirectedMove(Primitive resource, Node node, Purpose purpose) implements Pin {
+    public sealed interface Purpose {}
+
+    /// It leaves before the instance that it uses is stopped.
+    public record Evades(Primitive instance, Node home) implements Purpose {}
+
+    public record MakesRoom(Primitive other, Node home) implements Purpose {}
+
+    public record TakesRoom(Primitive other) implements Purpose {}
+
+    /// It waits on a third node until its real target is free.
+    public record AwaitsTarget(Node home, Node target) implements Purpose {}
+
+    @Override
+    public String because() {
+        return switch (purpose) {
+            case Evades(var instance, var home) ->
+                    "%s is stopped on %s, and another instance is well on %s"
+                            .formatted(instance.plainName(), home, node);
+            case MakesRoom(var other, var home) -> "it makes room on " + home + " for " + other;
+            case TakesRoom(var other) -> other + " makes room for it there";
+            case AwaitsTarget(var home, var target) ->
+                    "it makes room on " + home + " until " + target + " is free";
+        };
+    }
+
+    @Override
+    public Optional<Primitive> relatedResource() {
+        return switch (purpose) {
+            case Evades it -> Optional.of(it.instance());
+            case MakesRoom it -> Optional.of(it.other());
+            case TakesRoom _, AwaitsTarget _ -> Optional.empty();
+        };
+    }
+}

@@ -1,0 +1,57 @@
+package io.systole.scheduler.plan;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
+
+/// Follows the orders among the actions of a transition.
+public final class PlanPaths {
+    private final ActionPlan plan;
+    private final Map<PlannedAction, List<PlannedAction>> followers = new HashMap<>();
+
+    public PlanPaths(ActionPlan plan) {
+        this.plan = plan;
+        for (PlannedAction action : plan.chosen())
+            for (PlannedAction input : inputsOf(action))
+                followers.computeIfAbsent(input, _ -> new ArrayList<>(2)).add(action);
+    }
+
+    /// The actions, and all that they wait for.
+    public Set<PlannedAction> upTo(Collection<PlannedAction> actions) {
+        return reachable(actions, this::inputsOf);
+    }
+
+    /// The actions, and all that wait for them.
+    public Set<PlannedAction> from(Collection<PlannedAction> actions) {
+        return reachable(actions, it -> followers.getOrDefault(it, List.of()));
+    }
+
+    /// The actions of the transition that the filter accepts.
+    public List<PlannedAction> chosen(Predicate<PlannedAction> filter) {
+        return plan.chosen().stream().filter(filter).toList();
+    }
+
+    private List<PlannedAction> inputsOf(PlannedAction action) {
+        return plan.inputs(action).stream()
+                .filter(PlannedInput::isTaken)
+                .map(PlannedInput::action)
+                .toList();
+    }
+
+    private static Set<PlannedAction> reachable(
+            Collection<PlannedAction> actions, Function<PlannedAction, List<PlannedAction>> next) {
+        var seen = new LinkedHashSet<>(actions);
+        var open = new ArrayDeque<>(actions);
+        while (!open.isEmpty())
+            for (PlannedAction other : next.apply(open.poll()))
+                if (seen.add(other)) open.add(other);
+        return seen;
+    }
+}

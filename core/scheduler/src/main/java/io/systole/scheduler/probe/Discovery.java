@@ -1,0 +1,47 @@
+package io.systole.scheduler.probe;
+
+import io.systole.scheduler.inventory.Node;
+import io.systole.scheduler.inventory.Primitive;
+import io.systole.scheduler.inventory.ResourceDiscovery;
+import io.systole.scheduler.placement.Assignment;
+import io.systole.scheduler.placement.ScoreContribution.Cause;
+import io.systole.scheduler.situation.Situation;
+
+/// Where the configuration lets the cluster probe a resource that it knows nothing of.
+public record Discovery(Situation situation, Assignment assignment) {
+
+    /// Whether a probe follows if the node forgets the resource.
+    public boolean isProbed(Primitive resource, Node node) {
+        return allowsProbes(node) && !isExcluded(resource, node);
+    }
+
+    boolean allowsProbes(Node node) {
+        return situation.inventory().options().startupProbes()
+                && (!node.isPacemakerRemote() || assignment.of(node).contact().probesAllowed());
+    }
+
+    /// Whether the discovery of the resource, or of what it belongs to, is confined to other nodes.
+    boolean isExcluded(Primitive resource, Node node) {
+        if (isExclusive(resource))
+            return !assignment.isAllowed(resource, node)
+                    || assignment.discovery(resource, node) != ResourceDiscovery.EXCLUSIVE;
+        if (!assignment.isAllowed(resource, node)) return node.isInsideBundle();
+        return assignment.discovery(resource, node) == ResourceDiscovery.NEVER;
+    }
+
+    /// Whether no probe is wanted there although the locations let the resource run there.
+    boolean isBlindSpot(Primitive resource, Node node) {
+        if (isProbed(resource, node)) return false;
+        return !isExcluded(resource, node)
+                || (!isExclusive(resource)
+                        && assignment.isAllowed(resource, node)
+                        && assignment.scores(resource).contributions(node).stream()
+                                .noneMatch(it ->
+                                        it.cause() == Cause.LOCATION && it.amount().isNegative()));
+    }
+
+    private boolean isExclusive(Primitive resource) {
+        return assignment.hasExclusiveDiscovery(resource)
+                || assignment.hasExclusiveDiscovery(resource.top());
+    }
+}

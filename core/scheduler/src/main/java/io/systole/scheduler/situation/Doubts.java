@@ -1,0 +1,125 @@
+package io.systole.scheduler.situation;
+
+import io.systole.cib.secret.Secrets;
+import io.systole.cib.status.HistoryEntry;
+import io.systole.model.ExecutionStatus;
+import io.systole.model.ExitCode;
+import io.systole.model.Task;
+import io.systole.scheduler.inventory.Node;
+import io.systole.scheduler.inventory.Primitive;
+import io.systole.scheduler.migrationhistory.ChangeDoubt;
+import io.systole.scheduler.migrationhistory.Doubt;
+import io.systole.scheduler.migrationhistory.MigrationState;
+import io.systole.scheduler.migrationhistory.Transfer;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/// Describes the [Doubt] about a resource, with the way out.
+public final class Doubts {
+    private final Situation situation;
+    private final Primitive resource;
+
+    private Doubts(Situation situation, Primitive resource) {
+        this.situation = situation;
+        this.resource = resource;
+    }
+
+    public static Optional<Doubt> of(Situation situation, Primitive resource) {
+        var doubts = new Doubts(situation, resource);
+        var activity = situation.of(resource);
+        return switch (activity.migration()) {
+            case MigrationState.Unseen it -> Optional.of(doubts.unseen(it));
+            case MigrationState.StillCopying it -> Optional.of(doubts.stillCopying(it));
+            case MigrationState.Uncertain _ -> doubts.orphaned().map(doubts::stillCopying);
+            default ->
+                    activity.changeDoubt()
+                            .flatMap(doubt ->
+                                    situation
+                                            .currentNode(resource)
+                                            .map(node -> doubts.changed(doubt, node)));
+        };
+    }
+
+    private Doubt unseen(MigrationState.Unseen state) {
+        Optional<String> cause =
+                situation.failedOperations().stream()
+                        .filter(it -> it.resource() == resource && it.node() == state.target())
+                        .map(FailedOperation::entry)
+                        .filter(it -> it.task().equals(Task.MIGRATE_FROM))
+                        .findFirst()
+                        .map(Doubts::words);
+        String repair =
+                "restore what the agent lacks on %s (usually the domain XML)"
+                        .formatted(state.target());
+        return doubt(
+                state.target(),
+                state.describe(),
+                cause,
+                repair + ", then run `systole cleanup %s`".formatted(resource.baseId()),
+                repair,
+                false);
+    }
+
+    private static String words(HistoryEntry entry) {
+        return entry.attribute("exit-reason")
+                .filter(it -> !it.isBlank())
+                .orElseGet(() -> ExitCode.text(entry.exitCode()).toLowerCase(Locale.ROOT));
+    }
+
+    /// While the hosts are probed again, a migration that outlives its agent is still the same doubt.
+    private Optional<MigrationState.StillCopying> orphaned() {
+        var inventory = situation.inventory();
+        return situation.failedOperations().stream()
+                .filter(it ->
+                        it.resource() == resource
+                                && it.entry().task().equals(Task.MIGRATE_TO)
+                                && it.entry().status() == ExecutionStatus.TIMED_OUT.code())
+                .filter(it ->
+                        Transfer.of(inventory.parameters(resource, Optional.of(it.node())))
+                                .outlivesAgent())
+                .flatMap(it ->
+                        it
+                                .entry()
+                                .route()
+                                .flatMap(route -> inventory.node(route.target().value()))
+                                .map(target ->
+                                        new MigrationState.StillCopying(
+                                                it.node(), target, List.of()))
+                                .stream())
+                .findFirst();
+    }
+
+    private Doubt stillCopying(MigrationState.StillCopying state) {
+        String remedy =
+                "wait until it ends, or abort it with `virsh domjobabort DOMAIN` on %s"
+                        .formatted(state.source());
+        return doubt(state.source(), state.describe(), Optional.empty(), remedy, remedy, true);
+    }
+
+    private Doubt changed(ChangeDoubt doubt, Node node) {
+        String repair = "correct the parameters or the file they name";
+        return doubt(
+                node,
+                doubt.rejection().isPresent()
+                        ? "it is left running, but its agent fails with its changed parameters"
+                        : "it was not found with its changed parameters, and has not been restarted yet",
+                doubt.rejection(),
+                repair + ", without a clean-up",
+                repair + "; then no clean-up is needed",
+                false);
+    }
+
+    private Doubt doubt(
+            Node node,
+            String fact,
+            Optional<String> cause,
+            String remedy,
+            String firstStep,
+            boolean endsByItself) {
+        Optional<String> masked =
+                cause.map(it -> Secrets.of(situation.inventory().cib().root()).maskedIn(it));
+        return new Doubt(
+                resource.baseId(), node.name(), fact, masked, remedy, firstStep, endsByItself);
+    }
+}

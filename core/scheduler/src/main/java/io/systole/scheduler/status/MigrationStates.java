@@ -1,0 +1,70 @@
+package io.systole.scheduler.status;
+
+import io.systole.cib.status.HistoryEntry;
+import io.systole.cib.status.OperationHistories;
+import io.systole.scheduler.inventory.Node;
+import io.systole.scheduler.inventory.Primitive;
+import io.systole.scheduler.migrationhistory.MigrationOptions;
+import io.systole.scheduler.migrationhistory.MigrationState;
+import java.util.Optional;
+
+/// Derives the [MigrationState] of a resource, after all histories have been read. The first row that applies decides:
+///
+/// | finding | state |
+/// |---|---|
+/// | the policy does not know where it runs | that doubt |
+/// | `migrate_to` has succeeded, and `migrate_from` has no result | `AwaitingArrival` |
+/// | it is not active on exactly one node | `None` |
+/// | `migrate_to` is pending | `Copying` |
+/// | a stop is due on another node | `Arrived` |
+/// | `migration-attempts` have failed | `GivenUp` |
+/// | `migrate_from` is pending | `ArrivingUnprobed` |
+record MigrationStates(SituationBuilder builder, OperationHistories status) {
+
+    MigrationState of(Primitive resource, Optional<MigrationState> doubt) {
+        var activity = builder.of(resource);
+        if (doubt.orElse(null) instanceof MigrationState.Uncertain it)
+            return new MigrationState.Uncertain(
+                    it.likely(), it.toProbe(), arriving(activity.name()));
+        if (doubt.isPresent()) return doubt.get();
+        if (activity.halfDone.isPresent()) return activity.halfDone.get();
+        if (activity.active.size() != 1) return new MigrationState.None();
+        Node host = activity.active.getFirst();
+        var copying = copying(activity.name(), host);
+        if (copying.isPresent()) return copying.get();
+        if (!activity.danglingSources.isEmpty()) return new MigrationState.Arrived(host);
+        int failures = activity.recentMigrationFailures();
+        return failures > 0 && failures >= MigrationOptions.of(resource).attempts()
+                ? new MigrationState.GivenUp(host)
+                : arriving(activity.name())
+                        .map(MigrationState.class::cast)
+                        .orElse(new MigrationState.None());
+    }
+
+    private Optional<MigrationState.ArrivingUnprobed> arriving(String name) {
+        for (var attempt : status.migrations(name))
+            if (attempt.isDeparture()
+                    && status.arrivalOf(attempt).filter(HistoryEntry::isPending).isPresent())
+                return attempt.route()
+                        .map(it ->
+                                new MigrationState.ArrivingUnprobed(it, attempt.entry().began()));
+        return Optional.empty();
+    }
+
+    private Optional<MigrationState> copying(String name, Node source) {
+        for (var attempt : status.migrations(name)) {
+            boolean isUnderWay =
+                    attempt.isDeparture()
+                            && attempt.namesBothNodes()
+                            && attempt.entry().isPending()
+                            && attempt.leaves(source.name().value());
+            if (isUnderWay)
+                return builder.inventoryBuilder
+                        .node(attempt.target())
+                        .map(target ->
+                                new MigrationState.Copying(
+                                        source, target, attempt.entry().began()));
+        }
+        return Optional.empty();
+    }
+}

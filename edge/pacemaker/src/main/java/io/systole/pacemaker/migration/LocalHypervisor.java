@@ -1,0 +1,87 @@
+package io.systole.pacemaker.migration;
+
+import io.systole.control.migration.Hypervisor;
+import io.systole.pacemaker.tools.Programs;
+import io.systole.pacemaker.tools.RootHelper;
+import java.io.IOException;
+import java.net.SocketException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+
+/// libvirt and Xen on this host. Xen reports neither progress nor pauses, and needs no steering: `xl` stops after five rounds.
+public final class LocalHypervisor implements Hypervisor {
+    static final String HELPER_SOCKET = "/run/systole-migration.sock";
+
+    /// One guest in its final pause must not hold up the others.
+    private static final Duration PATIENCE = Duration.ofMillis(700);
+
+    private final Libvirt libvirt;
+    private final RootHelper helper;
+    private final Path log;
+
+    /// The queries that have taken longer than that, by resource.
+    private final Map<String, CompletableFuture<Optional<Job>>> slowQueries = new HashMap<>();
+
+    LocalHypervisor(Programs programs, RootHelper helper, Path log) {
+        this.libvirt = new Libvirt(programs);
+        this.helper = helper;
+        this.log = log;
+    }
+
+    public static Hypervisor ofThisHost() {
+        return new LocalHypervisor(
+                Programs.ofThisHost(), RootHelper.at(HELPER_SOCKET), AgentErrors.USUAL_LOG);
+    }
+
+    @Override
+    public Optional<Job> job(Guest guest) {
+        var query =
+                slowQueries.computeIfAbsent(
+                        guest.resource(),
+                        _ ->
+                                CompletableFuture.supplyAsync(
+                                        () -> libvirt.job(guest), Thread::startVirtualThread));
+        query.copy()
+                .completeOnTimeout(Optional.empty(), PATIENCE.toMillis(), TimeUnit.MILLISECONDS)
+                .join();
+        if (!query.isDone()) return Optional.empty();
+        slowQueries.remove(guest.resource(), query);
+        return query.join();
+    }
+
+    @Override
+    public Optional<String> allowPause(Guest guest, Duration pause) {
+        return refusal("pause %s %d".formatted(guest.resource(), pause.toMillis()));
+    }
+
+    @Override
+    public Optional<String> abort(Guest guest) {
+        return refusal("abort " + guest.resource());
+    }
+
+    private Optional<String> refusal(String request) {
+        try {
+            helper.run("systole-migration.socket", request);
+            return Optional.empty();
+        } catch (SocketException unreachable) {
+            return Optional.of("systole-migration.socket does not answer");
+        } catch (IOException refused) {
+            return Optional.of(String.valueOf(refused.getMessage()));
+        }
+    }
+
+    @Override
+    public Optional<Duration> lastPause(Guest guest) {
+        return libvirt.lastPause(guest);
+    }
+
+    @Override
+    public Optional<String> lastError(Guest guest) {
+        return AgentErrors.last(log, guest.resource());
+    }
+}

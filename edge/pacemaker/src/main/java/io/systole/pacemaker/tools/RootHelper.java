@@ -1,0 +1,35 @@
+package io.systole.pacemaker.tools;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.net.UnixDomainSocketAddress;
+import java.nio.channels.Channels;
+import java.nio.channels.SocketChannel;
+
+/// A script of the package that systemd runs as root for each connection to its socket. systemd ends one that hangs.
+@FunctionalInterface
+public interface RootHelper {
+    /// Takes a request of one line, and returns all that the script writes.
+    String ask(String request) throws IOException;
+
+    static RootHelper at(String socketFile) {
+        return request -> {
+            try (var socket = SocketChannel.open(UnixDomainSocketAddress.of(socketFile))) {
+                Channels.newOutputStream(socket).write((request + "\n").getBytes(UTF_8));
+                return new String(Channels.newInputStream(socket).readAllBytes(), UTF_8);
+            }
+        };
+    }
+
+    /// Returns the answer if its last line is "ok".
+    ///
+    /// @param program what the script runs, for the message if it says nothing
+    /// @throws IOException with the last line otherwise
+    default String run(String program, String request) throws IOException {
+        String answer = ask(request).strip();
+        String last = answer.substring(answer.lastIndexOf('\n') + 1);
+        if (last.equals("ok")) return answer;
+        throw new IOException(last.matches("-*") ? program + " does not answer" : last);
+    }
+}

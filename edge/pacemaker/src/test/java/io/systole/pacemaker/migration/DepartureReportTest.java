@@ -1,0 +1,195 @@
+package io.systole.pacemaker.migration;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.systole.cib.status.MigrationReport;
+import io.systole.cib.xml.XmlTreeReader;
+import io.systole.control.MigrationProgress;
+import io.systole.control.Snapshot;
+import io.systole.model.NodeName;
+import io.systole.model.Policy;
+import io.systole.pacemaker.tools.PacemakerTools;
+import io.systole.pacemaker.tools.Programs;
+import io.systole.pacemaker.tools.RootHelper;
+import io.systole.pacemaker.tools.ToolException;
+import io.systole.pacemaker.tools.ToolException.Reason;
+import java.io.IOException;
+import java.io.StringReader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BooleanSupplier;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// `web` leaves xen1. Its libvirt, which a template names, calls it `www`.
+class DepartureReportTest {
+    private static final NodeName XEN1 = new NodeName("xen1");
+    private static final Instant BEGAN = Instant.parse("2026-01-05T08:00:00Z");
+    private static final String KEY = "1000007:3:0:abc";
+
+    @TempDir private Path folder;
+
+    private final List<String> calls = new CopyOnWriteArrayList<>();
+    private final List<String> requests = new ArrayList<>();
+    private final Map<String, String> attributes = new HashMap<>();
+    private String jobInfo = "memory_total: 4000\nmemory_remaining: 3000\nmemory_bps: 500\n";
+    private boolean hasLibvirt = true;
+
+    private Programs.Result run(Duration limit, List<String> command) throws ToolException {
+        calls.add(command.getFirst());
+        if (command.getFirst().equals("virsh")) {
+            if (!hasLibvirt) throw new ToolException(Reason.NOT_INSTALLED, "no virsh");
+            boolean isRight =
+                    command.get(3).equals("qemu+unix:///system") && command.get(5).equals("www");
+            return new Programs.Result(0, isRight ? jobInfo : "", "");
+        }
+        String name = command.get(command.indexOf("--name") + 1);
+        if (command.contains("--update")) attributes.put(name, command.getLast());
+        return new Programs.Result(
+                0,
+                "name=\"%s\" host=\"xen1\" value=\"%s\"\n"
+                        .formatted(name, attributes.getOrDefault(name, "")),
+                "");
+    }
+
+    private DepartureReport report() {
+        RootHelper helper =
+                request -> {
+                    requests.add(request);
+                    return "ok";
+                };
+        return new DepartureReport(
+                XEN1,
+                new PacemakerTools(this::run),
+                new LocalHypervisor(this::run, helper, folder.resolve("pacemaker.log")),
+                _ -> {});
+    }
+
+    private static Snapshot cluster(String host, int status, int exitCode) {
+        var text =
+                """
+                <cib have-quorum='1' dc-uuid='1'><configuration><nodes><node id='1' uname='xen1'/><node id='2' uname='xen2'/></nodes>
+                <resources><template id='vm' class='ocf' provider='heartbeat' type='VirtualDomain'>
+                <instance_attributes id='all'><nvpair id='h' name='hypervisor' value='qemu+unix:///system'/></instance_attributes>
+                <meta_attributes id='m'><nvpair id='a' name='allow-migrate' value='true'/></meta_attributes></template>
+                <primitive id='web' template='vm'><instance_attributes id='own'>
+                <nvpair id='c' name='config' value='/etc/libvirt/qemu/www.xml'/></instance_attributes></primitive></resources></configuration>
+                <status><node_state id='%1$s' uname='xen%1$s' in_ccm='true' crmd='online' join='member' expected='member'><lrm><lrm_resources>
+                <lrm_resource id='web' class='ocf' provider='heartbeat' type='VirtualDomain'>
+                <lrm_rsc_op id='web_start_0' operation='start' op-status='0' rc-code='0' call-id='1' interval='0' transition-key='1:1:0:abc' last-rc-change='1'/>
+                <lrm_rsc_op id='web_last_0' operation='migrate_to' op-status='%3$d' rc-code='%4$d' call-id='%7$d' interval='0' transition-key='%5$s'
+                  migrate_source='xen%1$s' migrate_target='xen%2$s' last-rc-change='%6$d'/></lrm_resource></lrm_resources></lrm></node_state>
+                <node_state id='%2$s' uname='xen%2$s' in_ccm='true' crmd='online' join='member' expected='member'/></status></cib>
+                """
+                        .formatted(
+                                host,
+                                host.equals("1") ? "2" : "1",
+                                status,
+                                exitCode,
+                                KEY,
+                                BEGAN.getEpochSecond(),
+                                status < 0 ? -1 : 2);
+        var root =
+                ((XmlTreeReader.Parsed.Tree) XmlTreeReader.parse(new StringReader(text), "a test"))
+                        .root();
+        return new Snapshot(root, BEGAN.plusSeconds(1), _ -> Policy.CONTINUITY);
+    }
+
+    private static Snapshot migrating() {
+        return cluster("1", -1, 193);
+    }
+
+    private Map<String, MigrationProgress> seen(Snapshot cluster) {
+        return new ReportedMigrations(new PacemakerTools(this::run)).of(cluster.document());
+    }
+
+    /// The first answer may come too late on a busy machine.
+    private static void updateUntil(
+            DepartureReport report, Snapshot cluster, BooleanSupplier isDone) {
+        for (int i = 0; i < 30 && !isDone.getAsBoolean(); i++) report.update(cluster);
+    }
+
+    @Test
+    void theHostThatAVmLeavesTellsAllOthersHowFarItIs() {
+        var report = report();
+        updateUntil(report, migrating(), () -> !attributes.isEmpty());
+        assertEquals(
+                Map.of(
+                        "web",
+                        new MigrationProgress(0.25, OptionalLong.of(500), OptionalLong.of(6))),
+                seen(migrating()));
+
+        report.update(cluster("1", 0, 0));
+        assertEquals("", attributes.get("systole-migrations"));
+    }
+
+    @Test
+    void whileNothingLeavesThisHostNobodyIsAsked() {
+        Snapshot elsewhere = cluster("2", -1, 193);
+        var report = report();
+        report.update(elsewhere);
+        report.update(cluster("1", 0, 0));
+        assertEquals(Map.of(), seen(cluster("1", 0, 0)));
+        assertEquals(List.of(), calls);
+
+        attributes.put("systole-migrations", "web 0.50 - -");
+        assertEquals(Map.of(), seen(elsewhere), "what another host has told before");
+    }
+
+    @Test
+    void withoutLibvirtNothingIsTold() {
+        hasLibvirt = false;
+        updateUntil(report(), migrating(), () -> !calls.isEmpty());
+        assertEquals(Set.of("virsh"), Set.copyOf(calls));
+    }
+
+    @Test
+    void theThirdRoundRaisesThePause() {
+        jobInfo += "memory_iteration: 3\ndowntime: 900\n";
+        updateUntil(report(), migrating(), () -> !requests.isEmpty());
+        assertEquals(List.of("pause web 600"), requests);
+    }
+
+    @Test
+    void theErrorOfTheLastAttemptIsReported() throws IOException {
+        assertEquals(
+                KEY + " failed Cannot access storage file '/a b.img': No such file or directory",
+                reportAfter(
+                        """
+                        info: web_migrate_to_0[7] error output [ error: an earlier one ]
+                        info: executing - rsc:web action:migrate_to call_id:25
+                        info: old-web_migrate_to_0[8] error output [ error: another VM ]
+                        info: web_migrate_to_0[9] error output [ warning: harmless ]
+                        info: web_migrate_to_0[9] error output [ error: Cannot access storage file '/a|b.img': No such file or directory ]
+                        info: web_migrate_to_0[9] error output [ ocf-exit-reason:www: live migration to xen2 failed: 1 ]
+                        """));
+    }
+
+    @Test
+    void theErrorOfAnEarlierAttemptIsNotReported() throws IOException {
+        assertEquals(
+                "",
+                reportAfter(
+                        """
+                        info: web_migrate_to_0[7] error output [ error: an earlier one ]
+                        info: executing - rsc:web action:migrate_to call_id:25
+                        """));
+    }
+
+    private String reportAfter(String log) throws IOException {
+        Files.writeString(folder.resolve("pacemaker.log"), log);
+        var report = report();
+        report.update(migrating());
+        report.update(cluster("1", 0, 1));
+        return attributes.getOrDefault(MigrationReport.ATTRIBUTE, "");
+    }
+}

@@ -1,0 +1,102 @@
+package io.systole.rehearsal;
+
+import io.systole.cib.document.Element;
+import io.systole.control.HostChecks;
+import io.systole.control.Snapshot;
+import io.systole.control.migration.CheckResult;
+import io.systole.control.migration.MigrationSupervisor;
+import io.systole.control.migration.Preflight;
+import io.systole.model.NodeName;
+import io.systole.model.Policy;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.BiConsumer;
+import java.util.function.Supplier;
+
+/// What `systoled` does about migrations, on each host that is up.
+final class SimulatedDaemons {
+    private static final Duration TICK = Duration.ofSeconds(1);
+
+    private record Daemon(int boot, MigrationSupervisor supervisor) {}
+
+    private final List<Host> hosts;
+    private final SimulatedTime time;
+    private final Agents agents;
+    private final Supplier<Element> document;
+    private final BiConsumer<NodeName, String> reports;
+    private final Map<NodeName, Daemon> daemons = new HashMap<>();
+    private final Map<String, Duration> pauses = new HashMap<>();
+    private boolean isTicking;
+
+    /// @param reports sets the attribute with the reports of a host
+    SimulatedDaemons(
+            List<Host> hosts,
+            SimulatedTime time,
+            Agents agents,
+            Supplier<Element> document,
+            BiConsumer<NodeName, String> reports) {
+        this.hosts = hosts;
+        this.time = time;
+        this.agents = agents;
+        this.document = document;
+        this.reports = reports;
+    }
+
+    /// They tick only while there is something to do, so that an idle cluster has no events.
+    void wake() {
+        if (isTicking) return;
+        isTicking = true;
+        time.after(TICK, this::tick);
+    }
+
+    private void tick() {
+        isTicking = false;
+        var now =
+                new Snapshot(document.get(), time.now(), named -> named.orElse(Policy.CONTINUITY));
+        for (Host host : hosts) {
+            if (!host.isUp()) continue;
+            MigrationSupervisor supervisor = supervisor(host);
+            supervisor.update(now);
+            if (supervisor.isBusy()) wake();
+        }
+    }
+
+    private MigrationSupervisor supervisor(Host host) {
+        return daemons.compute(
+                        host.name(),
+                        (name, known) ->
+                                known != null && known.boot() == host.boots()
+                                        ? known
+                                        : new Daemon(
+                                                host.boots(),
+                                                new MigrationSupervisor(
+                                                        name,
+                                                        new SimulatedHypervisor(
+                                                                host, time, agents, pauses),
+                                                        value -> {
+                                                            reports.accept(name, value);
+                                                            return true;
+                                                        },
+                                                        _ -> {})))
+                .supervisor();
+    }
+
+    HostChecks checks(List<String> machines) {
+        var results = new LinkedHashMap<NodeName, List<CheckResult>>();
+        var boots = new TreeMap<String, String>();
+        for (Host host : hosts) {
+            if (!host.isUp()) continue;
+            boots.put(host.name().value(), Integer.toString(host.boots()));
+            List<CheckResult> found =
+                    machines.stream()
+                            .flatMap(vm -> agents.check(vm, host.name()).stream())
+                            .toList();
+            if (!found.isEmpty()) results.put(host.name(), found);
+        }
+        return new HostChecks(Preflight.problems(results, document.get()), boots);
+    }
+}

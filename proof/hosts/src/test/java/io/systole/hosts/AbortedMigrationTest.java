@@ -1,0 +1,146 @@
+package io.systole.hosts;
+
+import static io.systole.hosts.cluster.Await.until;
+import static io.systole.hosts.cluster.ConfigurationPart.domain;
+import static io.systole.hosts.cluster.Software.GUESTS;
+import static io.systole.hosts.cluster.Software.LIBVIRT;
+import static io.systole.hosts.cluster.Software.SYSTEMD;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.systole.hosts.cluster.Cluster;
+import io.systole.hosts.cluster.ClusterSetup;
+import io.systole.hosts.cluster.Operation;
+import io.systole.hosts.cluster.RealHosts;
+import io.systole.hosts.cluster.ServiceWatch;
+import io.systole.hosts.machine.Host;
+import io.systole.hosts.operator.Systoled;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/// `big` migrates so slowly that it would never arrive. Meanwhile `small` fails on the third host.
+@RealHosts({GUESTS, LIBVIRT, SYSTEMD})
+class AbortedMigrationTest {
+    private static final String CRAWL =
+            """
+            virsh migrate-setspeed big 1
+            "$agent" migrate_to &
+            until virsh domjobinfo big | grep 'Data processed: *[1-9]'; do sleep 0.1; done
+            virsh qemu-monitor-command big --hmp migrate_set_parameter max-bandwidth 1000B
+            touch /run/crawling
+            wait $!; code=$?
+            rm /run/crawling
+            virsh migrate-setspeed big 1000
+            exit $code
+            """;
+
+    @Test
+    void aMigrationIsAbortedOnRequestForACrashedGuestAndForALostHost() throws Exception {
+        try (var cluster = ClusterSetup.textbook("xen1", "xen2", "xen3").start()) {
+            for (Host host : cluster.hosts()) host.run("start-libvirt");
+            cluster.coordinator()
+                    .run("crm_attribute --type op_defaults --name timeout --update 60s");
+            cluster.nextTime(
+                    "start", "big", "sed -i 's/>2</>2000</' /shared/big.xml; \"$agent\" start");
+            cluster.add(
+                    domain("big").withParameter("force_stop", "true"),
+                    domain("small").withParameter("force_stop", "true"));
+            Host one = cluster.coordinator();
+            one.run("cibadmin --modify --xml-text '<op id=\"big-migrate_to\" timeout=\"20min\"/>'");
+            // A new DC would not wait for the migration.
+            List<Host> others = cluster.hosts().stream().filter(it -> it != one).toList();
+            Host two = others.getFirst();
+            Host third = others.getLast();
+            cluster.move("big", one);
+            cluster.move("small", third);
+            cluster.untilOn("big", one);
+            cluster.untilOn("small", third);
+            cluster.clearConstraints();
+            cluster.untilIdle();
+
+            try (var first = Systoled.on(one);
+                    var second = Systoled.on(two)) {
+                until(
+                        "the daemons follow the cluster",
+                        () -> first.isConnected() && second.isConnected());
+                cancel(cluster, one, two, second);
+                duringMigration(
+                        cluster,
+                        one,
+                        two,
+                        "the repetition of the failed monitor of small",
+                        () -> third.run("kill -KILL $(cat /run/libvirt/qemu/small.pid)"));
+                assertEquals(third.name(), cluster.where("small"));
+                duringMigration(cluster, two, one, "the fencing of " + third, third::cutPower);
+            }
+            assertHelperRefuses(one, "abort big", "no outgoing migration");
+            assertHelperRefuses(one, "abort vip", "not a VM of this cluster");
+            assertHelperRefuses(one, "abort --help", "not the id of a resource");
+            assertHelperRefuses(one, "destroy big", "is none of");
+            assertHelperRefuses(one, "pause big soon", "not a number");
+            assertHelperRefuses(one, "connect big elsewhere", "not a node of this cluster");
+            assertEquals(
+                    "ok", one.run("echo check /etc/passwd | sh /opt/migration-helper").strip());
+        }
+    }
+
+    private static void cancel(Cluster cluster, Host from, Host to, Systoled onTarget) {
+        var watch = cluster.watch();
+        cluster.nextTime("migrate_to", "big", CRAWL);
+        onTarget.systole("migrate big %s --no-wait".formatted(to));
+        until("big is being copied", () -> from.attempt("test -e /run/crawling").succeeded());
+        String answer = onTarget.systole("cancel big");
+        System.out.println(answer);
+        assertTrue(answer.contains("big runs on " + from), answer);
+        until(
+                "crm_mon shows no failure",
+                Duration.ofSeconds(1),
+                () -> cluster.failures().isEmpty());
+        cluster.untilIdle();
+        assertEquals(from.name(), cluster.where("big"));
+        assertEquals(List.of(1), results(watch, "migrate_to"));
+        assertEquals(List.of(), watch.interruptionsOfGuests());
+        assertFalse(from.run("cibadmin --query --scope constraints").contains("cli-prefer-big"));
+    }
+
+    private static void duringMigration(
+            Cluster cluster, Host from, Host to, String waiting, Runnable fault) {
+        var watch = cluster.watch();
+        cluster.nextTime("migrate_to", "big", CRAWL);
+        cluster.move("big", to);
+        until("big is being copied", () -> from.attempt("test -e /run/crawling").succeeded());
+        Instant struck = Instant.now();
+        fault.run();
+
+        until("small runs again", () -> !watch.operations("start", "small").isEmpty());
+        Instant recovered = watch.operations("start", "small").getFirst().at();
+        System.out.printf(
+                "%s: small ran again after %d ms%n",
+                waiting, Duration.between(struck, recovered).toMillis());
+        cluster.untilOn("big", to);
+        cluster.untilIdle();
+        assertEquals(List.of(1, 0), results(watch, "migrate_to"));
+        assertEquals(List.of(), results(watch, "start"));
+        assertEquals(
+                List.of(),
+                watch.interruptionsOfGuests().stream().filter(it -> it.contains("big")).toList());
+        String log = from.run("cat /var/log/systoled.log");
+        assertTrue(
+                log.contains(
+                        "Aborted the migration of big to %s, because %s waits"
+                                .formatted(to, waiting)),
+                log);
+    }
+
+    private static List<Integer> results(ServiceWatch watch, String action) {
+        return watch.operations(action, "big").stream().map(Operation::exitCode).toList();
+    }
+
+    private static void assertHelperRefuses(Host host, String request, String reason) {
+        String answer = host.run("echo " + request + " | sh /opt/migration-helper || true");
+        assertTrue(answer.contains(reason), answer);
+    }
+}

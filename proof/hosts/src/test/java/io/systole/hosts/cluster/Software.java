@@ -1,0 +1,46 @@
+package io.systole.hosts.cluster;
+
+import io.systole.hosts.machine.Hosts;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+
+/// What tests need on their hosts: programs, and the Debian packages that provide them.
+public enum Software {
+    /// What every host needs.
+    CLUSTER(
+            "corosync pacemakerd cibadmin ocf-tester ip ping fuser modprobe pkill python3",
+            "corosync pacemaker pacemaker-cli-utils resource-agents iproute2 iputils-ping psmisc kmod procps python3"),
+    /// A guest's boot sector is compiled on its host.
+    GUESTS("qemu-system-x86_64 gcc", "qemu-system-x86 gcc"),
+    LIBVIRT("libvirtd virsh", "libvirt-daemon libvirt-daemon-driver-qemu libvirt-clients"),
+    IPMI("fence_ipmilan ipmi_sim ipmitool", "fence-agents openipmi ipmitool"),
+    SYSTEMD("systemctl systemd-socket-activate", "systemd"),
+    CURL("curl", "curl"),
+    GIT("git", "git"),
+    DPKG("dpkg", "dpkg"),
+    RPM("rpm rpmbuild", "rpm"),
+    PROCESSOR_EMULATOR("qemu-x86_64", "qemu-user");
+
+    private final String programs;
+    private final String packages;
+
+    Software(String programs, String packages) {
+        this.programs = programs;
+        this.packages = packages;
+    }
+
+    List<String> packages() {
+        return List.of(packages.split(" "));
+    }
+
+    boolean isInstalled() {
+        return Stream.of(programs.split(" ")).allMatch(Software::isInstalled);
+    }
+
+    private static boolean isInstalled(String program) {
+        return Stream.of("/usr/sbin", "/usr/bin", "/sbin", "/bin")
+                .anyMatch(folder -> Files.isExecutable(Path.of(Hosts.tree() + folder, program)));
+    }
+}

@@ -1,0 +1,96 @@
+package io.systole.random.walk;
+
+import io.systole.model.NodeName;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
+
+/// One line of a [Script]: its kind in lower case with hyphens, then the arguments, such as `lose-power n1`.
+record Event(Kind kind, List<String> arguments) {
+    enum Kind {
+        /// Time passes until the cluster is at rest.
+        SETTLE,
+        /// `MILLISECONDS`
+        WAIT,
+        /// The operator's daemon continues a request, if one is due. [#SETTLE] includes that.
+        FOLLOW_UP,
+        /// `OPERATION RESOURCE HOST OUTCOME`: the [Outcome] of the next such call that no earlier line has decided.
+        NEXT,
+        /// `HOST`
+        DRAIN,
+        /// `HOST`
+        UNDRAIN,
+        /// `VM HOST`
+        MIGRATE,
+        /// `RESOURCE HOST`
+        BAN,
+        /// `RESOURCE`
+        UNMANAGE,
+        /// Manages all resources, and ends all bans.
+        RELEASE_ALL,
+        /// `RESOURCE`
+        CLEAN_UP,
+        /// `VM PARAMETER VALUE`; a new `config` names another guest.
+        SET_PARAMETER,
+        /// `RESOURCE`
+        CRASH,
+        /// `VM`: `systoled` aborts its running migration, if it may.
+        ABORT,
+        /// `VM`: the same in the final pause. The abort is reported, and has no effect.
+        ABORT_TOO_LATE,
+        /// `VM HOST`: its XML goes missing there.
+        REMOVE_XML,
+        /// `VM HOST`
+        RESTORE_XML,
+        /// `RESOURCE`: it runs, but its monitors fail until it is restarted.
+        SICKEN,
+        /// `RESOURCE TIMEOUTS`: so many monitors of the healthy resource time out; with 0, one says "not running".
+        FALSE_ALARM,
+        /// `HOST`
+        LOSE_POWER,
+        /// `HOST`
+        SHUT_DOWN,
+        /// `HOST`
+        KILL_CONTROLLER,
+        BOOT_ALL,
+        /// Each VM must run where the cluster thinks, and no shutdown may be unfinished, unless a resource is failed or in doubt.
+        EXPECT_SERVICE,
+        /// Twenty minutes pass, in which the cluster must come to rest.
+        RECOVER,
+        /// `HOST`: if the status says that the cluster survives its loss, it breaks down for good.
+        TRY_LOSS,
+        /// `HOST`: it is drained, and all hosts that may be shut down according to the status are shut down.
+        TRY_SHUTDOWN
+    }
+
+    static Event of(Kind kind, Object... arguments) {
+        return new Event(kind, Arrays.stream(arguments).map(String::valueOf).toList());
+    }
+
+    static Event parse(String line) {
+        List<String> words = List.of(line.strip().split(" +"));
+        return new Event(constant(Kind.class, words.getFirst()), words.subList(1, words.size()));
+    }
+
+    static <E extends Enum<E>> E constant(Class<E> type, String word) {
+        return Enum.valueOf(type, word.toUpperCase(Locale.ROOT).replace('-', '_'));
+    }
+
+    static String word(Enum<?> constant) {
+        return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+
+    String text(int index) {
+        return arguments.get(index);
+    }
+
+    NodeName host(int index) {
+        return new NodeName(text(index));
+    }
+
+    @Override
+    public String toString() {
+        return String.join(" ", Stream.concat(Stream.of(word(kind)), arguments.stream()).toList());
+    }
+}

@@ -1,0 +1,42 @@
+package io.systole.random.walk;
+
+import io.systole.model.NodeName;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+
+/// What has really gone wrong in a cluster. The judges excuse only what follows from it.
+final class Health {
+    /// Resources that have crashed or failed since their last start.
+    final Set<String> faulty = new HashSet<>();
+
+    final Set<String> everFailed = new HashSet<>();
+
+    /// The sources of the VMs whose last `migrate_to` was reported as failed. Only the source can tell whether a copy on the target
+    /// is complete, so that is stopped if the source is lost or fenced.
+    final Map<String, NodeName> failedDepartures = new HashMap<>();
+
+    /// The number of false alarms, by resource.
+    final Map<String, Integer> alarms = new HashMap<>();
+
+    /// Whether a resource has been set to unmanaged.
+    boolean hasUnmanaged;
+
+    /// Hosts that have lost their power, which the plan under way may not know.
+    final Set<NodeName> disturbed = new HashSet<>();
+
+    final Set<NodeName> drained = new HashSet<>();
+
+    /// Hosts on which a stop has failed. Nothing begins there until they are fenced.
+    final Set<NodeName> unclean = new HashSet<>();
+
+    /// Hosts that were told to shut down, and have not started anew.
+    final Set<NodeName> leaving = new HashSet<>();
+
+    /// VMs whose history was erased while a paused copy of them existed.
+    final Set<String> forgotten = new HashSet<>();
+
+    /// VMs of which a paused copy was left when the guest itself died, or is all that remains of one without a history. Only `migration-check` can detect the copy.
+    final Set<String> frozen = new HashSet<>();
+}

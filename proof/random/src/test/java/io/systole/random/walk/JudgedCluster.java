@@ -1,0 +1,420 @@
+package io.systole.random.walk;
+
+import io.systole.cib.Cib;
+import io.systole.cib.document.Element;
+import io.systole.cib.xml.CibWriter;
+import io.systole.control.ClusterView;
+import io.systole.control.Drain;
+import io.systole.control.FollowUp;
+import io.systole.control.Migration;
+import io.systole.control.ResourceSettings;
+import io.systole.control.Snapshot;
+import io.systole.control.Wish;
+import io.systole.control.migration.Abort;
+import io.systole.model.NodeName;
+import io.systole.model.Policy;
+import io.systole.model.Task;
+import io.systole.random.continuity.Invariants;
+import io.systole.rehearsal.AgentCall;
+import io.systole.rehearsal.Fault;
+import io.systole.rehearsal.Faults;
+import io.systole.rehearsal.Host;
+import io.systole.rehearsal.RehearsedCluster;
+import io.systole.rehearsal.SchedulerCall;
+import io.systole.scheduler.LiveScheduler;
+import io.systole.scheduler.observe.RunningMigration;
+import io.systole.transition.TransitionGraph;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+
+/// A simulated cluster under `continuity` in which each plan, each operation and each statement is judged. Every method throws
+/// a [Finding] at the first broken promise.
+final class JudgedCluster {
+    /// An undisturbed cluster settles within so many transitions.
+    private static final int TRANSITIONS_TO_SETTLE = 150;
+
+    private static final int MAX_STEPS_IN_PLACE = 1000;
+
+    private static final Duration SOON = Duration.ofSeconds(61);
+
+    /// A plan that is the first of several asks for the next one within this time.
+    private static final Duration NEXT_PLAN = Duration.ofSeconds(3);
+
+    /// A plan that has passed.
+    ///
+    /// @param verdict empty if the scheduler has nothing to do
+    record Plan(TransitionGraph graph, Optional<Invariants> verdict) {}
+
+    private final Element configuration;
+    private final long pace;
+    private final Faults faults;
+    private final Layout layout;
+    private final RehearsedCluster cluster;
+    private final Health health = new Health();
+    private final OperationJudge operations;
+    private final EventJudge events;
+    private final StatusJudge status;
+    private final ScriptRecorder recorder;
+    private final EventLog log = new EventLog();
+
+    private final List<Plan> plans = new ArrayList<>();
+    private Optional<Invariants> lastCheck = Optional.empty();
+    private Element planned = Element.of("cib");
+    private Instant plannedAt = Instant.EPOCH;
+    private int transitionsAtRest;
+    private int stepsInPlace;
+
+    /// Switches all hosts on.
+    JudgedCluster(Element configuration, long pace, Faults faults) {
+        this.configuration = configuration;
+        this.pace = pace;
+        this.faults = faults;
+        layout = Layout.of(configuration);
+        cluster =
+                new RehearsedCluster(
+                        configuration,
+                        RehearsedCluster.Setup.usual(pace).with(this::called).with(this::decide));
+        operations = new OperationJudge(layout, cluster.running(), health, this::broken);
+        events = new EventJudge(cluster, health, this::broken);
+        status = new StatusJudge(cluster, layout, health, this::broken);
+        recorder = new ScriptRecorder(cluster.now());
+        cluster.powerOn();
+    }
+
+    RehearsedCluster cluster() {
+        return cluster;
+    }
+
+    Layout layout() {
+        return layout;
+    }
+
+    Health health() {
+        return health;
+    }
+
+    StatusJudge status() {
+        return status;
+    }
+
+    List<Plan> plans() {
+        return List.copyOf(plans);
+    }
+
+    /// Takes over the first plans of another run that begins alike, to save their time.
+    void reuse(List<Plan> known) {
+        plans.addAll(known);
+    }
+
+    /// What has happened so far.
+    Script script() {
+        return new Script(configuration, pace, recorder.events());
+    }
+
+    // ---- Time.
+
+    enum Progress {
+        BUSY,
+        /// The operator's daemon has continued a request.
+        FOLLOWED_UP,
+        AT_REST
+    }
+
+    /// Advances to the next thing that happens.
+    Progress step() {
+        var leaving = operations.machinesOnLeavingHosts();
+        stepsInPlace =
+                cluster.nextEvent().isAfter(cluster.now()) || cluster.isIdle()
+                        ? 0
+                        : stepsInPlace + 1;
+        if (stepsInPlace > MAX_STEPS_IN_PLACE) broken("the controller is stuck");
+        cluster.step();
+        leaving.forEach((vm, host) -> {
+            if (!cluster.host(host).isUp() && lastCheck.filter(it -> it.isGone(host)).isEmpty())
+                broken("%s has shut down while %s ran there".formatted(host, vm));
+        });
+        recorder.stepped();
+        operations.checkEffects(cluster.now());
+        if (isIdleFor(NEXT_PLAN)) status.checkMonitors();
+        if (!isSettled()) {
+            if (transitionsSinceRest() > TRANSITIONS_TO_SETTLE)
+                broken("the cluster does not settle");
+            return Progress.BUSY;
+        }
+        if (followUp()) {
+            recorder.reached(cluster.now());
+            recorder.add(Event.of(Event.Kind.FOLLOW_UP), cluster.now());
+            return Progress.FOLLOWED_UP;
+        }
+        transitionsAtRest = cluster.transitions();
+        recorder.add(Event.of(Event.Kind.SETTLE), cluster.now());
+        return Progress.AT_REST;
+    }
+
+    /// The judgement costs several plans, so a random walk leaves it out at times.
+    void judgeAtRest() {
+        events.atRest();
+        status.atRest();
+    }
+
+    int transitionsSinceRest() {
+        return cluster.transitions() - transitionsAtRest;
+    }
+
+    boolean isSettled() {
+        return isIdleFor(SOON);
+    }
+
+    private boolean isIdleFor(Duration time) {
+        return cluster.isIdle()
+                && cluster.recheck().filter(cluster.now().plus(time)::isAfter).isEmpty();
+    }
+
+    private boolean followUp() {
+        if (!FollowUp.isAwaited(cluster.document())) return false;
+        var view =
+                ClusterView.withoutAdvice(
+                        new Snapshot(cluster.document(), cluster.now(), _ -> Policy.CONTINUITY));
+        Optional<Element> due = FollowUp.due(view);
+        due.ifPresent(changed -> cluster.change(cluster.document(), changed));
+        return due.isPresent();
+    }
+
+    // ---- Events.
+
+    void apply(Event.Kind kind, Object... arguments) {
+        apply(Event.of(kind, arguments));
+    }
+
+    void apply(Event event) {
+        recorder.reached(cluster.now());
+        log(() -> "event: " + event);
+        try {
+            perform(event);
+        } finally {
+            if (event.kind() != Event.Kind.SETTLE) recorder.add(event, cluster.now());
+        }
+        operations.checkEffects(cluster.now());
+    }
+
+    private void perform(Event event) {
+        Instant now = cluster.now();
+        switch (event.kind()) {
+            case SETTLE -> {
+                while (step() != Progress.AT_REST)
+                    if (cluster.hosts().stream().noneMatch(Host::isUp)
+                            && cluster.nextEvent().equals(cluster.now()))
+                        throw new IllegalStateException(
+                                "no host is up, so the cluster can't settle");
+                judgeAtRest();
+            }
+            case WAIT -> cluster.runTo(now.plusMillis(Long.parseLong(event.text(0))));
+            case FOLLOW_UP -> followUp();
+            case NEXT -> throw new IllegalArgumentException("only a script decides outcomes");
+            case DRAIN -> drain(event.host(0));
+            case UNDRAIN -> {
+                health.drained.remove(event.host(0));
+                change(it -> Drain.end(it, event.host(0), now));
+            }
+            case MIGRATE -> change(it -> Migration.begin(it, event.text(0), event.host(1), now));
+            case BAN -> {
+                var ban = new Wish(Wish.Kind.AVOID, event.host(1), Optional.empty());
+                change(it -> ban.in(it, event.text(0)));
+            }
+            case UNMANAGE -> {
+                health.hasUnmanaged = true;
+                change(it -> ResourceSettings.managed(it, event.text(0), false));
+            }
+            case RELEASE_ALL -> {
+                for (String resource : layout.resources())
+                    change(it ->
+                            ResourceSettings.managed(Wish.removed(it, resource), resource, true));
+            }
+            case CLEAN_UP -> {
+                forgetHistory(event.text(0));
+                cluster.cleanUp(event.text(0));
+            }
+            case SET_PARAMETER -> {
+                if (event.text(1).equals("config")) health.faulty.add(event.text(0));
+                change(it ->
+                        ResourceSettings.withParameter(
+                                it, event.text(0), event.text(1), event.text(2)));
+            }
+            case CRASH -> {
+                health.faulty.add(event.text(0));
+                cluster.crash(event.text(0));
+                if (hasPausedCopy(event.text(0))) health.frozen.add(event.text(0));
+            }
+            case ABORT, ABORT_TOO_LATE ->
+                    abortable(event.text(0))
+                            .ifPresent(migration -> {
+                                health.everFailed.add(migration.resource());
+                                if (event.kind() == Event.Kind.ABORT)
+                                    health.failedDepartures.put(
+                                            migration.resource(), migration.source());
+                                cluster.abortMigration(
+                                        migration.resource(), event.kind() == Event.Kind.ABORT);
+                            });
+            case REMOVE_XML -> {
+                health.everFailed.add(event.text(0));
+                cluster.removeDefinition(event.text(0), event.host(1));
+            }
+            case RESTORE_XML -> cluster.restoreDefinition(event.text(0), event.host(1));
+            case EXPECT_SERVICE -> status.expectService();
+            case SICKEN -> {
+                health.faulty.add(event.text(0));
+                health.everFailed.add(event.text(0));
+                cluster.sicken(event.text(0));
+            }
+            case FALSE_ALARM -> falseAlarm(event.text(0), Integer.parseInt(event.text(1)));
+            case LOSE_POWER -> {
+                health.disturbed.add(event.host(0));
+                cluster.losePower(event.host(0));
+                health.forgotten.stream().filter(this::hasPausedCopy).forEach(health.frozen::add);
+            }
+            case SHUT_DOWN -> {
+                health.leaving.add(event.host(0));
+                cluster.shutDown(event.host(0));
+            }
+            case KILL_CONTROLLER -> killController(cluster.host(event.host(0)));
+            case BOOT_ALL -> cluster.hosts().forEach(host -> cluster.boot(host.name()));
+            case RECOVER -> status.recover();
+            case TRY_LOSS -> status.tryLoss(event.host(0));
+            case TRY_SHUTDOWN -> {
+                drain(event.host(0));
+                status.tryShutdown();
+            }
+        }
+    }
+
+    Optional<RunningMigration> abortable(String vm) {
+        if (!cluster.migrations().containsKey(vm)) return Optional.empty();
+        var now = new Snapshot(cluster.document(), cluster.now(), _ -> Policy.CONTINUITY);
+        return now.observe().runningMigration(vm).filter(it -> Abort.obstacle(it, now).isEmpty());
+    }
+
+    private void drain(NodeName host) {
+        health.drained.add(host);
+        change(it -> Drain.begin(it, host, cluster.now()));
+    }
+
+    /// Only the history distinguishes a paused copy from the VM itself.
+    private void forgetHistory(String resource) {
+        if (!hasPausedCopy(resource) || !health.everFailed.contains(resource)) return;
+        health.faulty.add(resource);
+        health.forgotten.add(resource);
+        if (cluster.running().hosts(resource).isEmpty()) health.frozen.add(resource);
+    }
+
+    boolean hasPausedCopy(String resource) {
+        var running = cluster.running();
+        return cluster.hosts().stream()
+                .map(Host::name)
+                .anyMatch(host -> running.isThere(resource, host) && !running.runs(resource, host));
+    }
+
+    private void falseAlarm(String resource, int timeouts) {
+        health.alarms.merge(resource, 1, Integer::sum);
+        if (timeouts == 0) cluster.falseAlarm(resource);
+        else cluster.hangMonitor(resource, timeouts);
+    }
+
+    private void killController(Host host) {
+        // The end of a stop that is under way is never reported.
+        for (Host.Call call : host.calls())
+            if (call.call().is(Task.STOP)) health.faulty.add(call.call().resource());
+        layout.machines().forEach(this::forgetHistory);
+        events.dropped(host.name());
+        health.leaving.remove(host.name());
+        cluster.killController(host.name());
+    }
+
+    private void change(UnaryOperator<Element> edit) {
+        Element document = cluster.document();
+        cluster.change(document, edit.apply(document));
+    }
+
+    // ---- Plans and operations.
+
+    private TransitionGraph decide(Cib cib, Instant now, int transition) {
+        planned = cib.root();
+        plannedAt = now;
+        if (plans.size() < transition) plans.add(plan(cib, now, transition));
+        lastCheck = plans.get(transition - 1).verdict();
+        return plans.get(transition - 1).graph();
+    }
+
+    private Plan plan(Cib cib, Instant now, int transition) {
+        var decision =
+                LiveScheduler.decide(
+                        cib, now, Policy.CONTINUITY, transition, SchedulerCall.FEATURE_SET);
+        if (decision.schedule().graph().steps().isEmpty())
+            return new Plan(decision.graph(), Optional.empty());
+        var found = Invariants.check(cib, now, decision.schedule());
+        if (!found.breaches().isEmpty()) broken("the plan: " + found.breaches());
+        log.add(() -> "planned: " + describe(decision, found));
+        return new Plan(decision.graph(), Optional.of(found));
+    }
+
+    private static String describe(LiveScheduler.Decision decision, Invariants found) {
+        var changes = new ArrayList<String>();
+        for (var change : decision.schedule().explanation().summary().changes())
+            changes.add(change.verb() + " " + change.resource() + " (" + change.details() + ")");
+        for (var need : found.necessaryInterruptions())
+            changes.add(need.resource() + ": " + need.need());
+        return String.join(", ", changes);
+    }
+
+    private Optional<Fault> called(AgentCall call, NodeName host) {
+        String resource = call.resource();
+        operations.checkEffects(cluster.now());
+        operations.check(call, host, lastCheck);
+        events.called(call, host);
+        Optional<Fault> fault = faults.of(call, host);
+        recorder.called(call, host, fault);
+        log(() -> Script.nameOf(call, host) + " " + Outcome.of(fault));
+        if (fault.isPresent()) health.everFailed.add(resource);
+        // A new DC may repeat a migration whose VM has left. That is no new evidence.
+        boolean departs = call.is(Task.MIGRATE_TO) && cluster.running().runs(resource, host);
+        if (departs || call.is(Task.START)) health.failedDepartures.remove(resource);
+        if (call.is(Task.MIGRATE_TO) && fault.isPresent())
+            health.failedDepartures.put(resource, host);
+        if (call.is(Task.STOP) && fault.orElse(null) instanceof Fault.Fails)
+            health.unclean.add(host);
+        boolean changesHealth =
+                call.is(Task.START)
+                        || call.is(Task.STOP)
+                        || call.is(Task.MONITOR)
+                        || layout.blocksOnFailure();
+        if (fault.isPresent() && (changesHealth || isCrash(fault.get())))
+            health.faulty.add(resource);
+        else if (call.is(Task.START) && cluster.running().hosts(resource).isEmpty())
+            health.faulty.remove(resource);
+        return fault;
+    }
+
+    private static boolean isCrash(Fault fault) {
+        return fault instanceof Fault.Fails(var done) && done == Fault.Done.CRASHED;
+    }
+
+    private void log(Supplier<String> line) {
+        Instant at = cluster.now();
+        log.add(() -> at + " " + line.get());
+    }
+
+    private void broken(String what) {
+        var running = new ArrayList<String>();
+        for (String resource : layout.singles())
+            running.add(resource + " on " + cluster.running().hosts(resource));
+        throw new Finding(
+                what,
+                "really running: %s%nrecent events:%n  %s".formatted(running, log),
+                CibWriter.write(
+                        planned.with("execution-date", Long.toString(plannedAt.getEpochSecond()))));
+    }
+}

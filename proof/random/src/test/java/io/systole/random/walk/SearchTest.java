@@ -1,0 +1,54 @@
+package io.systole.random.walk;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.systole.random.walk.Setting.Request;
+import io.systole.random.walk.Setting.Variant;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/// Tries every sequence of up to `systole.search.depth` faults during a drain, a shutdown and a `migrate`. `systole.search.only` is
+/// a pattern for the names of the settings, such as `2-hosts-drain-p2p`.
+class SearchTest {
+    private final Findings findings = new Findings();
+
+    @Test
+    void noSequenceOfFaultsCostsAVm() {
+        int depth = Integer.getInteger("systole.search.depth", 2);
+        String only = ".*(" + System.getProperty("systole.search.only", "") + ").*";
+        List<Search.Count> counts =
+                settings().parallelStream()
+                        .filter(it -> it.toString().matches(only))
+                        .map(it -> search(it, depth))
+                        .toList();
+        int runs = counts.stream().mapToInt(Search.Count::runs).sum();
+        System.out.printf("%d runs with up to %d faults%n", runs, depth);
+
+        assertEquals(List.of(), findings.kinds(), "promises broken");
+        assertTrue(runs > counts.size() && runs > 0, "no fault was tried");
+    }
+
+    private Search.Count search(Setting setting, int depth) {
+        Search.Count count = new Search(setting, depth, findings).run();
+        if (depth > 2) System.out.println(setting + ": " + count);
+        return count;
+    }
+
+    /// All requests on two and on three hosts; then the other victims and the variants, each with one request on each.
+    private static List<Setting> settings() {
+        var settings = new ArrayList<Setting>();
+        for (int hosts = 2; hosts <= 3; hosts++) {
+            for (Request request : Request.values())
+                settings.add(new Setting(hosts, request, Variant.PLAIN, "db"));
+            Request request = hosts == 2 ? Request.DRAIN : Request.SHUTDOWN;
+            for (String victim : List.of("app", "web"))
+                settings.add(new Setting(hosts, request, Variant.PLAIN, victim));
+            for (Variant variant : Variant.values())
+                if (variant != Variant.PLAIN)
+                    settings.add(new Setting(hosts, request, variant, "db"));
+        }
+        return settings;
+    }
+}
