@@ -90,6 +90,7 @@
     <tests.parallel>true</tests.parallel>
     <!-- How many test classes run at once. It is also the pool's limit: otherwise JUnit adds a thread for each one that waits. -->
     <tests.threads>3</tests.threads>
+    <tests.executor>fork_join_pool</tests.executor>
     <!-- Tests run for seconds: optimising their code costs more than it gains. -->
     <tests.compiler>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=200m</tests.compiler>
   </properties>
@@ -312,11 +313,14 @@
           <version>3.5.4</version>
           <configuration>
             <trimStackTrace>true</trimStackTrace>
+            <excludedEnvironmentVariables>COLUMNS</excludedEnvironmentVariables>
             <argLine>${tests.compiler} -XX:+UseSerialGC -Xmn200m -XX:MetaspaceSize=256m --enable-native-access=ALL-UNNAMED</argLine>
             <properties>
               <configurationParameters>
                 junit.jupiter.execution.parallel.enabled=${tests.parallel}
                 junit.jupiter.execution.parallel.mode.classes.default=concurrent
+                junit.jupiter.execution.parallel.config.executor-service=${tests.executor}
+                junit.jupiter.testclass.order.default=org.junit.jupiter.api.ClassOrderer$OrderAnnotation
                 junit.jupiter.execution.parallel.config.strategy=fixed
                 junit.jupiter.execution.parallel.config.fixed.parallelism=${tests.threads}
                 junit.jupiter.execution.parallel.config.fixed.max-pool-size=${tests.threads}

@@ -19,6 +19,8 @@
     <java.executable>java</java.executable>
     <!-- Each class has its own cluster, which waits most of the time. With more, two cores can't keep the agents' timeouts. -->
     <tests.threads>4</tests.threads>
+    <!-- It starts the classes in their order: the long ones first. -->
+    <tests.executor>worker_thread_pool</tests.executor>
     <!-- The scheduler under test: a folder below the project's, or an absolute one. `stock`: Pacemaker's own, for comparison. -->
     <systole.scheduler.folder>app/schedulerd/${build.folder}/scheduler</systole.scheduler.folder>
     <!-- TormentTest: without a time it plays one round, with a fixed seed; otherwise a missing seed means a new one each time. -->

@@ -24,6 +24,8 @@
     <!-- How long mixtures are compared with crm_simulate: not at all by default. -Pmixtures sets it (-Dminutes). -->
     <systole.mixtures.minutes/>
     <seed/>
+    <!-- These tests run for minutes, so optimising their code pays. -->
+    <tests.compiler/>
   </properties>
 
   <dependencies>

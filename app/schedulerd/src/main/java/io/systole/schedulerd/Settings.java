@@ -1,6 +1,7 @@
 package io.systole.schedulerd;
 
 import io.systole.pacemaker.libqb.IpcServer.Transport;
+
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
@@ -45,6 +46,6 @@ record Settings(
                 Path.of("/usr/sbin/crm_simulate"),
                 CALCULATION,
                 STANDSTILL,
-                WARM_UPS);
+                Integer.getInteger("systole.warm-ups", WARM_UPS));
     }
 }

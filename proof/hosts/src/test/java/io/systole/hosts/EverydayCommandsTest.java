@@ -2,6 +2,7 @@ package io.systole.hosts;
 
 import static io.systole.hosts.cluster.ConfigurationPart.guest;
 import static io.systole.hosts.cluster.ConfigurationPart.order;
+
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -12,13 +13,17 @@ import io.systole.hosts.cluster.RealHosts;
 import io.systole.hosts.machine.Command;
 import io.systole.hosts.machine.Host;
 import io.systole.hosts.operator.CommandLine;
-import java.util.List;
+
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+
+import java.util.List;
 
 /// The commands that an administrator types, on a live cluster: vm2 depends on vm1, and each runs on a host of its own.
 @RealHosts
+@Order(RealHosts.LONGEST)
 class EverydayCommandsTest {
     private static Cluster cluster;
     private static CommandLine systole;
@@ -92,7 +97,7 @@ class EverydayCommandsTest {
         assertEquals("", cluster.where("vm2"));
         type("start vm2", 0, "vm2 runs on ");
         type("restart vm2", 0, "vm2 runs on ");
-        type("cleanup vm2", 0, "The failures of vm2 are forgotten.");
+        type("cleanup vm2", 0, "The failures of vm2 are cleared.");
         cluster.untilIdle();
         nothingIsLeftBehind();
     }

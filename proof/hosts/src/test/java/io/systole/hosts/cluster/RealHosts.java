@@ -3,6 +3,12 @@ package io.systole.hosts.cluster;
 import static org.junit.jupiter.api.extension.ConditionEvaluationResult.enabled;
 
 import io.systole.hosts.machine.Hosts;
+
+import org.junit.jupiter.api.extension.ConditionEvaluationResult;
+import org.junit.jupiter.api.extension.ExecutionCondition;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.extension.ExtensionContext;
+
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
@@ -11,16 +17,18 @@ import java.nio.file.Files;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.extension.ConditionEvaluationResult;
-import org.junit.jupiter.api.extension.ExecutionCondition;
-import org.junit.jupiter.api.extension.ExtendWith;
-import org.junit.jupiter.api.extension.ExtensionContext;
 
 /// Marks tests that need hosts. Where hosts can't be created, the tests are skipped.
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)
 @ExtendWith(RealHosts.Condition.class)
 public @interface RealHosts {
+
+    /// The `@Order` of a class that takes five minutes or more. It starts first, so that the build does not end with it alone.
+    int LONGEST = 1;
+
+    /// The same from three minutes on.
+    int LONG = 2;
 
     /// What all tests of the class need besides [Software#CLUSTER].
     Software[] value() default Software.GUESTS;

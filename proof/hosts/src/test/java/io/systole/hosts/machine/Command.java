@@ -22,7 +22,7 @@ public record Command(String line, int exitCode, String output) {
         return output;
     }
 
-    static Command run(List<String> words) {
+    public static Command run(List<String> words) {
         try {
             Process process = start(words);
             process.getOutputStream().close();

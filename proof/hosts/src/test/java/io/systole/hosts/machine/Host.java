@@ -12,6 +12,9 @@ import java.util.concurrent.CopyOnWriteArrayList;
 
 /// One host: its power, its network cable, and programs to run on it.
 public final class Host {
+    /// Tests look for whole sentences in what `systole` prints.
+    private static final String UNWRAPPED = "COLUMNS=1000";
+
     private final String name;
     private final int number;
     private final long allHosts;
@@ -179,7 +182,8 @@ public final class Host {
     /// Runs a line of bash that may fail.
     public Command attempt(String line) {
 
-        return Command.run(inside("timeout", "-s", "KILL", "4m", "bash", "-c", line));
+        return Command.run(
+                inside("timeout", "-s", "KILL", "4m", "env", UNWRAPPED, "bash", "-c", line));
     }
 
     /// Starts a program on the host and returns at once, for interactive use.

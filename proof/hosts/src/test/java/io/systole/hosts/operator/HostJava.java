@@ -1,21 +1,31 @@
 package io.systole.hosts.operator;
 
+import io.systole.cli.Practice;
+import io.systole.hosts.machine.Command;
 import io.systole.hosts.machine.Host;
+
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 
 /// Runs programs of this build on a host.
 final class HostJava {
+    private static final String CACHE = "/opt/operator/classes.jsa";
+    private static final Path SAVED_CACHE =
+            Path.of(System.getProperty("systole.home"), "proof/hosts/target/classes.jsa");
+
+    private static boolean isCacheSaved;
+
     private final String classes;
 
     private HostJava(String classes) {
         this.classes = classes;
     }
 
-    /// Brings the classes of this Java machine to the host.
+    /// Copies the classes of this JVM to the host.
     static HostJava on(Host host) {
         host.run("mkdir -p /opt/operator");
         var entries = new ArrayList<String>();
@@ -26,17 +36,48 @@ final class HostJava {
             if (!Files.exists(Path.of(host.disk() + place))) host.receive(path, place);
             entries.add(place);
         }
-        return new HostJava(String.join(File.pathSeparator, entries));
+        // A class data archive covers the jars before the first directory.
+        entries.sort(Comparator.comparing(it -> !it.endsWith(".jar")));
+        var java = new HostJava(String.join(File.pathSeparator, entries));
+        if (!Files.exists(Path.of(host.disk() + CACHE)))
+            provideCache(host, entries.stream().filter(it -> it.endsWith(".jar")).toList());
+        return java;
+    }
+
+    /// Halves the start of each command. It is made once, and only if the build has packed the command line as a jar.
+    private static synchronized void provideCache(Host host, List<String> jars) {
+        if (isCacheSaved) host.receive(SAVED_CACHE, CACHE);
+        else if (jars.stream().anyMatch(it -> it.contains("systole-cli"))) {
+            host.receive(
+                    Path.of(System.getProperty("systole.home"), "examples/office/cib.xml"),
+                    "/tmp/office.xml");
+            host.run(
+                    String.join(
+                                    " ",
+                                    command(
+                                            "-XX:ArchiveClassesAtExit=" + CACHE,
+                                            String.join(File.pathSeparator, jars),
+                                            Practice.class))
+                            + " /tmp/office.xml");
+            Command.run(List.of("cp", host.disk() + CACHE, SAVED_CACHE.toString())).expectSuccess();
+            isCacheSaved = true;
+        }
     }
 
     /// The command that starts it.
     List<String> program(Class<?> main) {
+        return command("-XX:SharedArchiveFile=" + CACHE, classes, main);
+    }
+
+    private static List<String> command(String cache, String classes, Class<?> main) {
         return List.of(
                 Path.of(System.getProperty("java.home"), "bin/java").toString(),
                 "--enable-native-access=ALL-UNNAMED",
                 "-XX:TieredStopAtLevel=1",
                 "-XX:+UseSerialGC",
                 "-Xmx512m",
+                "-Xlog:disable",
+                cache,
                 "-cp",
                 classes,
                 main.getName());
