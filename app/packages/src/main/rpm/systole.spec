@@ -37,6 +37,7 @@ cp -a '%{systole_files}/.' '%{buildroot}'
 /usr/share/bash-completion/completions/systole
 %doc /usr/share/doc/systole
 %doc /usr/share/man/man1/*
+%doc /usr/share/man/man8/*
 
 %post
 if [ ! -e /etc/pam.d/systole ]; then

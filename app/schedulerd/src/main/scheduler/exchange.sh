@@ -136,12 +136,12 @@ exchange() { # systole|stock PUT
 
 postpone() { # PUT REASON
     "$1"
-    fail 10 "$2 The running scheduler goes on until Pacemaker is stopped here: drain the host, then \`systemctl restart pacemaker\`."
+    fail 10 "$2 The running scheduler stays until Pacemaker is stopped here: drain the host, then \`systemctl restart pacemaker\`."
 }
 
 exchange_on_dc() { # PUT
     if ! connections=$(remote_connections) || ! sbd=$(diskless_sbd) || ! before=$(option maintenance-mode); then
-        fail 1 "The cluster's document can't be read, or sets maintenance-mode more than once. Nothing has been changed."
+        fail 1 "The CIB can't be read, or sets maintenance-mode more than once. Nothing has been changed."
     fi
     if [ -n "$connections" ]; then
         postpone "$1" "This host is the DC and holds connections to remote or guest nodes, which would end with its scheduler."
@@ -157,7 +157,7 @@ exchange_on_dc() { # PUT
         finish
     else
         finish
-        fail 75 "The cluster did not come to rest in maintenance mode, so the scheduler was not exchanged. See crm_mon, and try again."
+        fail 75 "The cluster did not become idle in maintenance mode, so the scheduler was not exchanged. See crm_mon, and try again."
     fi
     trap - HUP INT TERM PIPE
 }
@@ -196,9 +196,9 @@ restart_and_rejoin() {
         end_scheduler "$daemon"
     fi
     wait_until 20 is_gone "$controller" || true # it stays if the host was no longer the DC
-    { wait_until 120 has_joined && wait_until 120 is_idle; } || unfinished "$here has not joined again, or the cluster has not come to rest"
+    { wait_until 120 has_joined && wait_until 120 is_idle; } || unfinished "$here has not joined again, or the cluster has not become idle"
     ask attrd_updater --refresh >/dev/null || true
     missing=
     wait_until 60 restore_attributes || unfinished "Attributes of $here are missing from the CIB (${missing# })"
-    wait_until 60 is_idle || unfinished "The cluster has not come to rest"
+    wait_until 60 is_idle || unfinished "The cluster has not become idle"
 }

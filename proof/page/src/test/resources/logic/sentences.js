@@ -6,6 +6,7 @@ import {statement, supposedStatement} from '/model/statement.js';
 import {tilesOn} from '/model/tiles.js';
 import {changes, supposing} from '/model/whatif.js';
 import {comparison} from '/model/why.js';
+import {withFirstCommand} from '/model/words.js';
 import {clock, list, many, range, sentence, span} from '/model/words.js';
 import {NINE, host, live, plan, state, vm} from './examples.js';
 import {promise, same} from './promise.js';
@@ -100,4 +101,8 @@ promise('a VM at rest has its reasons, and hosts that are only less preferred ar
     same(['xen3 is preferred'], reasons);
     same(['It could run there. xen3 is preferred.', 'xen2 is on standby'], others.map((host) => host.reason));
     same(['It stays.', 'xen3 is preferred'], comparison(why, 'xen1').reasons);
+});
+
+promise('a fix shows one command', () => {
+    same('Remove the ban: `systole unpin db`', withFirstCommand('Remove the ban: `systole unpin db`, or `pcs resource clear db`, or `crm resource clear db`.'));
 });

@@ -72,3 +72,8 @@ promise('many moves are summed up, and few are told as the server does', () => {
     same('2 VMs leave xen2 live, a restarts', say([{...leaving[0], how: 'restarted'}, leaving[1], leaving[2]]));
     same('as told', say(leaving.slice(1)));
 });
+
+promise('a VM that arrived although its migration reported a failure is drawn on the target', () => {
+    const {pieces} = weave(past([{...there, failure: 'timed out'}, back]), ['db', 'web'], HOSTS).threads[0];
+    same(['xen1', 'xen2', 'xen1'], pieces.filter((piece) => piece.kind === 'stay').map((piece) => piece.from.host));
+});

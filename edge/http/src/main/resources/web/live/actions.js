@@ -9,7 +9,7 @@ import {tell} from './tell.js';
 /** @return {string} why nothing can be changed now; empty if it can */
 export function hindrance() {
     if (page.link !== 'live') return 'Not connected.';
-    if (page.session && !page.session.mayChange) return page.session.reason ?? 'You may look, not change.';
+    if (page.session && !page.session.mayChange) return page.session.reason ?? 'You have read-only access.';
     if (page.cluster?.isElecting) return 'Waits until the hosts have chosen a new DC.';
     return '';
 }

@@ -28,6 +28,6 @@ export function incidents(hosts, alarms) {
             at: it.at,
             text: `${it.host} ${WORDS.get(it.what) ?? it.what}${it.resources.length ? `; ${it.resources.join(', ')} went down with it` : ''}`,
         })),
-        ...alarms.map((it) => ({at: it.at, text: `${it.resource} went on running on ${it.host} after a false alarm (${it.failure})`})),
+        ...alarms.map((it) => ({at: it.at, text: `${it.resource} kept running on ${it.host} after a false alarm (${it.failure})`})),
     ];
 }

@@ -91,7 +91,7 @@ let Event;
  * @return {!Array<!Event>} beginnings and ends of all moves, in their order
  */
 function events(history, until) {
-    const all = history.moves.flatMap((move) => {
+    const all = withArrivals(history.moves).flatMap((move) => {
         const start = Date.parse(move.began);
         const end = Math.min(until, start + (move.took ?? Infinity) * 1000);
         return [{time: start, isEnd: false, move}, {time: end, isEnd: true, move}];
@@ -217,4 +217,17 @@ class Seating {
         const open = [...this.emptySince].map(([host, start]) => ({host, start, end: until}));
         return [...this.past, ...open].filter(({start, end}) => end > start);
     }
+}
+
+/**
+ * @param {!Array<!api.Move>} moves
+ * @return {!Array<!api.Move>} a failed migration counts as done if the VM's next move starts on its target
+ */
+function withArrivals(moves) {
+    const following = new Map();
+    return [...moves].sort((a, b) => Date.parse(b.began) - Date.parse(a.began)).map((move) => {
+        const hasArrived = move.failure && move.how === 'migrated' && following.get(move.resource) === move.to;
+        if (move.from) following.set(move.resource, move.from);
+        return hasArrived ? /** @type {!api.Move} */ (Object.assign({}, move, {failure: undefined})) : move;
+    }).reverse();
 }

@@ -146,7 +146,7 @@ export function consequences(found, cluster) {
         said.push(`${names(later)} would stay on ${later[0][1].from} and run on, and migrate at the second try`);
     if (stays.length)
         said.push(`${names(stays)} would stay on ${stays[0][1].from} and run on${stays.length > 1 ? '' : `. ${sentence(stays[0][1].reason)}`}`);
-    if (unaware && unaware < vms.length) said.push(`${many(unaware, 'VM')} would run on without a break`);
+    if (unaware && unaware < vms.length) said.push(`${many(unaware, 'VM')} would keep running`);
     if (inPlace.length) said.push(`${names(inPlace)} would restart in place`);
     return said;
 }

@@ -136,3 +136,20 @@ const WORDS = new Set(
     ('a after all an another each every if it its no none nothing only some stickiness that the there ' +
         'these they this until when while you your')
         .split(' '));
+
+/**
+ * @param {string} text a fix, with the same command for several tools
+ * @return {string}
+ */
+export function withFirstCommand(text) {
+    return text.replace(/(, or `[^`]*`)+\.?/g, '').replace(/`\.$/, '`');
+}
+
+/**
+ * @param {string} text with times in ISO 8601
+ * @param {number} now
+ * @return {string}
+ */
+export function withLocalTimes(text, now) {
+    return text.replace(/\d{4}-\d\d-\d\dT[\d:.]{8,}Z/g, (time) => when(Date.parse(time), now));
+}

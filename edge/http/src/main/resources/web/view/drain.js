@@ -1,7 +1,7 @@
 import {html, nothing} from '../lib/lit-html/lit-html.js';
 import {repeat} from '../lib/lit-html/directives/repeat.js';
 import * as api from '../model/api.js';
-import {action, command, panelHeader, refusal, smallAction} from './parts.js';
+import {action, command, panelHeader, prose, refusal, smallAction} from './parts.js';
 import {drain, move, undrain, forgetWish} from '../live/actions.js';
 import {ask} from '../live/answers.js';
 import {draw, now, page} from '../live/page.js';
@@ -48,10 +48,15 @@ export function drainPanel(kind, host, cluster) {
     const blockers = phase === 'planned'
         ? plan?.blockers ?? []
         : (host.drain?.blockers ?? []).map(({resource, reason, remedies, kind}) => ({vm: resource, host: name, reason, remedies, kind}));
+    const movable = blockers.filter((it) => isMovable(it.vm, cluster));
+    const causes = movable.length ? movable : blockers;
     const concerned = (moves ?? []).filter((/** !api.Move */ it) => (kind === 'drain' ? it.from : it.to) === name);
     const table = timetable(run, cluster, concerned, phase === 'running' ? [] : blockers, now());
     return html`${panelHeader(title)}<p class="lead">${lead(kind, phase, host, table, plan)}</p>${refusal()}
-        ${repeat(blockers.length && isLastInService(name, cluster) ? [blockers] : alike(blockers), (some) => some[0].kind, (some) => blockerPart(some, cluster))}
+        ${repeat(causes.length && isLastInService(name, cluster) ? [causes] : alike(causes), (some) => some[0].kind, (some) => blockerPart(some, cluster))}
+        ${causes.length < blockers.length ? html`<p class="dim">${list(blockers.filter((it) => !causes.includes(it)).map((it) => it.vm))}
+            must stay as long as these VMs do.</p>` : nothing}
+        ${phase === 'blocked' && host.drain?.nextTry ? html`<p class="lead">${prose(`The next attempt is at ${host.drain.nextTry}`)}</p>` : nothing}
         ${table.rows.length ? timetablePart(table, phase, kind === 'undrain') : nothing}
         ${verdict(kind, phase, host, table, plan?.takes ?? 0)}
         ${(phase === 'done' ? [host.quorumNote] : plan?.notes ?? []).filter(Boolean).map((note) => html`<p class="lead">${note}</p>`)}
@@ -117,7 +122,7 @@ function lead(kind, phase, host, {rows, start, end}, plan) {
     if (!rows.length) return html`${isDrain ? `Nothing runs on ${host.name}.` : `Nothing has to go back to ${host.name}.`}`;
     switch (phase) {
         case 'running':
-            return html`${progress} Every VM runs on, here or there.`;
+            return html`${progress} All VMs keep running.`;
         case 'blocked':
             return html`${progress} ${list(stay.map((row) => row.vm), 3)} ${stay.length === 1 ? 'is' : 'are'} still here, and
                 ${stay.length === 1 ? 'runs' : 'run'}.`;
@@ -166,15 +171,15 @@ function blockerPart(blockers, cluster) {
     const drained = others.filter((it) => it.state === 'empty').map((it) => it.name);
     const isAlone = isLastInService(host, cluster);
     const pinned = vms.filter((vm) => cluster.resources.get(vm)?.wishes.length);
-    return html`<section class="blocker"><p><b>${list(vms)} can’t leave yet:</b> ${isAlone ? 'No other host is in service.' : sentence(reason)}</p>
-        ${isAlone ? nothing : remedies.map((remedy) => html`<p>${sentence(remedy)}</p>`)}
+    return html`<section class="blocker"><p><b>${list(vms)} can’t leave yet:</b> ${isAlone ? 'No other host is in service.' : prose(reason)}</p>
+        ${isAlone ? nothing : remedies.slice(0, 1).map((remedy) => html`<p>${prose(`Next step: ${remedy}`)}</p>`)}
         ${isAlone || vms.length === 1 ? nothing : html`<details><summary>Likewise ${list(vms.slice(1))}</summary>
-            ${blockers.slice(1).map((it) => html`<p><b>${it.vm}:</b> ${[it.reason, ...it.remedies].map((text) => sentence(text)).join(' ')}</p>`)}</details>`}
+            ${blockers.slice(1).map((it) => html`<p><b>${it.vm}:</b> ${prose(it.reason)} ${it.remedies.slice(0, 1).map((remedy) => prose(`Next step: ${remedy}`))}</p>`)}</details>`}
         ${pinned.map((vm) => html`<div class="actions"><button class="button main" type="button" @click=${() => forgetWish(vm)}
             >Unpin ${vm}</button>${command(commandLine('unpin', vm))}</div>`)}
         ${isAlone ? drained.map((name) => html`<div class="actions"><a class="button main" href=${address('overview', 'undrain', name)}
             >Undrain ${name} first</a>${command(commandLine('undrain', name))}</div>`)
-            : vms.map((vm) => html`<div class="actions">${smallAction(`Relocate ${vm}, with an outage`, () => move(vm, undefined, 'relocate'))}
+            : vms.filter((vm) => isMovable(vm, cluster)).map((vm) => html`<div class="actions">${smallAction(`Relocate ${vm}, with an outage`, () => move(vm, undefined, 'relocate'))}
                 ${command(commandLine('relocate', vm))}</div>`)}</section>`;
 }
 
@@ -249,7 +254,7 @@ function actions(kind, phase, {name}, plan) {
     const label = `Drain ${name}${partly ? ' partly' : ''}${price}${pinned.length ? `, against the pin of ${list(pinned, 2)}` : ''}`;
     const line = partly ? commandLine('drain', name, '--partly') : commandLine('drain', name);
     const told = reason ? `${line} --reason ${quoted(reason)}` : line;
-    return html`<label class="reason-field">Reason<input .value=${reason} placeholder="for the others, if you like"
+    return html`<label class="reason-field">Reason<input .value=${reason} placeholder="optional"
             autocomplete="off" @input=${noteReason}></label>
         ${action(label, () => drain([name], reason, outages + pinned.length > 0, partly), told, true)}
         <div class="foot">${longest ? html`<p><button class="link" type="button" @click=${() =>
@@ -261,4 +266,13 @@ function actions(kind, phase, {name}, plan) {
 function noteReason(event) {
     reason = /** @type {!HTMLInputElement} */ (event.target).value.trim();
     draw();
+}
+
+/**
+ * @param {string} id
+ * @param {!Cluster} cluster
+ * @return {boolean} false for an instance of a clone, such as storage, which follows the VMs
+ */
+function isMovable(id, cluster) {
+    return ['vm', 'service'].includes(cluster.resources.get(id)?.kind ?? '');
 }

@@ -35,13 +35,14 @@ export function fencing(cluster) {
 function quorum(cluster) {
     const hosts = [...cluster.hosts.values()];
     const here = hosts.filter((host) => host.state !== 'lost' && host.state !== 'off').length;
-    return html`<section><h2>${cluster.quorum ? `${here} of ${many(hosts.length, 'host')} are here, enough to decide`
-            : html`<span class="bad">Too few hosts are here to decide</span>`}</h2>
-        <p>${cluster.quorum ? 'If too many are missing, the rest holds still and waits.' : 'Nothing is started until more hosts are back.'}</p>
+    return html`<section><h2>${cluster.quorum ? `${here} of ${many(hosts.length, 'host')} are online: the cluster has quorum`
+            : html`<span class="bad">The cluster has no quorum</span>`}</h2>
+        <p>${cluster.quorum ? 'Without quorum, no-quorum-policy applies: by default, all VMs are stopped.'
+            : 'Nothing is started until more hosts are back. By default, running VMs are stopped.'}</p>
         <table class="facts"><thead><tr><th>Host</th><th>State</th></tr></thead><tbody>${hosts.map(({name, state}) => html`<tr>
             <th scope="row"><a href=${address('fencing', 'host', name)}>${name}</a></th>
             <td>${state === 'lost' ? html`<span class="bad">lost</span>` : state === 'off' ? 'out of the cluster' : 'here'}${
-                cluster.dc === name ? ', decides for all (DC)' : ''}</td></tr>`)}</tbody></table></section>`;
+                cluster.dc === name ? ', DC' : ''}</td></tr>`)}</tbody></table></section>`;
 }
 
 /**
@@ -51,11 +52,11 @@ function quorum(cluster) {
 function devices({enabled, hosts}) {
     const without = hosts.filter((it) => !it.devices.length).map((it) => it.host);
     const untried = hosts.find((it) => it.devices.length && !it.proof);
-    const heading = !enabled ? html`<span class="bad">Fencing is switched off</span>`
+    const heading = !enabled ? html`<span class="bad">Fencing is disabled</span>`
         : without.length ? html`<span class="warn">${list(without, 3)} can’t be switched off</span>` : 'Every host can be switched off';
     return html`<section><h2>${heading}</h2>
-        <p>${enabled && !without.length ? 'A host that falls silent is fenced before its VMs start elsewhere.'
-            : 'The VMs of such a host stay down when it falls silent, or may run twice.'}</p>
+        <p>${enabled && !without.length ? 'An unreachable host is fenced before its VMs start elsewhere.'
+            : 'The VMs of such a host stay down when it fails, or may run twice.'}</p>
         <table class="facts"><thead><tr><th>Host</th><th>Device</th><th>Last proven</th></tr></thead><tbody>${hosts.map((it) => html`<tr>
             <th scope="row">${it.host}</th><td>${list(it.devices) || html`<span class="warn">none</span>`}</td>
             <td>${it.proof ? `${when(Date.parse(it.proof.at), now())}, by ${it.proof.by}` : 'not yet'}</td></tr>`)}</tbody></table>
@@ -76,8 +77,9 @@ function loss(cluster) {
     return html`<section class="whole"><h2>What happens when <select class="choice" aria-label="Host" @change=${(/** !Event */ event) => {
             silent = /** @type {!HTMLSelectElement} */ (event.target).value;
             draw();
-        }}>${hosts.map((name) => html`<option ?selected=${name === host}>${name}</option>`)}</select> falls silent</h2>
-        <p>Computed for what runs now.</p>${back.length ? recovery(back)
+        }}>${hosts.map((name) => html`<option ?selected=${name === host}>${name}</option>`)}</select> fails</h2>
+        <p>Estimated for what runs now, from the moment the cluster notices the loss.
+            Corosync’s timeouts and a slow fence device add to it.</p>${back.length ? recovery(back)
             : html`<p>${plan ? 'No VM would be interrupted.' : 'Asking the scheduler.'}</p>`}</section>`;
 }
 

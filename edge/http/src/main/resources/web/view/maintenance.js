@@ -85,5 +85,5 @@ function progress({state, hosts}, cluster) {
             say so when ${current.name} is in the cluster again.</p>
             ${action(`The work on ${current.name} is done`, step('worked'), commandLine('maintenance', 'resume'), true)}</section>` : nothing}
         <table class="acts"><tbody>${state === 'paused' ? more('Resume the run', 'resume') : more('Pause after this host', 'pause')}
-            ${current ? more(`Leave out ${current.name}`, 'skip') : nothing}${more('Leave out all remaining hosts', 'abort')}</tbody></table>`;
+            ${current ? more(`Leave out ${current.name}`, 'skip') : nothing}${more('Skip all remaining hosts', 'abort')}</tbody></table>`;
 }

@@ -183,7 +183,7 @@ function lately() {
     const x = (/** number */ time) => left + ((time - from) / (until - from)) * (width - left);
     const y = (/** {host: string, seat: number} */ place) => tops.get(place.host) + 5 + (place.seat + 0.5) * pitch;
     return html`<a class="lately" href="#timeline"><h2>${title(shown.history.moves, vacancies, from, now())}</h2>
-        <svg viewBox="0 0 ${width} ${bottom + 14}" role="img" aria-label="Each line is a VM on its way over the hosts.">
+        <svg viewBox="0 0 ${width} ${bottom + 14}" role="img" aria-label="Each line shows where a VM ran.">
         ${[...seats].map(([host, count]) => svg`<rect x=${left} y=${tops.get(host)} width=${width - left}
             height=${Math.max(1, count) * pitch + 7} rx="3"/><text x="0" y=${tops.get(host) + (count * pitch) / 2 + 8}>${host}</text>`)}
         ${threads.map((thread) => threadLines(thread, x, y))}

@@ -1,9 +1,9 @@
 import {html, nothing} from '../lib/lit-html/lit-html.js';
 import {hindrance} from '../live/actions.js';
-import {draw, page} from '../live/page.js';
+import {draw, now, page} from '../live/page.js';
 import {tell} from '../live/tell.js';
 import {Statement} from '../model/statement.js';
-import {sentence} from '../model/words.js';
+import {sentence, withFirstCommand, withLocalTimes} from '../model/words.js';
 import {icon} from './icons.js';
 
 /**
@@ -23,7 +23,7 @@ async function copy(text) {
         await navigator.clipboard.writeText(text ?? '');
         note('Copied');
     } catch (forbidden) {
-        note('The browser does not allow to copy');
+        note('The browser does not allow copying');
     }
 }
 
@@ -75,7 +75,7 @@ export function smallAction(label, act) {
  * @return {!Object}
  */
 export function because(answer, reasons) {
-    return html`<ul class="because"><li>${sentence(answer)}</li>${reasons.map((it) => html`<li>${it}</li>`)}</ul>`;
+    return html`<ul class="because"><li>${sentence(answer)}</li>${reasons.map((it) => html`<li>${withCommands(withLocalTimes(it, now()))}</li>`)}</ul>`;
 }
 
 /**
@@ -102,8 +102,16 @@ export function statementPart({tone, parts, facts}, remedy) {
     });
     return html`<section class="statement" aria-label="State of the cluster">
         <h1><span class=${tone}>${icon(tone)}</span>${words}</h1>
-        <p class="facts">${facts.map((fact) => html`<span>${withCommands(fact)}</span>`)}</p>
+        <p class="facts">${facts.map((fact) => html`<span>${withCommands(withLocalTimes(fact, now()))}</span>`)}</p>
         <div class="remedy">${remedy ?? nothing}</div></section>`;
+}
+
+/**
+ * @param {string} text a sentence from the server
+ * @return {!Array<!Object|string>} with local times, and one command that can be copied
+ */
+export function prose(text) {
+    return withCommands(sentence(withLocalTimes(withFirstCommand(text), now())));
 }
 
 /**
@@ -129,7 +137,7 @@ export function refusal() {
     if (!problem) return html``;
     return html`<div class="refusal" role="alert"><p><b>${sentence(problem.title)}</b> ${withCommands(problem.detail)}
         ${insist ? nothing : problem.remedy}</p><div class="actions">${insist
-            ? html`<button class="button main" type="button" @click=${insist}>Accept that, and go on</button>` : nothing}
+            ? html`<button class="button main" type="button" @click=${insist}>Accept, and continue</button>` : nothing}
         <button class="link" type="button" @click=${forget}>Close</button></div></div>`;
 }
 

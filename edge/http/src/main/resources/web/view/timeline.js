@@ -115,17 +115,19 @@ function picture({weave, history}, all, chosen) {
         bottom += (Math.max(3, count) - 1) * PITCH + 2 * PADDING + BETWEEN;
     }
     const heightOf = (/** string */ host) => (Math.max(3, seats.get(host)) - 1) * PITCH + 2 * PADDING;
+    // The names of the VMs get the room that the names of the hosts leave.
+    const letters = Math.max(4, Math.floor(LEFT / LETTER) - 2 * Math.max(...[...seats.keys()].map((host) => host.length)) - 2);
     const x = (/** number */ time) => LEFT + ((time - from) / (until - from)) * (width - LEFT);
     const y = (/** !Place */ {host, seat}) => tops.get(host) + PADDING + seat * PITCH;
     const height = bottom - BETWEEN;
-    return html`<div class="story" tabindex="0" role="group" aria-label="Which VM ran on which host, as a picture"><svg
+    return html`<div class="story" tabindex="0" role="group" aria-label="Which VM ran on which host"><svg
         width=${width} height=${height} viewBox="0 0 ${width} ${height}">
         ${[...seats.keys()].map((host) => svg`<rect class="band" x=${LEFT} y=${tops.get(host)} width=${width - LEFT}
             height=${heightOf(host)} rx="4"/><text class="host" x="0" y=${tops.get(host) + 20}>${host}</text>`)}
         ${selection(chosen, x, height)}${ticks(all, from, until, x, height)}
         ${history.gaps.map((gap) => svg`<rect class="unrecorded" x=${x(Date.parse(gap.from))} y=${TOP}
             width=${Math.max(2, x(Date.parse(gap.until)) - x(Date.parse(gap.from)))} height=${height - TOP}/>`)}
-        ${repeat(threads, (thread) => thread.vm, (thread) => threadPart(thread, x, y))}
+        ${repeat(threads, (thread) => thread.vm, (thread) => threadPart(thread, x, y, letters))}
         ${vacancies.filter(({start, end}) => x(end) - x(start) > 70).map(({host, start, end}) => {
             const middle = (x(start) + x(end)) / 2;
             const line = tops.get(host) + heightOf(host) / 2;
@@ -138,15 +140,17 @@ function picture({weave, history}, all, chosen) {
  * @param {!Thread} thread
  * @param {function(number): number} x
  * @param {function(!Place): number} y
+ * @param {number} letters how many of its name fit
  * @return {!Object}
  */
-function threadPart(thread, x, y) {
+function threadPart(thread, x, y, letters) {
+    const label = thread.vm.length > letters ? thread.vm.slice(0, letters - 1) + '…' : thread.vm;
     const first = thread.pieces[0];
     const {route, find} = page;
     const isHit = (find && thread.vm.includes(find)) || (route.kind === 'vm' && route.id === thread.vm);
     return svg`<a class="thread ${isHit ? 'hit' : ''}" href=${address('timeline', 'vm', thread.vm)} aria-label=${thread.vm}>
         <title>${thread.vm}</title>${threadLines(thread, x, y)}
-        ${first ? svg`<text x=${x(first.start) - 8} y=${y(first.from) + 3.8}>${thread.vm}</text>` : nothing}</a>`;
+        ${first ? svg`<text x=${x(first.start) - 8} y=${y(first.from) + 3.8}>${label}</text>` : nothing}</a>`;
 }
 
 /**

@@ -46,7 +46,7 @@ function rowPart(row, at, usual) {
         <td class="number">${phase === 'stays' ? '' : clock(takes)}</td>
         <td class="axis"><span>${bars.map((bar) => html`<i class=${bar.phase}
             ${vars({'--start': at(bar.start), '--length': at(bar.end) - at(bar.start), '--share': bar.share})}></i>`)}</span></td>
-        <td class="reason">${phase === 'stays' ? 'Waits for you, see above.' : reason && reason !== usual ? sentence(reason) : nothing}</td></tr>`;
+        <td class="reason">${phase === 'stays' ? 'Can’t leave yet, see above.' : reason && reason !== usual ? sentence(reason) : nothing}</td></tr>`;
 }
 
 /**

@@ -81,8 +81,8 @@ export function strips(cluster) {
         first = strip('Connection lost.', html`What you see is from ${exactly(page.clock.now(lostAt))}. The VMs don’t depend on
             this page. Trying again${otherHosts(cluster)}.`);
     else if (cluster.isElecting)
-        first = strip('The hosts are choosing a new DC.', 'Running migrations go on. Commands wait until it is there, usually a few seconds.');
-    else if (session && !session.mayChange) first = strip('You may look, not change.', session.reason ?? '');
+        first = strip('The hosts are choosing a new DC.', 'Running migrations continue. Commands wait until it is there, usually a few seconds.');
+    else if (session && !session.mayChange) first = strip('You have read-only access.', session.reason ?? '');
     return html`${first}${supposedStrip(cluster)}`;
 }
 

@@ -9,9 +9,9 @@ import {Needs} from '../model/needs.js';
 import {address} from '../model/route.js';
 import {supposing} from '../model/whatif.js';
 import {comparison} from '../model/why.js';
-import {clock, list, many, memory, range, sentence, when} from '../model/words.js';
+import {clock, list, many, memory, range, sentence, when, withLocalTimes} from '../model/words.js';
 import {lifeLine} from './life.js';
-import {because, command, panelHeader, refusal, smallAction} from './parts.js';
+import {because, command, panelHeader, prose, refusal, smallAction} from './parts.js';
 import {suppose} from './whatif.js';
 
 /**
@@ -40,7 +40,7 @@ export function vmPanel(vm, cluster, needs) {
         ${isMovable ? lifeLine(id, cluster) : nothing}
         <section><h3>${vm.host ? `Why is it on ${vm.host}?` : 'Why is it not running?'}</h3>
             ${why ? because(reasons[0], reasons.slice(1)) : html`<p class="dim">${problem?.detail ?? 'Asking the scheduler.'}</p>`}
-            ${why?.advice.map((advice) => html`<p class="dim">${sentence(advice)}</p>`)}</section>
+            ${why?.advice.slice(0, 1).map((advice) => html`<p class="dim">${prose(advice)}</p>`)}</section>
         ${others.length ? html`<section><h3>Why not elsewhere?</h3><table class="facts"><tbody>${others.slice(0, 8).map((host) =>
             html`<tr><th scope="row">${host.name}</th><td>${sentence(host.reason)}</td></tr>`)}
             </tbody></table></section>` : nothing}
@@ -59,10 +59,10 @@ function lead({state, host, hosts, migration, memory: size, since, home, kind, n
     switch (state) {
         case 'running':
             return html`Runs on <b>${kind === 'clone' ? list(hosts) : host}</b>${size ? ` with ${memory(size)}` : ''}${time
-                ? `, since ${time}` : ''}. ${home && home !== host ? `It goes back to ${home}.` : ''} ${note ? sentence(note) : ''}`;
+                ? `, since ${time}` : ''}. ${home && home !== host ? `It goes back to ${home}.` : ''} ${note ? sentence(withLocalTimes(note, now())) : ''}`;
         case 'unknown':
-            return html`<span class="warn">Nothing is heard of it.</span> ${host ? `It may still run on ${host}.` : ''}
-                ${note ? sentence(note) : ''}`;
+            return html`<span class="warn">Its state is unknown.</span> ${host ? `It may still run on ${host}.` : ''}
+                ${note ? sentence(withLocalTimes(note, now())) : ''}`;
         case 'disabled':
             return html`Stopped on request.`;
         default:
@@ -116,7 +116,7 @@ function actions(vm, cluster) {
         rows.push(line(smallAction('Cancel the migration', () => operate(id, 'cancel')), commandLine('cancel', id)));
     if (state === 'disabled') rows.push(line(smallAction('Start it', () => operate(id, 'start')), commandLine('start', id)));
     if (state === 'failed' || state === 'down' || (state === 'unknown' && host && cluster.hosts.get(host)?.state !== 'lost'))
-        rows.push(line(smallAction('Forget its failures, and try again', () => operate(id, 'cleanup')), commandLine('cleanup', id)));
+        rows.push(line(smallAction('Clear its failures, and retry', () => operate(id, 'cleanup')), commandLine('cleanup', id)));
     rows.push(line(html`<span class="dim">Read this on a terminal</span>`, commandLine('why', id)));
     return html`<section><h3>What you can do</h3>${asked ? consent(asked) : nothing}
         <table class="acts"><tbody>${rows}</tbody></table></section>`;

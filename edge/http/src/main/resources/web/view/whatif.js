@@ -64,7 +64,7 @@ export function supposedStrip(cluster) {
         <p><b>What if</b> ${parts(supposed).map(({list, id, text}) => html`<span class="part">${text}<button
             type="button" aria-label="Without: ${text}" @click=${() => suppose(toggled(supposed, list, id))}
             >${icon('close')}</button></span>`)} ${choice(cluster, 'and…')}
-            <span class="said">${problem ? problem.detail : 'Nothing of this has happened.'}</span></p>
+            <span class="said">${problem ? problem.detail : 'This is only a simulation.'}</span></p>
         ${count ? command(plan?.command) : nothing}
         <div class="actions"><button class="button" type="button" @click=${() => suppose(null)}>Discard</button>
         ${count ? html`<button class="button main" type="button" ?disabled=${hindrance() !== ''} title=${hindrance()}

@@ -1,5 +1,6 @@
 package io.systole.cli;
 
+import io.systole.cli.command.CommandGroups;
 import io.systole.cli.command.CommandLines;
 import io.systole.cli.command.CompletionCommand;
 import io.systole.cli.command.Failure;
@@ -59,7 +60,7 @@ public final class Main implements Runnable {
         String[] arguments = inOurWords(given);
         int exitCode = commandLine(arguments).execute(arguments);
         if (!System.out.checkError()) return exitCode;
-        System.err.println("systole: the answer could not be written to its end");
+        System.err.println("systole: the output could not be written completely");
         return Failure.IO;
     }
 
@@ -85,6 +86,7 @@ public final class Main implements Runnable {
             return CommandLines.configure(line.addSubcommand(ClusterCommands.names()));
         var internal = arguments.length == 0 ? null : INTERNAL.get(arguments[0]);
         if (internal != null) line.addSubcommand(internal.get());
+        CommandGroups.use(line);
         COMMANDS.values().forEach(command -> line.addSubcommand(command.get()));
         return CommandLines.configure(
                 line.addSubcommand(new CompletionCommand().command())

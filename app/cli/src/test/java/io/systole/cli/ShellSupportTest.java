@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.systole.cli.command.CompletionCommand;
 import io.systole.cli.command.ManPages;
 import io.systole.cli.live.ClusterCommands;
+import io.systole.cli.review.ReviewCommand;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -31,6 +32,7 @@ class ShellSupportTest {
     private void run(String... arguments) {
         var line = new CommandLine(CommandSpec.create().name("systole"));
         ClusterCommands.all().forEach((name, command) -> line.addSubcommand(name, command.get()));
+        line.addSubcommand(new ReviewCommand().command());
         line.addSubcommand(new CompletionCommand().command())
                 .addSubcommand(new ManPages().command());
         line.setOut(new PrintWriter(out, true));
@@ -68,5 +70,18 @@ class ShellSupportTest {
         assertTrue(page.contains("systole\\-fence\\-test \\- Fence an empty host"), page);
         assertTrue(page.contains(".B \\-\\-reason TEXT"), page);
         assertTrue(Files.exists(folder.resolve("systole-drain.1")));
+    }
+
+    @Test
+    void tabCompletesFilesAfterACommandThatReadsThem() throws IOException {
+        run("completion", "bash");
+        Path script = Files.writeString(folder.resolve("completion"), out.toString());
+        String test =
+                "source %s; compopt() { last=$*; }; COMP_WORDS=(systole review ''); COMP_CWORD=2; _complete_systole; echo $last"
+                        .formatted(script);
+        var bash = new ProcessBuilder("bash", "-c", test).start();
+        assertEquals(
+                "-o default",
+                new String(bash.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip());
     }
 }

@@ -187,7 +187,7 @@ final class Daemon {
                 trouble.isOver("Migrations are checked and supervised again.");
             } catch (RuntimeException fault) {
                 trouble.is(
-                        "%s on this host: %s. This is a fault of Systole, please report it. The cluster is not affected."
+                        "%s on this host: %s. This is a bug in Systole, please report it. The cluster is not affected."
                                 .formatted(consequence, fault));
             }
             Thread.sleep(pause);

@@ -59,14 +59,16 @@ final class HistoryWriter {
         } catch (IOException failure) {
             nextAttempt = now.plus(PAUSE);
             trouble.is(
-                    "The history can't be written (%s). %s It is tried again every %d s; the cluster is not affected."
+                    "The history can't be written (%s). %s Retrying every %d s; the cluster is not affected."
                             .formatted(failure, remedy(failure), PAUSE.toSeconds()));
         }
     }
 
     private String remedy(IOException failure) {
         return failure instanceof AccessDeniedException
-                ? "Give the folder back: chown -R hacluster:haclient " + folder.getParent() + "."
+                ? "Restore the directory's owner: chown -R hacluster:haclient "
+                        + folder.getParent()
+                        + "."
                 : "Is the disk full? See: df " + folder.getParent() + ".";
     }
 }

@@ -50,7 +50,7 @@ final class RequestDriver {
                 .ifPresentOrElse(
                         reason ->
                                 refusal.is(
-                                        "The next step for an operator request was refused and is tried again: "
+                                        "The next step for an operator request was refused and will be retried: "
                                                 + reason),
                         () -> refusal.isOver("The next step for an operator request was taken."));
     }

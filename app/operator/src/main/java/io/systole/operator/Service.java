@@ -79,7 +79,7 @@ final class Service {
                 return attempt.make();
             } catch (GeneralSecurityException | IOException | RuntimeException refused) {
                 trouble.is(
-                        "API and page can't be served at %s: %s. It is tried again every %d s."
+                        "The API and the web UI can't be served at %s: %s. Retrying every %d s."
                                 .formatted(place, reason(refused), pause.toSeconds()));
             }
             Thread.sleep(pause);
@@ -105,7 +105,7 @@ final class Service {
         char[] password = ServerCertificate.PASSWORD.toCharArray();
         server.listen(new Listener.Tls(address, certificate.store(), password));
         log.accept(
-                "API and page are served at https://%s. Fingerprint of the certificate (SHA-256): %s"
+                "The API and the web UI are served at https://%s. Fingerprint of the certificate (SHA-256): %s"
                         .formatted(text(address), certificate.fingerprint()));
         return address.getAddress().isLoopbackAddress()
                 ? Optional.empty()

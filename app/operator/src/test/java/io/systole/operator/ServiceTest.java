@@ -86,7 +86,7 @@ class ServiceTest {
         assertNull(log.poll(500, TimeUnit.MILLISECONDS), "it is told once");
         taken.close();
         String success = told();
-        assertTrue(success.startsWith("API and page are served at "), success);
+        assertTrue(success.startsWith("The API and the web UI are served at "), success);
         starting.join();
         new Socket(loopback, address.getPort()).close();
         assertEquals(0, log.size());

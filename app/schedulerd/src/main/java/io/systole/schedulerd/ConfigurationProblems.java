@@ -44,7 +44,7 @@ final class ConfigurationProblems {
         var lines =
                 Stream.concat(novelty.stream(), worst.stream())
                         .map(it ->
-                                "%s. %s `systole doctor` tells more."
+                                "%s. %s `systole doctor` shows the details."
                                         .formatted(it.what(), it.consequence()))
                         .toList();
         for (String line : lines) if (!logged.contains(line)) log.warning(line);

@@ -247,7 +247,7 @@ final class Decider {
         String what = "Systole failed to decide (%s).".formatted(placeOf(failure));
         boolean isPatient = failures <= PATIENT_FAILURES && asksForContinuity(question, now);
         if (!isPatient) return instead(question, now, placeOf(failure));
-        log.error(what + " Nothing is done for now; it is tried again in 10 s.");
+        log.error(what + " No actions for now; retrying in 10 s.");
         return nothing(question.document(), now, Optional.empty());
     }
 

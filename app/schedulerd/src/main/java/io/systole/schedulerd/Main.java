@@ -25,7 +25,7 @@ public final class Main {
             serve(log);
             code = 0;
         } catch (RuntimeException | LinkageError failure) {
-            log.error("Systole can't go on, and Pacemaker starts it again: " + failure);
+            log.error("Systole can't continue, and Pacemaker will restart it: " + failure);
         } finally {
             // At once, whatever still runs.
             Runtime.getRuntime().halt(code);
@@ -36,7 +36,7 @@ public final class Main {
         if (System.getenv("PCMK_respawned") != null)
             log.warning(
                     "Pacemaker has started Systole again."
-                            + " Where no line above tells why it ended, it was killed or had too little memory.");
+                            + " If no line above says why it ended, it was killed or had too little memory.");
         var settings = Settings.ofEnvironment(System.getenv());
         var daemon = new SchedulerDaemon(settings, log, InstantSource.system());
         Thread serving = Thread.currentThread();

@@ -76,7 +76,7 @@ final class Records {
             // Once is enough: the next one will most likely fail as well.
             if (wasDiskUsable)
                 log.warning(
-                        "Inputs can't be saved: %s. Deciding goes on; see that %s has room and can be written."
+                        "Inputs can't be saved: %s. Scheduling continues; make sure that %s has free space and is writable."
                                 .formatted(unwritable, slot.path().getParent()));
             return false;
         }

@@ -100,7 +100,7 @@ final class SchedulerDaemon {
         recheck.cancel();
         if (failure != null) throw new IllegalStateException(failure);
         records.close();
-        log.notice("Systole has ended as it was asked to");
+        log.notice("Systole has shut down on request");
     }
 
     void stop() {
@@ -131,7 +131,7 @@ final class SchedulerDaemon {
         if (Question.isAsked(message))
             questions.put(new Asked(connection, connection.bufferSize(), message));
         else if (Question.read(message) instanceof Question.Reading.Unreadable(var why))
-            log.warning("A question was passed over: " + why);
+            log.warning("A scheduler request was ignored: " + why);
     }
 
     private void answerAll() {
@@ -171,7 +171,7 @@ final class SchedulerDaemon {
             case Question.Reading.Unparsed it -> answer(asked, it.question(), decider.decide(it));
             case Question.Reading.Unrelated _ -> {}
             case Question.Reading.Unreadable(var why) ->
-                    log.warning("A question was passed over: " + why);
+                    log.warning("A scheduler request was ignored: " + why);
         }
     }
 

@@ -1,7 +1,6 @@
 package io.systole.schedulerd;
 
 import io.systole.pacemaker.libqb.IpcServer.Transport;
-
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;

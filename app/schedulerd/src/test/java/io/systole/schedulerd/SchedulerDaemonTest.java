@@ -95,7 +95,7 @@ class SchedulerDaemonTest extends RunningDaemon {
                     operations(controller.ask(drained("pacemaker")))
                             .contains("domU1_migrate_to_0"));
         }
-        assertTrue(log().contains("A question was passed over"));
+        assertTrue(log().contains("A scheduler request was ignored"));
     }
 
     @Test

@@ -20,7 +20,7 @@ public record Problem(
 
     /// A problem that keeps the whole document from being used.
     public static Problem refusal(String file, int line, String what, String advice) {
-        return new Problem(file, line, Severity.ERROR, what, "The document can't be used.", advice);
+        return new Problem(file, line, Severity.ERROR, what, "The CIB is invalid.", advice);
     }
 
     public boolean isError() {

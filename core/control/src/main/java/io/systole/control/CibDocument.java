@@ -1,5 +1,6 @@
 package io.systole.control;
 
+import io.systole.cib.config.RemoteNodes;
 import io.systole.cib.document.Edit;
 import io.systole.cib.document.Element;
 import io.systole.model.LenientParser;
@@ -57,8 +58,19 @@ public final class CibDocument {
 
     // ---- Hosts.
 
-    /// Names and ids of the cluster's own nodes, without remote and guest nodes.
+    /// Names and ids of the cluster nodes and remote nodes.
     public static SequencedMap<NodeName, String> hosts(Element document) {
+        var hosts = clusterNodes(document);
+        RemoteNodes.in(document).forEach(it -> hosts.putIfAbsent(it, it.value()));
+        return hosts;
+    }
+
+    public static boolean isRemote(Element document, NodeName host) {
+        return RemoteNodes.in(document).contains(host);
+    }
+
+    /// The same for the hosts that run Corosync, and so have a vote.
+    public static SequencedMap<NodeName, String> clusterNodes(Element document) {
         var hosts = new LinkedHashMap<NodeName, String>();
         document.child("configuration")
                 .flatMap(configuration -> configuration.child("nodes"))
@@ -75,7 +87,7 @@ public final class CibDocument {
     /// The host whose controller coordinates the cluster (DC), or did when there was one last.
     public static Optional<NodeName> coordinator(Element document) {
         String id = document.attribute("dc-uuid", "");
-        return hosts(document).entrySet().stream()
+        return clusterNodes(document).entrySet().stream()
                 .filter(host -> host.getValue().equals(id))
                 .map(Map.Entry::getKey)
                 .findFirst();
@@ -95,11 +107,16 @@ public final class CibDocument {
                 .findFirst();
     }
 
-    /// Newer versions of Pacemaker write a time instead of `true` and `online`.
+    /// Newer versions of Pacemaker write a time instead of `true` and `online`. A remote node has no controller, and in a
+    /// simulated CIB no membership either.
     public static boolean isOnline(Element document, NodeName host) {
         return nodeState(document, host)
-                .filter(state -> isSet(state.attribute("in_ccm", "")))
-                .filter(state -> isSet(state.attribute("crmd", "")))
+                .filter(state ->
+                        state.attribute("crmd")
+                                .map(it -> isSet(it) && isSet(state.attribute("in_ccm", "")))
+                                .orElseGet(() ->
+                                        isSet(state.attribute("in_ccm", "true"))
+                                                && isRemote(document, host)))
                 .isPresent();
     }
 
@@ -122,14 +139,16 @@ public final class CibDocument {
 
     /// Right after the start of Pacemaker nobody is online, not even this host: what the document tells is an old copy, from disk.
     public static boolean isAnyHostOnline(Element document) {
-        return hosts(document).keySet().stream().anyMatch(host -> isOnline(document, host));
+        return clusterNodes(document).keySet().stream().anyMatch(host -> isOnline(document, host));
     }
 
     /// It is online, and the coordinator counts on it: before, nothing can be brought there.
     public static boolean hasJoined(Element document, NodeName host) {
         return isOnline(document, host)
                 && nodeState(document, host)
-                        .filter(state -> state.attribute("join", "").equals("member"))
+                        .filter(state ->
+                                state.attribute("join", "").equals("member")
+                                        || isRemote(document, host))
                         .isPresent();
     }
 
@@ -139,10 +158,12 @@ public final class CibDocument {
                 || LenientParser.integer(value).orElse(0) > 0;
     }
 
-    /// Whether the node has left the cluster in an orderly way.
+    /// Whether the node has left the cluster in an orderly way, or was fenced.
     public static boolean hasLeft(Element document, NodeName host) {
-        return !isOnline(document, host)
-                && nodeState(document, host)
+        if (isOnline(document, host)) return false;
+        return isRemote(document, host)
+                ? ActiveOnHost.on(document, host).isEmpty()
+                : nodeState(document, host)
                         .filter(state -> state.attribute("expected", "").equals("down"))
                         .isPresent();
     }
@@ -159,8 +180,24 @@ public final class CibDocument {
     }
 
     static Element withAttribute(Element document, NodeName host, String name, String value) {
+        // A remote node has an entry only once it has a permanent attribute.
+        Element listed =
+                node(document, host).isPresent() || !isRemote(document, host)
+                        ? document
+                        : changingSection(
+                                document,
+                                "nodes",
+                                it ->
+                                        it.adding(
+                                                Element.of(
+                                                                "node",
+                                                                "id",
+                                                                host.value(),
+                                                                "uname",
+                                                                host.value())
+                                                        .with("type", "remote")));
         return changingNode(
-                document,
+                listed,
                 host,
                 node ->
                         Edit.child(

@@ -11,6 +11,7 @@ import io.systole.scheduler.Schedule;
 import io.systole.scheduler.migrationhistory.Doubt;
 import io.systole.scheduler.migrationhistory.MigrationState;
 import io.systole.scheduler.observe.PrimitiveState;
+import io.systole.scheduler.outage.Fix;
 import io.systole.scheduler.outage.HeldResource;
 import io.systole.simulator.remedy.Advisor;
 import java.time.Instant;
@@ -148,9 +149,10 @@ public record ClusterView(
     /// Whether the quorum holds without this host, and without those that may have been told before that they may go.
     public Shutdown shutdown(NodeName host) {
         Element document = document();
-        List<NodeName> hosts = snapshot.hosts();
-        boolean isAllStopped = hosts.stream().allMatch(it -> snapshot.active().on(it).isEmpty());
-        if (isAllStopped || !CibDocument.isMember(document, host))
+        List<NodeName> hosts = snapshot.clusterNodes();
+        boolean isAllStopped =
+                snapshot.hosts().stream().allMatch(it -> snapshot.active().on(it).isEmpty());
+        if (isAllStopped || !hosts.contains(host) || !CibDocument.isMember(document, host))
             return new Shutdown.Harmless(false);
         List<NodeName> others =
                 hosts.stream()
@@ -269,6 +271,14 @@ public record ClusterView(
             return new HostState.Remaining(
                     resource, cancelled, "systole drain " + host, List.of(), cancelled);
         }
+        var blocked = state.flatMap(PrimitiveState::blockedMigration);
+        if (blocked.isPresent())
+            return new HostState.Remaining(
+                    resource,
+                    blocked.get().because(),
+                    blocked.get().remedy(id),
+                    List.of(),
+                    "blocked");
         var failures = state.map(PrimitiveState::failedMigrations).orElse(List.of());
         String because =
                 state.filter(it -> !it.managed()).isPresent()
@@ -283,7 +293,10 @@ public record ClusterView(
                                 new HostState.Remaining(
                                         resource,
                                         stay.because(),
-                                        stay.remedy(),
+                                        stay.remedies().stream()
+                                                .findFirst()
+                                                .map(Fix::brief)
+                                                .orElse(""),
                                         failures,
                                         stay.kind()))
                         .findFirst()
@@ -291,7 +304,7 @@ public record ClusterView(
                                 new HostState.Remaining(
                                         resource,
                                         because,
-                                        "`systole why %s` tells more".formatted(id),
+                                        "`systole why %s` shows the details".formatted(id),
                                         failures,
                                         because));
     }

@@ -18,8 +18,7 @@ import java.util.Set;
 
 /// The primitives in a configuration, by the ids that executors know. Fence devices are left out.
 ///
-/// @param machines   virtual machines: primitives whose agent runs them, or which may migrate live; if there
-///                   are none, all of `single`
+/// @param machines   the VMs among `single`; if there are none, all of `single`
 /// @param single     primitives of which one copy runs
 /// @param cloned     primitives of which several copies run
 /// @param promotable those of `cloned` that can be promoted
@@ -106,7 +105,7 @@ public record ConfiguredResources(
                     value("allow-migrate", primitive.metaAttributes(), inherited, defaults)
                             .filter(LenientParser::isTrue)
                             .isPresent();
-            if (migratable || primitive.agent().isShownAsMachine()) machines.add(primitive.id());
+            if (primitive.agent().isVm(migratable)) machines.add(primitive.id());
         }
 
         @SafeVarargs

@@ -31,7 +31,7 @@ public record DaemonReports(Optional<Votes> votes, List<PastFencing> fencings, H
 
         public synchronized DaemonReports of(Cluster cluster, Instant now) {
             Element document = cluster.document();
-            var hosts = CibDocument.hosts(document).keySet();
+            var hosts = CibDocument.clusterNodes(document).keySet();
             var present =
                     hosts.stream()
                             .map(host ->

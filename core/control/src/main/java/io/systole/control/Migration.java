@@ -34,4 +34,9 @@ public final class Migration {
     public static boolean isUnderWay(Element document, String resource) {
         return TemporaryRule.target(document, resource).isPresent();
     }
+
+    /// The host to which a request moves the resource.
+    public static Optional<NodeName> target(Element document, String resource) {
+        return TemporaryRule.target(document, resource);
+    }
 }

@@ -77,8 +77,10 @@ public record SchedulerNotice(Kind kind, String detail) {
                     "A drain or a failed migration may restart VMs. Upgrade Systole, or undo that change.";
             case FAILING -> "A drain or a failed migration may restart VMs." + report;
             case UNDECIDED ->
-                    "What fails is not recovered. It is tried again every 10 s; crm_verify -LV may tell more.";
-            case INCOMPLETE -> "What runs goes on, but a move or a drain may not finish." + report;
+                    "Failed resources are not recovered. Scheduling is retried every 10 s; crm_verify -LV may show the cause.";
+            case INCOMPLETE ->
+                    "Running resources are not affected, but a move or a drain may not finish."
+                            + report;
         };
     }
 

@@ -88,7 +88,10 @@ public final class Snapshot {
 
     /// Without those of hosts that are gone by this document.
     public Optional<Votes> votes() {
-        var gone = hosts().stream().filter(host -> !CibDocument.isMember(document, host)).toList();
+        var gone =
+                clusterNodes().stream()
+                        .filter(host -> !CibDocument.isMember(document, host))
+                        .toList();
         return reports.votes().map(votes -> votes.without(gone));
     }
 
@@ -133,6 +136,12 @@ public final class Snapshot {
         return active;
     }
 
+    /// The hosts that have a vote.
+    public List<NodeName> clusterNodes() {
+        return List.copyOf(CibDocument.clusterNodes(document).keySet());
+    }
+
+    /// With remote nodes.
     public List<NodeName> hosts() {
         return List.copyOf(CibDocument.hosts(document).keySet());
     }

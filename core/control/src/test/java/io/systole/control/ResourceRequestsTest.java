@@ -19,6 +19,7 @@ import io.systole.control.request.StartResource;
 import io.systole.control.request.StopResource;
 import io.systole.control.request.Supposition;
 import io.systole.control.request.UnpinResource;
+import io.systole.control.text.Display;
 import io.systole.model.NodeName;
 import io.systole.model.Policy;
 import java.time.Duration;
@@ -70,7 +71,7 @@ class ResourceRequestsTest {
         assertEquals(Verdict.OUTAGE, plan.verdict());
         assertEquals(
                 "0 resources move live, 1 outage\n  web stops on xen1 and stays down\n    why: this is requested\n",
-                plan.text());
+                plan.text(Display.PORTABLE));
         assertEquals(List.of(), plan.needingConsent(new StopResource("web")));
     }
 

@@ -44,7 +44,7 @@ class WhyReportTest {
     @Test
     void aResourceThatStaysHasAReason() {
         assertEquals(
-                List.of("it runs there already, and nothing speaks for another host"),
+                List.of("it already runs there, and no other host is preferred"),
                 why(Documents.settled()).because());
         assertEquals(
                 List.of("xen1 is preferred: location 'its-home'"),
@@ -101,7 +101,7 @@ class WhyReportTest {
     @Test
     void aMigrationIsAdvisedRatherThanALastingConstraint() {
         String text = WhyText.tell(Reasons.why(cluster(Documents.settled()), "web"));
-        assertHas("To have it on xen2: migrate web to xen2", text);
+        assertHas("To run it on xen2: migrate web to xen2", text);
         assertHas("systole migrate web xen2", text);
     }
 

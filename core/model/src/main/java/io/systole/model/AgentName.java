@@ -1,5 +1,6 @@
 package io.systole.model;
 
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -21,22 +22,40 @@ public record AgentName(String standard, String provider, String type) {
         return isOcf() && provider.equalsIgnoreCase("pacemaker") && type.equalsIgnoreCase("remote");
     }
 
-    /// Whether the agent runs virtual machines that can migrate live.
-    public boolean isMachine() {
+    /// Whether a resource of this agent is a VM: the agent is known to run guests, or the resource may migrate live.
+    ///
+    /// @param allowsMigration the resource's `allow-migrate`
+    public boolean isVm(boolean allowsMigration) {
+        if (isFenceDevice() || isRemoteConnection()) return false;
+        return allowsMigration
+                || switch (type.toLowerCase(Locale.ROOT)) {
+                    case "virtualdomain",
+                            "xen",
+                            "qemu",
+                            "lxc",
+                            "libvirt",
+                            "xendomain",
+                            "manage-vm" ->
+                            true;
+                    default -> false;
+                };
+    }
+
+    /// Whether this is `VirtualDomain` or `Xen`, whose parameters and exit codes Systole knows.
+    public boolean isLibvirtOrXen() {
         return isOcf() && (type.equals("VirtualDomain") || type.equals("Xen"));
     }
 
-    /// Whether its resources are shown as virtual machines, whether or not they can migrate live.
-    public boolean isShownAsMachine() {
-        return switch (type.toLowerCase(Locale.ROOT)) {
-            case "virtualdomain", "xen", "qemu", "lxc", "libvirt", "xendomain", "manage-vm" -> true;
-            default -> false;
-        };
+    /// Whether the agent sets a `#health` attribute of its node.
+    public boolean reportsHealth() {
+        String name = type.toLowerCase(Locale.ROOT);
+        return name.contains("health")
+                || List.of("storage-mon", "sysinfo", "azure-events-az").contains(name);
     }
 
     /// The value of the parameter by which the agent of a virtual machine knows its guest.
     public Optional<String> guest(Map<String, String> parameters) {
-        if (!isMachine()) return Optional.empty();
+        if (!isLibvirtOrXen()) return Optional.empty();
         return Stream.of("name", "config", "xmfile")
                 .filter(parameters::containsKey)
                 .findFirst()
@@ -45,7 +64,7 @@ public record AgentName(String standard, String provider, String type) {
 
     /// Whether each monitor writes the definition of the running guest to the file that the parameters name.
     public boolean overwritesDefinition(Map<String, String> parameters) {
-        return isMachine()
+        return isLibvirtOrXen()
                 && Stream.of("save_config_on_stop", "sync_config_on_stop")
                         .anyMatch(name ->
                                 LenientParser.isTrue(parameters.getOrDefault(name, "false")));

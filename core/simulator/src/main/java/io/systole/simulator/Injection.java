@@ -2,7 +2,9 @@ package io.systole.simulator;
 
 import io.systole.model.AgentName;
 import io.systole.model.ExitCode;
+import io.systole.model.OperationKey;
 import io.systole.model.Task;
+import io.systole.scheduler.observe.NodeStatus;
 import io.systole.scheduler.observe.Observation;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -48,6 +50,7 @@ final class Injection {
                 document.setMembership(node, "false", "offline", "down");
                 document.forgetHistory(node);
             }
+            case Modification.NodeFail(var node) when document.isRemote(node) -> loseRemote(node);
             case Modification.NodeFail(var node) -> {
                 document.setMembership(node, "true", "online", "member");
                 document.setInCcm(node, "false");
@@ -61,6 +64,23 @@ final class Injection {
                     document.setNodeAttribute(node, name, value);
             case Modification.Preference(var resource, var node) -> document.prefer(resource, node);
         }
+    }
+
+    /// The cluster notices it by the monitor of the connection, which can't be started again anywhere.
+    private void loseRemote(String name) {
+        Observation observed = before.get();
+        AgentName agent = observed.agent(name).orElseThrow();
+        var monitor = new OperationKey(name, Task.MONITOR, 60_000);
+        var failure = AgentResult.atOnce(ExitCode.ERROR, "the remote node is unreachable", now);
+        for (NodeStatus host : observed.status().nodes()) {
+            if (host.kind() != NodeStatus.Kind.CLUSTER || !host.isOnline()) continue;
+            var record = document.node(host.name().value(), Optional.empty());
+            if (observed.runningOn(host.name()).contains(name))
+                record.record(
+                        List.of(name), RecordedOperation.of(monitor, agent), ExitCode.OK, failure);
+            record.countFailure(new OperationKey(name, Task.START, 0), true, now, _ -> {});
+        }
+        document.setInCcm(name, "false");
     }
 
     private void change(String ticket, Modification.TicketEvent event) {

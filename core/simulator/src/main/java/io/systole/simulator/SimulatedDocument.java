@@ -1,8 +1,10 @@
 package io.systole.simulator;
 
 import io.systole.cib.Cib;
+import io.systole.cib.config.RemoteNodes;
 import io.systole.cib.document.Element;
 import io.systole.cib.xml.CibReader;
+import io.systole.model.NodeName;
 import io.systole.model.PacemakerVersion;
 import java.util.HashMap;
 import java.util.Map;
@@ -14,11 +16,13 @@ import java.util.Optional;
 final class SimulatedDocument {
     private static final String ORIGIN = "crm_simulate";
 
+    private final Element original;
     private final MutableElement root;
     private final Map<String, NodeRecord> nodes = new HashMap<>();
     private boolean adoptsNodes;
 
     SimulatedDocument(Element root) {
+        this.original = root;
         this.root = new MutableElement(root);
     }
 
@@ -132,10 +136,15 @@ final class SimulatedDocument {
     }
 
     private MutableElement nodeEntry(String name) {
+        Element node = Element.of("node", "id", name, "uname", name);
         return configured(name)
                 .orElseGet(() ->
                         root.obtain("configuration")
                                 .obtain("nodes")
-                                .add(Element.of("node", "id", name, "uname", name)));
+                                .add(isRemote(name) ? node.with("type", "remote") : node));
+    }
+
+    boolean isRemote(String node) {
+        return RemoteNodes.in(original).contains(new NodeName(node));
     }
 }

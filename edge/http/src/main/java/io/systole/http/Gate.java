@@ -103,7 +103,7 @@ final class Gate {
                     context,
                     Refusal.of(
                                     500,
-                                    "A fault of ours",
+                                    "Internal error",
                                     "This request can't be answered.",
                                     "Please report it, with what the log of this server says.")
                             .problem());

@@ -29,7 +29,7 @@ final class Origins {
         if (!origin.isEmpty() && !origin.replaceFirst("^https?://", "").equals(host))
             throw Refusal.of(
                     403,
-                    "Foreign page",
+                    "Cross-origin request",
                     "A page from %s may change nothing here.".formatted(origin));
     }
 }

@@ -2,14 +2,18 @@ package io.systole.rehearsal;
 
 import io.systole.cib.document.Element;
 import io.systole.control.CibDocument;
+import io.systole.model.InstanceName;
 import io.systole.model.NodeName;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/// The transient attributes that rules ask for, such as `pingd`. No simulated agent sets them, so a host has those of the
-/// original document whenever it is up.
+/// The transient attributes that agents set: promotion scores, node health, and what rules test, such as `pingd`. A host has those
+/// of the original CIB whenever it is up.
 final class AgentAttributes {
+    static final String SCORE = "master-";
+
     private final Element original;
     private final Set<String> names;
 
@@ -28,12 +32,40 @@ final class AgentAttributes {
                         .collect(Collectors.toSet());
     }
 
-    /// As `nvpair` elements.
-    List<Element> of(NodeName host) {
+    /// The CIB with the attributes of a node that has joined.
+    Element restored(Element document, NodeRef node) {
+        Element restored = document;
+        for (Element pair : of(node.name()))
+            restored =
+                    NodeStates.withAttribute(
+                            restored,
+                            node,
+                            pair.attribute("name", ""),
+                            pair.attribute("value", ""));
+        return restored;
+    }
+
+    private List<Element> of(NodeName host) {
         return CibDocument.nodeState(original, host).stream()
                 .flatMap(state -> state.children("transient_attributes"))
                 .flatMap(Element::everything)
-                .filter(it -> it.is("nvpair") && names.contains(it.attribute("name", "")))
+                .filter(it -> it.is("nvpair") && isKept(it.attribute("name", "")))
                 .toList();
+    }
+
+    private boolean isKept(String name) {
+        return names.contains(name) || name.startsWith(SCORE) || name.startsWith("#health");
+    }
+
+    /// The promotion score that a started agent sets: none if the original CIB shows what it decides on that host.
+    Optional<String> promotionScore(NodeName host, String resource) {
+        boolean isKnown =
+                CibDocument.isOnline(original, host)
+                        && original.everything()
+                                .anyMatch(it ->
+                                        it.is("nvpair")
+                                                && InstanceName.base(it.attribute("name", ""))
+                                                        .equals(SCORE + resource));
+        return isKnown ? Optional.empty() : Optional.of("10");
     }
 }

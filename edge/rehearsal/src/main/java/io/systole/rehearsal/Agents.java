@@ -25,6 +25,7 @@ final class Agents {
 
     private final RunningResources running;
     private final Predicate<NodeName> isUp;
+    private final List<NodeName> remoteNodes;
     private final long seed;
 
     /// Resources whose monitors fail until they are started anew.
@@ -49,7 +50,9 @@ final class Agents {
             RunningResources running,
             OrphanedMigrations orphans,
             Predicate<NodeName> isUp,
+            List<NodeName> remoteNodes,
             long seed) {
+        this.remoteNodes = remoteNodes;
         this.orphans = orphans;
         this.running = running;
         this.isUp = isUp;
@@ -74,6 +77,7 @@ final class Agents {
 
     /// Depends only on the VM's id and the seed.
     private int migrationMillis(String resource) {
+        if (remoteNodes.contains(new NodeName(resource))) return 300;
         return new SplittableRandom(seed * 31 + resource.hashCode())
                 .nextInt(SHORTEST_MIGRATION, LONGEST_MIGRATION);
     }
@@ -163,6 +167,9 @@ final class Agents {
         if (missing.contains(new Definition(resource, host)))
             return reject(call, ExitCode.NOT_INSTALLED, ExitCode.NOT_INSTALLED);
         if (!call.valid()) return reject(call, ExitCode.ERROR, ExitCode.NOT_CONFIGURED);
+        if (call.is(Task.START)
+                && remoteNodes.stream().anyMatch(it -> it.isSame(resource) && !isUp.test(it)))
+            return ExitCode.ERROR;
         if (!call.is(Task.START) && running.runsOtherThan(call.guest(), resource, host))
             return missGuest(call);
         return switch (call.action()) {

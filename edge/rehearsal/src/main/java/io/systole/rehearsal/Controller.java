@@ -175,10 +175,7 @@ final class Controller {
             case PSEUDO -> running.steps.confirm(step.id());
             case CLUSTER -> manage(running, step);
             case RESOURCE -> {
-                NodeName performer =
-                        step.router()
-                                .map(NodeName::new)
-                                .orElseGet(() -> new NodeName(step.target().orElseThrow().name()));
+                NodeName performer = performer(step);
                 running.performers.put(step.id(), performer);
                 var key =
                         new TransitionKey(
@@ -189,6 +186,15 @@ final class Controller {
                 operations.perform(performer, key, step, this);
             }
         }
+    }
+
+    /// Guest nodes are not simulated, so the host of their connection stands in for them.
+    private NodeName performer(Step step) {
+        var target = new NodeName(step.target().orElseThrow().name());
+        return step.router()
+                .filter(_ -> !cluster.isRemote(target))
+                .map(NodeName::new)
+                .orElse(target);
     }
 
     /// Steps that the controller performs itself, such as fencing and shutdown.

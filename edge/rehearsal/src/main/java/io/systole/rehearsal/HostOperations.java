@@ -2,6 +2,7 @@ package io.systole.rehearsal;
 
 import io.systole.cib.Cib;
 import io.systole.cib.status.TransitionKey;
+import io.systole.control.ActiveOnHost;
 import io.systole.control.CibDocument;
 import io.systole.control.ConfiguredResources;
 import io.systole.model.LenientParser;
@@ -22,13 +23,16 @@ final class HostOperations {
     private final LiveDocument document;
     private final SimulatedTime time;
     private final ConfiguredResources resources;
+    private final AgentAttributes attributes;
     private boolean hasAskedAgain;
 
     HostOperations(
             Function<NodeName, Host> hosts,
             LiveDocument document,
             SimulatedTime time,
-            ConfiguredResources resources) {
+            ConfiguredResources resources,
+            AgentAttributes attributes) {
+        this.attributes = attributes;
         this.hosts = hosts;
         this.document = document;
         this.time = time;
@@ -162,12 +166,18 @@ final class HostOperations {
                 .orElse(true);
     }
 
-    /// Agents of promotable clones set promotion scores; here every host gets the same one.
     private void setPromotionScore(NodeRef node, Step step) {
         String resource = name(step);
         if (step.operation().equals(Task.START) && resources.promotable().contains(resource))
-            document.write(
-                    NodeStates.withAttribute(document.now(), node, "master-" + resource, "10"));
+            attributes
+                    .promotionScore(node.name(), resource)
+                    .ifPresent(it ->
+                            document.write(
+                                    NodeStates.withAttribute(
+                                            document.now(),
+                                            node,
+                                            AgentAttributes.SCORE + resource,
+                                            it)));
     }
 
     /// A remote node is online while its connection, the resource of the same name, runs.
@@ -175,11 +185,17 @@ final class HostOperations {
         var resource = step.resource().orElseThrow();
         if (!resource.provider().equals("pacemaker") || !resource.type().equals("remote")) return;
         var node = new NodeRef(new NodeName(resource.id()), resource.id());
-        switch (step.operation()) {
-            case Task.START -> document.write(NodeStates.remote(document.now(), node, true));
-            case Task.STOP -> document.write(NodeStates.remote(document.now(), node, false));
-            default -> {}
-        }
+        if (step.operation().equals(Task.START))
+            document.write(
+                    attributes.restored(NodeStates.remote(document.now(), node, true), node));
+        // After a live migration of the connection its source is stopped, too.
+        if (step.operation().equals(Task.STOP) && !runsElsewhere(resource.id()))
+            document.write(NodeStates.remote(document.now(), node, false));
+    }
+
+    private boolean runsElsewhere(String connection) {
+        return CibDocument.clusterNodes(document.now()).keySet().stream()
+                .anyMatch(it -> ActiveOnHost.on(document.now(), it).contains(connection));
     }
 
     /// As the scheduler's daemon does when the cluster is idle.

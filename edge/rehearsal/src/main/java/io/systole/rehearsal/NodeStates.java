@@ -49,7 +49,10 @@ final class NodeStates {
 
     private static Element membership(
             Element state, String member, String controller, String join) {
-        return state.with("in_ccm", member).with("crmd", controller).with("join", join);
+        Element changed = state.with("in_ccm", member);
+        return state.attribute("remote_node").isPresent()
+                ? changed
+                : changed.with("crmd", controller).with("join", join);
     }
 
     private static Element wiped(Element state) {

@@ -1,5 +1,6 @@
 package io.systole.rehearsal;
 
+import io.systole.cib.config.RemoteNodes;
 import io.systole.cib.document.Element;
 import io.systole.cib.status.MigrationReport;
 import io.systole.cib.status.OperationHistories;
@@ -66,6 +67,7 @@ public final class RehearsedCluster implements Cluster {
     private final SimulatedTime time;
     private final LiveDocument document;
     private final SequencedMap<NodeName, Host> hosts = new LinkedHashMap<>();
+    private final List<NodeName> remoteNodes;
     private final RunningResources running;
     private final ConfiguredResources resources;
     private final OrphanedMigrations orphans;
@@ -92,6 +94,7 @@ public final class RehearsedCluster implements Cluster {
                                 .with("have-quorum", "0"));
         time = new SimulatedTime(setup.start());
         resources = ConfiguredResources.of(configuration);
+        remoteNodes = RemoteNodes.in(configuration);
         attributes = new AgentAttributes(configuration);
         running = new RunningResources(Set.copyOf(resources.single()));
         orphans =
@@ -99,10 +102,10 @@ public final class RehearsedCluster implements Cluster {
                         running,
                         time,
                         (resource, host) -> noticeSoon(host, resource, Optional.empty()));
-        agents = new Agents(running, orphans, host -> host(host).isUp(), setup.seed());
+        agents = new Agents(running, orphans, host -> host(host).isUp(), remoteNodes, setup.seed());
         for (NodeName name : CibDocument.hosts(document.now()).keySet())
             hosts.put(name, new Host(name, time, agents, setup.faults()));
-        var operations = new HostOperations(this::host, document, time, resources);
+        var operations = new HostOperations(this::host, document, time, resources, attributes);
         controller = new Controller(this, operations, time, setup.scheduling());
     }
 
@@ -193,7 +196,16 @@ public final class RehearsedCluster implements Cluster {
         return controller.recheck();
     }
 
+    boolean isRemote(NodeName host) {
+        return remoteNodes.contains(host);
+    }
+
+    private List<NodeName> clusterNodes() {
+        return hosts.keySet().stream().filter(it -> !isRemote(it)).toList();
+    }
+
     private boolean isKnown(Host host) {
+        if (isRemote(host.name()) && host.isUp()) return true;
         return host.isUp() ? isMember(host.name()) : !isMember(host.name()) && !isBooting(host);
     }
 
@@ -258,7 +270,8 @@ public final class RehearsedCluster implements Cluster {
     public Optional<Votes> votes() {
         return Optional.of(
                 Votes.oneEach(
-                        hosts.keySet().stream().filter(this::isMember).toList(), hosts.size()));
+                        clusterNodes().stream().filter(this::isMember).toList(),
+                        clusterNodes().size()));
     }
 
     @Override
@@ -309,6 +322,7 @@ public final class RehearsedCluster implements Cluster {
     private void noticeLoss(NodeName name) {
         if (host(name).isUp() || !isMember(name)) return;
         document.write(NodeStates.lost(document.now(), document.node(name)));
+        if (isRemote(name)) crash(name.value());
         updateQuorum();
         controller.lost(name);
         electSoon();
@@ -333,7 +347,11 @@ public final class RehearsedCluster implements Cluster {
     private void join(NodeName name) {
         booting.remove(name);
         host(name).powerOn();
-        recordJoin(name);
+        // The failed starts of a remote node's connection are cleaned up, as its administrator
+        // would do.
+        if (isRemote(name))
+            clusterNodes().stream().filter(this::isMember).forEach(it -> forget(name.value(), it));
+        else recordJoin(name);
         updateQuorum();
         controller.changed();
         electSoon();
@@ -341,12 +359,7 @@ public final class RehearsedCluster implements Cluster {
 
     private void recordJoin(NodeName name) {
         var node = document.node(name);
-        Element joined = NodeStates.joined(document.now(), node);
-        for (Element pair : attributes.of(name))
-            joined =
-                    NodeStates.withAttribute(
-                            joined, node, pair.attribute("name", ""), pair.attribute("value", ""));
-        document.write(joined);
+        document.write(attributes.restored(NodeStates.joined(document.now(), node), node));
     }
 
     /// Requests a clean shutdown; the host is off after it has left the cluster.
@@ -356,6 +369,13 @@ public final class RehearsedCluster implements Cluster {
         document.write(
                 NodeStates.withAttribute(document.now(), document.node(host), "shutdown", now));
         controller.changed();
+        if (isRemote(host)) leaveWhenDisconnected(host);
+    }
+
+    /// No step shuts a remote node down: it goes when its connection has stopped.
+    private void leaveWhenDisconnected(NodeName host) {
+        if (isMember(host)) time.after(LEAVING, () -> leaveWhenDisconnected(host));
+        else leave(host, () -> {});
     }
 
     @Override
@@ -404,7 +424,7 @@ public final class RehearsedCluster implements Cluster {
                 ELECTION,
                 () -> {
                     if (controller.coordinator().isPresent()) return;
-                    hosts.keySet().stream()
+                    clusterNodes().stream()
                             .filter(this::isMember)
                             .filter(name -> host(name).isUp())
                             .findFirst()
@@ -418,8 +438,9 @@ public final class RehearsedCluster implements Cluster {
 
     /// As with Corosync's `two_node`, one of two hosts has quorum alone.
     private void updateQuorum() {
-        long members = hosts.keySet().stream().filter(this::isMember).count();
-        boolean hasQuorum = hosts.size() <= 2 ? members > 0 : members * 2 > hosts.size();
+        long members = clusterNodes().stream().filter(this::isMember).count();
+        int all = clusterNodes().size();
+        boolean hasQuorum = all <= 2 ? members > 0 : members * 2 > all;
         document.write(document.now().with("have-quorum", hasQuorum ? "1" : "0"));
     }
 

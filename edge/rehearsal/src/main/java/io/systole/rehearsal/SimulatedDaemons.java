@@ -97,6 +97,6 @@ final class SimulatedDaemons {
                             .toList();
             if (!found.isEmpty()) results.put(host.name(), found);
         }
-        return new HostChecks(Preflight.problems(results, document.get()), boots);
+        return new HostChecks(Preflight.problems(results, document.get()), boots, List.of());
     }
 }

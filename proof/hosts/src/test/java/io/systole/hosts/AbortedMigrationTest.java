@@ -5,7 +5,6 @@ import static io.systole.hosts.cluster.ConfigurationPart.domain;
 import static io.systole.hosts.cluster.Software.GUESTS;
 import static io.systole.hosts.cluster.Software.LIBVIRT;
 import static io.systole.hosts.cluster.Software.SYSTEMD;
-
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -17,13 +16,11 @@ import io.systole.hosts.cluster.RealHosts;
 import io.systole.hosts.cluster.ServiceWatch;
 import io.systole.hosts.machine.Host;
 import io.systole.hosts.operator.Systoled;
-
-import org.junit.jupiter.api.Order;
-import org.junit.jupiter.api.Test;
-
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
 
 /// `big` migrates so slowly that it would never arrive. Meanwhile `small` fails on the third host.
 @RealHosts({GUESTS, LIBVIRT, SYSTEMD})

@@ -5,7 +5,6 @@ import static io.systole.hosts.cluster.ConfigurationPart.domain;
 import static io.systole.hosts.cluster.Software.GUESTS;
 import static io.systole.hosts.cluster.Software.LIBVIRT;
 import static io.systole.hosts.cluster.Software.SYSTEMD;
-
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -17,18 +16,16 @@ import io.systole.hosts.cluster.ServiceWatch;
 import io.systole.hosts.machine.Command;
 import io.systole.hosts.machine.Host;
 import io.systole.hosts.operator.Systoled;
-
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
-
-import java.io.IOException;
-import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 
 /// `busy` rewrites 4 MiB of its memory all the time, and is copied at 2 MiB/s: unaided it never arrives. Each host has its own copy
 /// of the definition.

@@ -4,21 +4,18 @@ import static io.systole.hosts.cluster.Await.pause;
 import static io.systole.hosts.cluster.Await.until;
 import static io.systole.hosts.cluster.ConfigurationPart.guest;
 import static io.systole.hosts.cluster.ConfigurationPart.order;
-
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.systole.hosts.cluster.Cluster;
 import io.systole.hosts.cluster.ClusterSetup;
 import io.systole.hosts.cluster.RealHosts;
 import io.systole.hosts.machine.Host;
-
+import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
-
-import java.time.Duration;
-import java.util.List;
 
 /// vm1 is migrating live when the coordinator (DC) dies, or only its controller.
 ///

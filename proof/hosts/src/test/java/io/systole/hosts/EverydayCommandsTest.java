@@ -2,7 +2,6 @@ package io.systole.hosts;
 
 import static io.systole.hosts.cluster.ConfigurationPart.guest;
 import static io.systole.hosts.cluster.ConfigurationPart.order;
-
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -13,13 +12,11 @@ import io.systole.hosts.cluster.RealHosts;
 import io.systole.hosts.machine.Command;
 import io.systole.hosts.machine.Host;
 import io.systole.hosts.operator.CommandLine;
-
+import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
-
-import java.util.List;
 
 /// The commands that an administrator types, on a live cluster: vm2 depends on vm1, and each runs on a host of its own.
 @RealHosts

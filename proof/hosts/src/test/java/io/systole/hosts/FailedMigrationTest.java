@@ -6,7 +6,6 @@ import static io.systole.hosts.cluster.ConfigurationPart.domain;
 import static io.systole.hosts.cluster.Software.DPKG;
 import static io.systole.hosts.cluster.Software.GUESTS;
 import static io.systole.hosts.cluster.Software.LIBVIRT;
-
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -18,19 +17,17 @@ import io.systole.hosts.cluster.RealHosts;
 import io.systole.hosts.cluster.Recorder;
 import io.systole.hosts.cluster.ServiceWatch;
 import io.systole.hosts.machine.Host;
-
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.TestMethodOrder;
-
-import java.io.IOException;
-import java.time.Duration;
-import java.util.ArrayDeque;
-import java.util.Deque;
-import java.util.List;
 
 /// A failed migration costs no guest: the installed package, libvirt, and three guests on cloned storage.
 @RealHosts({GUESTS, LIBVIRT, DPKG})

@@ -3,7 +3,6 @@ package io.systole.hosts;
 import static io.systole.hosts.cluster.Await.until;
 import static io.systole.hosts.cluster.ConfigurationPart.guest;
 import static io.systole.hosts.cluster.ConfigurationPart.order;
-
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -13,16 +12,14 @@ import io.systole.hosts.cluster.Operation;
 import io.systole.hosts.cluster.RealHosts;
 import io.systole.hosts.cluster.ServiceWatch;
 import io.systole.hosts.machine.Host;
-
+import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
-
-import java.time.Duration;
-import java.util.List;
 
 /// The main purpose of Systole: two hosts, vm2 depends on vm1, and each host can be drained without interrupting a guest.
 @RealHosts

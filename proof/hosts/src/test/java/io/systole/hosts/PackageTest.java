@@ -7,7 +7,6 @@ import static io.systole.hosts.cluster.ConfigurationPart.service;
 import static io.systole.hosts.cluster.Software.CURL;
 import static io.systole.hosts.cluster.Software.DPKG;
 import static io.systole.hosts.cluster.Software.GUESTS;
-
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
@@ -23,13 +22,11 @@ import io.systole.hosts.cluster.ServiceWatch;
 import io.systole.hosts.machine.Command;
 import io.systole.hosts.machine.Host;
 import io.systole.hosts.operator.Api;
-
+import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-
-import java.nio.file.Path;
-import java.util.List;
 
 /// Systole is installed in a running cluster of stock Pacemaker, and removed again.
 @RealHosts(DPKG)

@@ -3,7 +3,6 @@ package io.systole.hosts;
 import static io.systole.hosts.cluster.Await.until;
 import static io.systole.hosts.cluster.ConfigurationPart.guest;
 import static io.systole.hosts.cluster.ConfigurationPart.order;
-
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -14,15 +13,13 @@ import io.systole.hosts.cluster.Recorder;
 import io.systole.hosts.cluster.Scheduler;
 import io.systole.hosts.machine.Host;
 import io.systole.hosts.operator.CommandLine;
-
-import org.junit.jupiter.api.Test;
-
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
 
 /// `systole review` of what Pacemaker's own scheduler has saved, judged by the guests and the agents' log.
 @RealHosts

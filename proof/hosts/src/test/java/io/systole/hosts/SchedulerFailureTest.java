@@ -4,7 +4,6 @@ import static io.systole.hosts.cluster.Await.until;
 import static io.systole.hosts.cluster.ConfigurationPart.dummy;
 import static io.systole.hosts.cluster.ConfigurationPart.guest;
 import static io.systole.hosts.cluster.ConfigurationPart.order;
-
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -16,16 +15,14 @@ import io.systole.hosts.cluster.RealHosts;
 import io.systole.hosts.cluster.ServiceWatch;
 import io.systole.hosts.machine.Host;
 import io.systole.hosts.operator.CommandLine;
-
+import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
-
-import java.util.List;
-import java.util.stream.IntStream;
 
 /// The scheduler itself fails. No guest stops, no host is fenced, and hosts can be drained as before.
 @RealHosts

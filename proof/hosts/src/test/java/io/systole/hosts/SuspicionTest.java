@@ -3,7 +3,6 @@ package io.systole.hosts;
 import static io.systole.hosts.cluster.Await.until;
 import static io.systole.hosts.cluster.Software.GUESTS;
 import static io.systole.hosts.cluster.Software.LIBVIRT;
-
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
@@ -16,14 +15,12 @@ import io.systole.hosts.comparison.Fault;
 import io.systole.hosts.comparison.FaultCluster;
 import io.systole.hosts.machine.Host;
 import io.systole.hosts.operator.CommandLine;
-
-import org.junit.jupiter.api.Order;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
-
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /// No guest is restarted on a suspicion, and each one for a reason. The slow cases need `-Dsystole.slow=true`.
 @RealHosts({GUESTS, LIBVIRT})

@@ -3,18 +3,15 @@ package io.systole.hosts;
 import static io.systole.hosts.cluster.Software.CURL;
 import static io.systole.hosts.cluster.Software.GUESTS;
 import static io.systole.hosts.cluster.Software.SYSTEMD;
-
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.systole.hosts.cluster.RealHosts;
 import io.systole.hosts.torment.Torment;
-
-import org.junit.jupiter.api.Order;
-import org.junit.jupiter.api.Test;
-
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
 
 /// Random failures, several at a time. A build plays one round; `mvn verify -Ptorment` plays as long as you like.
 @RealHosts({GUESTS, SYSTEMD, CURL})

@@ -5,7 +5,6 @@ import static io.systole.hosts.cluster.ConfigurationPart.guest;
 import static io.systole.hosts.cluster.Software.CURL;
 import static io.systole.hosts.cluster.Software.GUESTS;
 import static io.systole.hosts.cluster.Software.SYSTEMD;
-
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -16,15 +15,13 @@ import io.systole.hosts.cluster.Needs;
 import io.systole.hosts.cluster.RealHosts;
 import io.systole.hosts.machine.Host;
 import io.systole.hosts.operator.Systoled;
-
+import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
-
-import java.time.Duration;
-import java.util.List;
 
 /// One of the two `xl` of a migration is killed. Nobody clears up but `systoled`.
 @RealHosts({GUESTS, SYSTEMD})

@@ -6,6 +6,7 @@ import static com.microsoft.playwright.options.AriaRole.LINK;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.microsoft.playwright.Page;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
 /// Hosts are drained and undrained by clicks and keys alone, and no VM is ever stopped.
@@ -85,7 +86,7 @@ class MaintenanceTest extends PageTest {
             text(page, "have left").waitFor();
             click(page.locator("body"), BUTTON, "Cancel and go back");
             text(page, "backup-ip would be interrupted").waitFor();
-            click(page.locator("body"), BUTTON, "Accept that, and go on");
+            click(page.locator("body"), BUTTON, "Accept, and continue");
             text(page, "Everything is back").waitFor();
             assertThat(page.locator("[data-host=kvm2] .vm")).hasCount(8);
             assertEquals(0, cluster.end().stops());
@@ -143,6 +144,30 @@ class MaintenanceTest extends PageTest {
             assertThat(page.locator("[data-host=xen1] .vacant")).containsText("May be shut down");
             assertThat(page.locator("[data-host=xen2] .vm")).hasCount(2);
             assertEquals(0, cluster.end().stops());
+        }
+    }
+
+    @Test
+    void aStuckDrainNamesItsNextAttemptAndOffersNothingForTheStorage() {
+        String withStorage =
+                Rehearsal.document("founding")
+                        .replace(
+                                "</resources>",
+                                "<clone id='storage-clone'><primitive id='storage' class='ocf' provider='heartbeat' type='Filesystem'/></clone></resources>")
+                        .replace(
+                                "</constraints>",
+                                "<rsc_order id='storage-first' first='storage-clone' then='domU1'/><rsc_colocation id='with-storage' rsc='domU1' with-rsc='storage-clone' score='INFINITY'/></constraints>");
+        try (var cluster = Rehearsal.ofDocument(withStorage, SPEED)) {
+            var page = open(cluster);
+            cluster.type("fail-migration domU1 xen2 99");
+            click(page.locator("body"), LINK, "Drain xen1");
+            click(page.locator("body"), BUTTON, "Drain xen1");
+            var panel = page.locator(".panel");
+            assertThat(panel)
+                    .containsText(
+                            Pattern.compile(
+                                    "domU1 can’t leave yet[^`]*storage\\s+must stay[^`]*The next attempt is at \\d\\d:\\d\\d\\."));
+            assertThat(panel).not().containsText("relocate storage");
         }
     }
 }

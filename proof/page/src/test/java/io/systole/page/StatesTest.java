@@ -118,7 +118,7 @@ class StatesTest extends PageTest {
     void aReaderSeesEverythingAndCanChangeNothing() throws IOException {
         var page = open(READER);
         showCluster(page);
-        text(page, "You may look, not change.").waitFor();
+        text(page, "You have read-only access.").waitFor();
         say(page, "location.hash = 'overview/drain/xen01'");
         assertThat(page.locator(".panel .button.main")).isDisabled();
         assertThat(page.locator(".panel")).containsText("guest may only look.");

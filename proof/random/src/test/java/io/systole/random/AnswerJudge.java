@@ -35,6 +35,7 @@ final class AnswerJudge {
     private final List<String> faults = new ArrayList<>();
     private int answers;
     private int ways;
+    private int commands;
 
     List<String> faults() {
         return faults;
@@ -46,12 +47,18 @@ final class AnswerJudge {
 
     @Override
     public String toString() {
-        return answers + " answers and " + ways + " pieces of advice were judged";
+        return answers
+                + " answers and "
+                + ways
+                + " pieces of advice were judged, "
+                + commands
+                + " of them by their commands";
     }
 
     void judge(String name, Cib cib, Policy policy, boolean withAdvice) {
         Schedule schedule = Scheduler.schedule(cib, cib.executionDate().orElse(PRESENT), policy);
         var advisor = Advisor.of(schedule);
+        var conditions = new AdviceJudge(schedule);
         for (Outcome outcome : schedule.explanation().outcomes()) {
             if (outcome.well()
                     && outcome.change().isEmpty()
@@ -68,8 +75,14 @@ final class AnswerJudge {
             Advice advice = withAdvice ? advisor.advised(why).advice() : Advice.NONE;
             for (Way way : advice.ways()) {
                 ways++;
+                if (conditions.understands(way)) {
+                    commands++;
+                    List<String> broken = conditions.judge(way, advice);
+                    if (!broken.isEmpty())
+                        fault(about + " must not get the advice " + way.command() + " " + broken);
+                }
                 if (!comesTrue(advice.goal(), way.appliedTo(schedule.input()), 2))
-                    fault(about + " is not mended by: " + way.summary());
+                    fault(about + " is not mended by: " + way.fix().summary());
             }
         }
     }

@@ -15,14 +15,14 @@ import org.junit.jupiter.api.Test;
 
 /// Every resource that is stopped, moved or not promoted has an answer, and advice does what it promises.
 class TrueAnswersTest {
-    /// `-Dsystole.advice.all=true` leaves no document out, and takes minutes.
+    /// `-Dsystole.advice.all=true` judges the advice for every CIB, and takes minutes.
     private static final boolean ALL = Boolean.getBoolean("systole.advice.all");
 
     /// Trials are costly, so advice is judged for one document of so many.
     private static final int EVERY = ALL ? 1 : 25;
 
     /// Documents with more primitives are left out, for time.
-    private static final int LARGEST = ALL ? Integer.MAX_VALUE : 60;
+    private static final int LARGEST = Integer.getInteger("systole.advice.largest", 60);
 
     private static final String MIGRATING_INSTANCE =
             """

@@ -5,8 +5,10 @@ import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import io.systole.cib.xml.CibReader;
 import io.systole.cib.xml.ReadResult;
+import io.systole.control.text.Display;
 import io.systole.control.text.ImpactText;
 import io.systole.model.Policy;
+import io.systole.model.Tool;
 import io.systole.simulator.Simulation;
 import io.systole.simulator.SimulationReport;
 import io.systole.simulator.SimulationRequest;
@@ -17,6 +19,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -96,7 +99,12 @@ class ContinuityPageTest {
         var report = simulate(folder().resolve(found.group(2) + ".xml"), policy);
         var schedule = report.schedule().orElseThrow();
         var text = new StringBuilder();
-        if (policy == Policy.CONTINUITY) text.append(ImpactText.tell(Advisor.impact(schedule)));
+        if (policy == Policy.CONTINUITY)
+            text.append(
+                    ImpactText.tell(
+                            Advisor.impact(schedule),
+                            new Display(
+                                    Display.USUAL_WIDTH, Tool.PCS, true, false, Optional.empty())));
         var changes = schedule.explanation().summary().tell();
         for (String change : changes) text.append("* ").append(change).append('\n');
         // Probes are not listed as changes, but they happen.

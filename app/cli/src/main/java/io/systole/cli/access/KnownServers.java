@@ -35,7 +35,7 @@ final class KnownServers {
             boolean isTrusted =
                     Terminal.isThere()
                             && Terminal.isAgreed(
-                                    "%s signs its certificate itself. The log of systoled there tells the fingerprint. Is it%n%s?"
+                                    "%s signs its certificate itself. The log of systoled there shows the fingerprint. Is it%n%s?"
                                             .formatted(server, fingerprint));
             if (isTrusted) {
                 Files.createDirectories(file.getParent());

@@ -52,7 +52,8 @@ public record RemoteAccess(String server) implements ClusterAccess {
         } catch (URISyntaxException malformed) {
             // Told below.
         }
-        throw new Failure(Failure.USAGE, "'%s' is no URL as https://xen1:7410.".formatted(server));
+        throw new Failure(
+                Failure.USAGE, "'%s' is not a URL such as https://xen1:7410.".formatted(server));
     }
 
     private static URI withoutUser(URI url) {

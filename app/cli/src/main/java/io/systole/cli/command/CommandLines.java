@@ -1,10 +1,12 @@
 package io.systole.cli.command;
 
+import io.systole.control.text.Display;
 import io.systole.http.client.RemoteException;
 import io.systole.model.Policy;
 import java.io.OutputStreamWriter;
 import java.io.PrintStream;
 import java.io.PrintWriter;
+import java.time.ZoneId;
 import java.util.List;
 import picocli.CommandLine;
 import picocli.CommandLine.ParameterException;
@@ -59,7 +61,9 @@ public final class CommandLines {
     private static int tellFailure(Exception wrong, CommandLine command) {
         var err = command.getErr();
         if (wrong instanceof Failure failure) {
-            err.println(failure.getMessage());
+            err.println(
+                    Display.localized(
+                            String.valueOf(failure.getMessage()), ZoneId.systemDefault()));
             return failure.exitCode();
         }
         if (wrong instanceof RemoteException remote) {
@@ -68,7 +72,7 @@ public final class CommandLines {
                     ? Failure.NOT_ALLOWED
                     : Failure.UNAVAILABLE;
         }
-        err.println("systole: this is a fault of ours, please report it:");
+        err.println("systole: internal error, please report it:");
         wrong.printStackTrace(err);
         return OUR_FAULT;
     }

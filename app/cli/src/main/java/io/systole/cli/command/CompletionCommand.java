@@ -45,7 +45,7 @@ public final class CompletionCommand implements Callable<Integer> {
         options.addTo(command);
         command.name("completion")
                 .usageMessage()
-                .header("Write a script that completes commands, options and names with Tab.")
+                .header("Print a shell completion script.")
                 .footerHeading("%nExamples:%n")
                 .footer(
                         "  source <(systole completion bash)     in ~/.bashrc",
@@ -60,7 +60,9 @@ public final class CompletionCommand implements Callable<Integer> {
     ///
     /// Names of hosts and VMs are asked for when Tab is pressed. Until then the label stands for them.
     static @Nullable Iterable<String> candidates(Class<?> type, String label) {
-        return type == String.class && NAMES.containsKey(label) ? List.of("@" + label) : null;
+        return type == String.class && (NAMES.containsKey(label) || label.equals("FILE"))
+                ? List.of("@" + label)
+                : null;
     }
 
     /// The script works in both shells.
@@ -75,6 +77,11 @@ public final class CompletionCommand implements Callable<Integer> {
                             "compReplyArray \"${%s[@]}\"".formatted(variable),
                             "_systole_names " + names.getValue());
         }
+        // Without any candidates the shell completes file names.
+        script =
+                script.replace(
+                        "compReplyArray \"${FILE_pos_param_args[@]}\" )",
+                        "true ); compopt -o default 2>/dev/null");
         out.print(ASKING);
         out.print(script);
         out.flush();

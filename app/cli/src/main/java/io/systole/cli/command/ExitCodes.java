@@ -19,7 +19,7 @@ public final class ExitCodes {
     public static final List<String> QUESTION =
             List.of(
                     " 0:done",
-                    "64:wrong usage",
+                    "64:invalid usage",
                     "66:there is no such host or VM",
                     "69:no cluster answers on this host",
                     "77:not allowed");
@@ -54,11 +54,11 @@ public final class ExitCodes {
                         List.of(
                                 " 0:done; with --plan: there is nothing to change",
                                 " 1:failed, or refused by the cluster",
-                                "10:with --plan: something would change, and nothing be interrupted",
+                                "10:with --plan: something would change, without an outage",
                                 "11:something would be interrupted or leave its pin, and --yes is missing",
                                 "12:a host can't be emptied, or a VM can't leave"));
         codes.addAll(QUESTION.subList(1, QUESTION.size()));
-        codes.add(codes.size() - 1, "75:still under way when the time was up");
+        codes.add(codes.size() - 1, "75:timed out while still in progress");
         return List.copyOf(codes);
     }
 

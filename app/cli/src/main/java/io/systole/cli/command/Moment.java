@@ -27,7 +27,7 @@ public final class Moment {
                         .map(now.truncatedTo(ChronoUnit.SECONDS)::plus)
                         .orElseGet(() -> date(text, zone));
         if (moment.isAfter(now)) return moment;
-        throw new Failure(Failure.USAGE, "'%s' is over.".formatted(text));
+        throw new Failure(Failure.USAGE, "'%s' is in the past.".formatted(text));
     }
 
     private static Optional<Duration> distance(String text) {
@@ -50,7 +50,7 @@ public final class Moment {
         } catch (DateTimeException unknown) {
             throw new Failure(
                     Failure.USAGE,
-                    "'%s' is no time. Write 90m, 12h, 7d, 2026-01-31 or '2026-01-31 08:30'."
+                    "'%s' is not a valid time. Use 90m, 12h, 7d, 2026-01-31 or '2026-01-31 08:30'."
                             .formatted(text));
         }
     }

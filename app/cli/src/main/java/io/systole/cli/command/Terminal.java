@@ -11,6 +11,7 @@ import java.util.function.IntSupplier;
 /// What the terminal looks like that this program was started in.
 public final class Terminal {
     private static final int USUAL_HEIGHT = 24;
+    private static final int NARROWEST = 60;
 
     private Terminal() {}
 
@@ -64,22 +65,37 @@ public final class Terminal {
         };
     }
 
-    /// How many lines it has; as many as terminals used to have, where it does not say.
     private static int height() {
+        return Math.max(USUAL_HEIGHT / 2, size(0).orElse(USUAL_HEIGHT));
+    }
+
+    /// An exported `COLUMNS`, or the terminal's; empty if the output goes elsewhere.
+    public static Optional<Integer> width() {
+        return Optional.ofNullable(System.getenv("COLUMNS"))
+                .filter(it -> it.matches("\\d{1,6}"))
+                .map(Integer::valueOf)
+                .or(() -> isThere() ? size(1) : Optional.empty())
+                .map(it -> Math.max(NARROWEST, it));
+    }
+
+    /// @param field 0 for lines, 1 for columns
+    private static Optional<Integer> size(int field) {
         try {
             var stty =
                     new ProcessBuilder("stty", "size")
                             .redirectInput(ProcessBuilder.Redirect.INHERIT)
                             .start();
-            String answer =
-                    new String(stty.getInputStream().readAllBytes(), StandardCharsets.US_ASCII);
-            if (!stty.waitFor(1, TimeUnit.SECONDS)) return USUAL_HEIGHT;
-            return Math.max(USUAL_HEIGHT / 2, Integer.parseInt(answer.strip().split(" ")[0]));
+            String[] answer =
+                    new String(stty.getInputStream().readAllBytes(), StandardCharsets.US_ASCII)
+                            .strip()
+                            .split(" ");
+            if (!stty.waitFor(1, TimeUnit.SECONDS) || answer.length != 2) return Optional.empty();
+            return Optional.of(Integer.parseInt(answer[field])).filter(it -> it > 0);
         } catch (IOException | NumberFormatException unknown) {
-            return USUAL_HEIGHT;
+            return Optional.empty();
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
-            return USUAL_HEIGHT;
+            return Optional.empty();
         }
     }
 }

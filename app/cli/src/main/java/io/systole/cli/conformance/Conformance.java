@@ -163,7 +163,7 @@ public final class Conformance implements Callable<Integer> {
                         UsageMessageSpec.keyValuesMap(
                                 "0:all cases are equivalent",
                                 "1:some cases differ",
-                                "64:wrong usage",
+                                "64:invalid usage",
                                 "66:the directory is missing, unreadable or has no cases",
                                 "74:the results could not be saved"));
     }

@@ -37,10 +37,7 @@ public final class Dev implements Callable<Integer> {
                     .text("NAME", "An example that comes with Systole: founding, office.");
 
     final Value<String> file =
-            options.named("--cib")
-                    .text(
-                            "FILE",
-                            "Any document of primitives, groups and clones; - for standard input.");
+            options.named("--cib").text("FILE", "A CIB to run; - for standard input.");
 
     final Value<Integer> serve =
             options.named("--serve")
@@ -48,21 +45,21 @@ public final class Dev implements Callable<Integer> {
                             Integer.class,
                             USUAL_PORT,
                             "PORT",
-                            "Serve the API and the web page of the cluster on this computer (default: port %s)."
+                            "Serve the API and the web UI on localhost (default: port %s)."
                                     .formatted(USUAL_PORT));
 
     final Flag interactive =
-            options.named("--interactive").flag("Take commands instead of playing a story.");
+            options.named("--interactive")
+                    .flag("Read commands instead of running the maintenance demo.");
 
     final Value<String> speed =
             options.named("--speed")
                     .text(
                             "N",
-                            "Simulated seconds in a real one (default: 30, with --serve 1), or 'max': no waiting at all.");
+                            "Simulated seconds per second (default: 30, with --serve 1), or 'max': no waiting at all.");
 
     final Flag plain =
-            options.named("--plain")
-                    .flag("A line per event instead of a picture, on a terminal too.");
+            options.named("--plain").flag("Print a line per event instead of the live view.");
 
     final Layout.Choice layout = Layout.option(options, "--format");
 
@@ -76,17 +73,14 @@ public final class Dev implements Callable<Integer> {
 
     final Value<Long> seed =
             options.named("--seed")
-                    .value(
-                            Long.class,
-                            "N",
-                            "Another number, and migrations take other times (default: 1).");
+                    .value(Long.class, "N", "Seed for the durations of migrations (default: 1).");
 
     final Value<Path> save =
             options.named("--save")
                     .value(
                             Path.class,
                             "FILE",
-                            "At the end, write the document with its status there.");
+                            "Save the final CIB, with its status, to this file.");
 
     final Flag help = options.help();
 
@@ -107,11 +101,9 @@ public final class Dev implements Callable<Integer> {
         if (isConversation && layout.isData())
             throw new Failure(
                     Failure.USAGE,
-                    (isServed ? "--serve" : "--interactive")
-                            + " is a conversation, and can't be had as data.");
+                    (isServed ? "--serve" : "--interactive") + " has no JSON or YAML output.");
         if (isServed && isMax())
-            throw new Failure(
-                    Failure.USAGE, "With --serve, time passes: --speed wants a number, not 'max'.");
+            throw new Failure(Failure.USAGE, "With --serve, --speed needs a number, not 'max'.");
         var document = new DevDocument(this).read();
         var session =
                 new DevSession(document, title(), pace(), seed.given().orElse(1L), Dev::pause);
@@ -147,7 +139,7 @@ public final class Dev implements Callable<Integer> {
         }
         throw new Failure(
                 Failure.USAGE,
-                "--speed wants a number of simulated seconds in a real one, or 'max', not '"
+                "--speed needs a number of simulated seconds per second, or 'max', not '"
                         + speed()
                         + "'");
     }
@@ -197,8 +189,7 @@ public final class Dev implements Callable<Integer> {
     private MaintenanceSummary converse(DevSession session) throws InterruptedException {
         if (file.given().filter(Documents.STANDARD_INPUT::equals).isPresent()) {
             throw new Failure(
-                    Failure.USAGE,
-                    "Standard input can't be the document and the commands at once.");
+                    Failure.USAGE, "Standard input can't supply both the CIB and the commands.");
         }
         var keyboard = new DevSession.Keyboard();
         if (isWatchedLive()) {
@@ -235,9 +226,9 @@ public final class Dev implements Callable<Integer> {
                 .header("Run a whole cluster in this process, on simulated hosts.")
                 .description(
                         "",
-                        "Without options it plays the founding scenario: two hosts, two virtual machines with an order between"
-                                + " them. Each host is emptied, worked on and refilled in turn, and no machine is ever stopped."
-                                + " What the machines go through is measured on the simulated hosts.",
+                        "Without options it runs the founding scenario: two hosts, and two VMs with an ordering between"
+                                + " them. Each host is drained, rebooted and refilled in turn, and no VM is ever stopped."
+                                + " Interruptions are measured on the simulated hosts.",
                         "")
                 .sortOptions(false)
                 .footerHeading("%nExamples:%n")
@@ -246,19 +237,19 @@ public final class Dev implements Callable<Integer> {
                         "  systole dev --example office --speed 120",
                         "  systole dev --cib my-cib.xml           every host of your cluster, in turn",
                         "  systole dev --interactive              drain, migrate, kill … by hand",
-                        "  systole dev --example office --serve   with web page and API",
+                        "  systole dev --example office --serve   with web UI and API",
                         "  systole dev --speed max --format json  for scripts")
                 .exitCodeListHeading("%nExit codes:%n")
                 .exitCodeList(
                         UsageMessageSpec.keyValuesMap(
-                                " 0:all went as told",
+                                " 0:success",
                                 " 1:a VM was stopped while it ran, ran twice at once, or never ran",
                                 "12:a host can't be emptied",
-                                "64:wrong usage",
+                                "64:invalid usage",
                                 "66:there is no such file",
                                 "69:the port is taken",
                                 "74:a file can't be written",
-                                "75:the cluster has not come to rest in time",
-                                "78:the document can't be used"));
+                                "75:the cluster did not become idle in time",
+                                "78:the CIB is invalid"));
     }
 }

@@ -3,6 +3,7 @@ package io.systole.cli.dev;
 import static io.systole.control.MaintenanceRun.State.WORKING;
 
 import io.systole.cib.document.Element;
+import io.systole.control.CibDocument;
 import io.systole.control.ClusterView;
 import io.systole.control.FollowUp;
 import io.systole.control.HostState;
@@ -140,6 +141,14 @@ final class DevCluster {
         return cluster.isIdle()
                 && view().isSettled()
                 && FollowUp.due(view()).isEmpty()
-                && cluster.recheck().filter(now().plus(SOON)::isAfter).isEmpty();
+                && (isRemoteNodeBroken()
+                        || cluster.recheck().filter(now().plus(SOON)::isAfter).isEmpty());
+    }
+
+    /// Then the cluster tries to reconnect for ever.
+    private boolean isRemoteNodeBroken() {
+        return cluster.hosts().stream()
+                .anyMatch(
+                        it -> it.isBroken() && CibDocument.isRemote(cluster.document(), it.name()));
     }
 }

@@ -13,7 +13,9 @@ import io.systole.model.SpellingSuggestion;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 
 /// The document that `systole dev` plays: an example, or a file.
 final class DevDocument {
@@ -30,7 +32,7 @@ final class DevDocument {
     /// The document, with the policy that was asked for.
     Element read() {
         if (options.file.given().isPresent() && options.example.given().isPresent())
-            throw new Failure(Failure.USAGE, "Either --cib or --example, please.");
+            throw new Failure(Failure.USAGE, "Use either --cib or --example.");
         var cib =
                 options.file
                         .given()
@@ -54,12 +56,26 @@ final class DevDocument {
                 .orElse(cib.root());
     }
 
-    /// What is wrong with it and can be lived with is told, and left aside.
+    /// Reports the errors of the CIB, and ignores those that the cluster can run with.
     private Cib read(Documents.Document document) {
         var errors =
                 DocumentChecks.check(document.cib(), document.title()).stream()
                         .filter(Problem::isError)
                         .toList();
+        List<String> ids =
+                document.cib()
+                        .root()
+                        .children("configuration")
+                        .flatMap(it -> it.children("resources"))
+                        .flatMap(Element::everything)
+                        .filter(it ->
+                                List.of("primitive", "group", "clone", "master", "bundle")
+                                        .contains(it.name()))
+                        .map(Element::id)
+                        .toList();
+        // Two resources would share one history, and the cluster would never become idle.
+        if (Set.copyOf(ids).size() < ids.size())
+            throw new Failure(Failure.CONFIGURATION, Documents.tell(errors));
         if (!errors.isEmpty())
             options.command().commandLine().getErr().println(Documents.tell(errors));
         return document.cib();

@@ -28,7 +28,7 @@ final class FaultCommands {
                     "fail-migration VM HOST [TIMES]  its next migrations there fail",
                     "set RESOURCE NAME=VALUE   a parameter changes; another config, xmfile or name is another guest",
                     "meta RESOURCE NAME=VALUE  a meta-attribute changes, such as on-change=keep",
-                    "stall VM             its next migration hangs until its time limit",
+                    "stall VM             its next migration hangs until its timeout",
                     "slow VM [SECONDS]    its next migration takes so much longer (600)",
                     "busy VM [MILLISECONDS]  its next migration ends only with a pause of this length (800)",
                     "remove-disk VM HOST  its disk is missing there",
@@ -143,13 +143,13 @@ final class FaultCommands {
         return "%s has died on %s; ".formatted(resource, crash.get().host())
                 + (crash.get().isNoticed()
                         ? "its monitor will notice."
-                        : "nothing will notice, for it has no monitor.");
+                        : "nothing will notice, because it has no monitor.");
     }
 
     private String set(String resource) {
         String[] pair = words.getLast().split("=", 2);
         if (words.size() != 3 || pair.length < 2 || !pair[0].matches("[A-Za-z_][\\w.-]*"))
-            throw new Failure(Failure.USAGE, "What shall change? Write it as NAME=VALUE.");
+            throw new Failure(Failure.USAGE, "Give the change as NAME=VALUE.");
         var before = cluster.document();
         var changed =
                 words.getFirst().equals("meta")

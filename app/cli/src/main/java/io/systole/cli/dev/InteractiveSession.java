@@ -55,7 +55,7 @@ final class InteractiveSession {
     }
 
     MaintenanceDemo.Ending run() throws InterruptedException {
-        partner.output().accept("The hosts come up. 'help' tells what can be typed.");
+        partner.output().accept("The hosts are starting. Type 'help' for a list of commands.");
         while (true) {
             if (isWaiting()) {
                 pass();
@@ -113,7 +113,7 @@ final class InteractiveSession {
         boolean isOver = !dev.now().isBefore(waiting.get());
         if (!isSleeping && isOver) {
             isSettled = false;
-            partner.output().accept("The cluster has not come to rest.");
+            partner.output().accept("The cluster has not become idle.");
         }
         if (isOver || (!isSleeping && dev.isAtRest())) waiting = Optional.empty();
         return waiting.isPresent();

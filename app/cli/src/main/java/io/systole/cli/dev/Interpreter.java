@@ -20,8 +20,8 @@ final class Interpreter {
     private static final List<String> OWN_HELP =
             List.of(
                     "truth                what really runs where, whatever the cluster believes",
-                    "wait [SECONDS]       so long, or until nothing more happens",
-                    "help                 this list; COMMAND --help tells the options",
+                    "wait [SECONDS]       wait that long, or until the cluster is idle",
+                    "help                 this list; COMMAND --help shows the options",
                     "quit                 the end");
     private static final List<String> NOTES =
             List.of(

@@ -37,7 +37,7 @@ final class MaintenanceDemo {
 
     /// What is going on, in a sentence.
     String headline() {
-        if (!hasBegun) return "The hosts come up, and the resources are started.";
+        if (!hasBegun) return "The hosts and the resources are starting.";
         var document = dev.cluster().document();
         return MaintenanceRun.current(document)
                 .map(host ->

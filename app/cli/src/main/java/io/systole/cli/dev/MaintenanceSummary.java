@@ -83,10 +83,8 @@ public final class MaintenanceSummary {
         lines.add("");
         lines.add(conclusion());
         if (twice() > 0)
-            lines.add(
-                    "A machine ran twice at once, %d times. This must never be."
-                            .formatted(twice()));
-        if (!ending.isSettled()) lines.add("The cluster has not come to rest.");
+            lines.add("A VM ran on two hosts at once, %d times. This is a bug.".formatted(twice()));
+        if (!ending.isSettled()) lines.add("The cluster has not become idle.");
         return lines;
     }
 

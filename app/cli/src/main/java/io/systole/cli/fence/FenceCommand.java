@@ -12,6 +12,7 @@ import io.systole.cli.request.RequestExecution;
 import io.systole.control.FenceAction;
 import io.systole.control.request.PlanReport;
 import io.systole.control.request.Supposition;
+import io.systole.control.text.ImpactText;
 import io.systole.model.NodeName;
 import io.systole.scheduler.outage.ImpactReport;
 import io.systole.scheduler.outage.ResourceImpact.Outage;
@@ -30,12 +31,12 @@ public final class FenceCommand extends ClusterCommand {
         var options = new Options();
         // Optional, because the other commands are below this one.
         host = options.unnamed("0..1", String.class, "HOST", "The host to fence.");
-        off = options.named("--off").flag("Leave it switched off (default: it boots again).");
+        off = options.named("--off").flag("Power it off (default: reboot).");
         change = new ChangeOptions(options);
         describe(
                 options,
                 "fence",
-                "Cut the power of a host at once, and start its VMs elsewhere.",
+                "Fence a host now, and recover its VMs elsewhere.",
                 ExitCodes.CHANGE,
                 "  systole fence xen2 --plan       what would be interrupted",
                 "  systole fence status            which host can be fenced, and since when that is proven");
@@ -49,14 +50,7 @@ public final class FenceCommand extends ClusterCommand {
     private static String told(ImpactReport impact) {
         if (impact.outages().isEmpty()) return "Nothing is interrupted.";
         return impact.outages().stream()
-                .map(outage ->
-                        "%s is lost with %s, and %s"
-                                .formatted(
-                                        outage.resource(),
-                                        outage.from(),
-                                        outage.to()
-                                                .map(host -> "starts again on " + host + ".")
-                                                .orElse("stays down.")))
+                .map(it -> ImpactText.what(it) + ".")
                 .collect(Collectors.joining("\n"));
     }
 

@@ -29,13 +29,13 @@ final class FenceConfirmCommand extends ClusterCommand {
         describe(
                 options,
                 "confirm",
-                "Tell the cluster that a lost host is off, so that its VMs start elsewhere.",
+                "Confirm that a lost host is powered off, so that its VMs are recovered.",
                 List.of(
                         " 0:done",
                         " 1:refused by the cluster",
                         "11:--yes is missing",
                         "12:the host is online",
-                        "64:wrong usage",
+                        "64:invalid usage",
                         "66:there is no such host",
                         "69:no cluster answers on this host",
                         "77:not allowed"),
@@ -68,7 +68,7 @@ final class FenceConfirmCommand extends ClusterCommand {
                     });
         }
         out().println(
-                        "The cluster takes %s for off, and starts its VMs elsewhere."
+                        "%s is confirmed to be off. The cluster starts its VMs elsewhere."
                                 .formatted(target));
         out().flush();
         return CommandLine.ExitCode.OK;

@@ -22,7 +22,7 @@ final class FenceStatusCommand extends ClusterCommand {
         describe(
                 options,
                 "status",
-                "Tell which devices can fence each host, and when that last worked.",
+                "Show which devices can fence each host, and when that last worked.",
                 ExitCodes.QUESTION,
                 "  systole fence status");
     }

@@ -53,7 +53,7 @@ final class FencingExecution {
                             .orElseThrow(() ->
                                     new Failure(
                                             Failure.TIMEOUT,
-                                            "The time is up. " + MEANWHILE + devices(host)));
+                                            "Timed out. " + MEANWHILE + devices(host)));
             if (!fencing.worked()) fail(host, "no fence device could do it");
             Duration took = Duration.between(began, cluster.now());
             var recovery =
@@ -61,7 +61,7 @@ final class FencingExecution {
             if (recovery instanceof Progress.UnderWay)
                 throw new Failure(
                         Failure.TIMEOUT,
-                        "%s was fenced. The time is up; the recovery continues.".formatted(host));
+                        "%s was fenced. Timed out; the recovery continues.".formatted(host));
             return took;
         }
     }
@@ -75,7 +75,7 @@ final class FencingExecution {
         List<String> devices = FenceDevices.reaching(cluster.document(), host);
         return devices.isEmpty()
                 ? "\nNo fence device is configured for %s.".formatted(host)
-                : "\nThe fencing of %s is up to %s: check address and password there."
+                : "\nThe fencing of %s uses %s: check its address and password."
                         .formatted(host, String.join(", ", devices));
     }
 

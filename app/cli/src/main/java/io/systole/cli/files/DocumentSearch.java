@@ -29,11 +29,12 @@ import org.tukaani.xz.XZInputStream;
 public final class DocumentSearch {
     private static final int LOOKAHEAD = 64 * 1024;
     private static final int BEGINNING = 2048;
-    private static final String CUT_OFF = "it is cut off. Copy the whole file again.";
+    private static final String CUT_OFF = "it is truncated. Copy the whole file again.";
     private static final Pattern SAVED_INPUT =
-            Pattern.compile("pe-(input|warn|error)-\\d+(\\..*)?");
+            Pattern.compile("pe-(input|warn|error)-\\d+(\\.(raw|xml))?(\\.(bz2|gz|xz|zst))?");
     private static final Pattern WORTH_OPENING =
-            Pattern.compile("(?i).*cib.*|.*\\.(xml|tar|tgz|tbz2?|txz|zip)(\\.(gz|bz2|xz|zst))?");
+            Pattern.compile(
+                    "(?i).*cib.*|ha\\.txt|.*\\.(xml|tar|tgz|tbz2?|txz|zip)(\\.(gz|bz2|xz|zst))?");
 
     private final Limits limits;
     private final Predicate<String> wanted;
@@ -120,7 +121,7 @@ public final class DocumentSearch {
 
     private void read(InputStream raw, String name, int depth) throws IOException {
         if (depth > Limits.PACKING_DEPTH)
-            throw new IOException("it is packed more than " + Limits.PACKING_DEPTH + " times");
+            throw new IOException("it is compressed more than " + Limits.PACKING_DEPTH + " times");
         var in = new BufferedInputStream(raw);
         switch (leavesInputsPacked && isSavedInput(name) ? Format.PLAIN : Format.of(in)) {
             case GZIP -> unpack(new GZIPInputStream(in, LOOKAHEAD), name, depth);
@@ -183,7 +184,8 @@ public final class DocumentSearch {
     }
 
     private void text(BufferedInputStream in, String name) throws IOException {
-        if (name.length() < asked.length()) throw new IOException("it is no folder or archive");
+        if (name.length() < asked.length())
+            throw new IOException("it is not a directory or archive");
         if (!name.equals(asked) && !isSavedInput(name)) {
             in.mark(LOOKAHEAD);
             if (!Excerpt.hasStart(in.readNBytes(LOOKAHEAD))) return;
@@ -201,7 +203,7 @@ public final class DocumentSearch {
         String why =
                 switch (wrong) {
                     case NoSuchFileException _ -> "there is no such file";
-                    case AccessDeniedException _ -> "we may not read it";
+                    case AccessDeniedException _ -> "permission denied";
                     case EOFException _ -> CUT_OFF;
                     // The reader of bzip2 has no type for it.
                     case IOException _ when "Unexpected end of stream".equals(wrong.getMessage()) ->

@@ -40,7 +40,7 @@ public final class Documents {
             return new Document(
                     name, text.name(), CibReader.understand(parse(text, limits, notes)));
         } catch (InvalidPathException _) {
-            throw new Failure(Failure.NO_INPUT, name + ": this is no file name");
+            throw new Failure(Failure.NO_INPUT, name + ": this is not a valid file name");
         } catch (OutOfMemoryError _) {
             // Headers of archives may ask for any amount.
             throw new Failure(
@@ -61,7 +61,7 @@ public final class Documents {
         var troubles = newest.unreadable().stream().map(it -> it.name() + ": " + it.why()).toList();
         String none =
                 title
-                        + ": there is no cib.xml and no pe-input file in this folder or archive."
+                        + ": there is no cib.xml and no pe-input file in this directory or archive."
                         + " Make one on a host of the cluster: cibadmin --query > cib.xml";
         var text =
                 newest.text()

@@ -40,7 +40,7 @@ public final class OtherText {
         if (Excerpt.hasSeveral(text))
             return problem(
                     file,
-                    "it holds several documents",
+                    "it contains several CIBs",
                     "Put the one that you mean into a file of its own.");
         if (text.contains("epoch=3D"))
             return problem(

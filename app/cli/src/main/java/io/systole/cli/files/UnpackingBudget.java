@@ -11,7 +11,7 @@ final class UnpackingBudget {
         private static final long serialVersionUID = 1;
 
         Spent(String excess) {
-            super("it holds more than " + excess + ". Take the document out of it first");
+            super("it holds more than " + excess + ". Extract the CIB first");
         }
     }
 

@@ -13,7 +13,7 @@ public final class ConfigCommand extends ClusterCommand {
         describe(
                 new Options(),
                 "config",
-                "Tell what changed in the configuration, and go back. To write it, use pcs or crmsh.",
+                "Show configuration changes, or roll them back.",
                 ExitCodes.QUESTION,
                 "  systole config history",
                 "  systole config diff 0.42           what has changed since then",

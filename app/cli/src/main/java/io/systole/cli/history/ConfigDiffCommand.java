@@ -30,7 +30,7 @@ final class ConfigDiffCommand extends ClusterCommand {
         describe(
                 options,
                 "diff",
-                "Tell what differs between two configurations.",
+                "Show the differences between two configurations.",
                 ConfigHistoryCommand.EXIT_CODES,
                 "  systole config diff 0.42",
                 "  systole config diff 0.42 0.45");

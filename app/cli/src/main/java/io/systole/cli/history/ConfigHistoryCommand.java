@@ -16,7 +16,7 @@ final class ConfigHistoryCommand extends ClusterCommand {
     static final List<String> EXIT_CODES =
             List.of(
                     " 0:done",
-                    "64:wrong usage",
+                    "64:invalid usage",
                     "66:there is no such configuration",
                     "69:no server answers, or there is no history on this host",
                     "77:not allowed: not in the group haclient, or the ACLs hide a part of the cluster");
@@ -42,7 +42,7 @@ final class ConfigHistoryCommand extends ClusterCommand {
         describe(
                 options,
                 "history",
-                "Tell how the configuration has changed, with times and users.",
+                "List configuration changes, with times and users.",
                 EXIT_CODES,
                 "  systole config history --since 12h");
     }

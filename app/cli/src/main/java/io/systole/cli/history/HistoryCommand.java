@@ -25,7 +25,7 @@ public final class HistoryCommand extends ClusterCommand {
     static final List<String> EXIT_CODES =
             List.of(
                     " 0:done",
-                    "64:wrong usage",
+                    "64:invalid usage",
                     "66:there is no such VM, host or decision",
                     "69:no server answers, or there is no history on this host",
                     "77:not allowed: not in the group haclient, or the ACLs hide a part of the cluster");
@@ -49,7 +49,7 @@ public final class HistoryCommand extends ClusterCommand {
         describe(
                 options,
                 "history",
-                "Tell what was moved in this cluster, when and why.",
+                "Show what was moved, when and why.",
                 EXIT_CODES,
                 "  systole history web --since 12h    where web has been, and why",
                 "  systole history show 0.42.17       all about one decision, by its N");
@@ -58,8 +58,8 @@ public final class HistoryCommand extends ClusterCommand {
                 .usageMessage()
                 .description(
                         "",
-                        "The service systoled writes down each change of the cluster, on each host. The reasons are the scheduler's: it"
-                                + " is asked once more, with the document and the policy of that moment.",
+                        "The service systoled records each change of the cluster, on each host. The reasons are the scheduler's: it"
+                                + " runs again, with the CIB and the policy of that moment.",
                         "");
     }
 

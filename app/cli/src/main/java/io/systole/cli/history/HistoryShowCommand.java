@@ -30,7 +30,7 @@ final class HistoryShowCommand extends ClusterCommand {
         describe(
                 options,
                 "show",
-                "Tell all about one decision: what it moved, why, and what had changed.",
+                "Show one decision in detail: what it moved, why, and what had changed.",
                 HistoryCommand.EXIT_CODES,
                 "  systole history show 0.42.17");
     }
@@ -44,7 +44,7 @@ final class HistoryShowCommand extends ClusterCommand {
         if (decisions.isEmpty() && hosts.isEmpty())
             throw new Failure(
                     Failure.NO_INPUT,
-                    "There is no decision '%s' in the history. `systole history` tells them all."
+                    "There is no decision '%s' in the history. `systole history` lists them all."
                             .formatted(wanted));
         var text = new HistoryText(ZoneId.systemDefault());
         out().print(

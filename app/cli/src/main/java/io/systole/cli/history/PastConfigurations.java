@@ -41,7 +41,7 @@ final class PastConfigurations {
                 .orElseThrow(() ->
                         new Failure(
                                 Failure.NO_INPUT,
-                                "There is no configuration '%s'. `systole config history` tells them all."
+                                "There is no configuration '%s'. `systole config history` lists them all."
                                         .formatted(number)));
     }
 

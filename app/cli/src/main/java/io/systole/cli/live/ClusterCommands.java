@@ -102,7 +102,7 @@ public final class ClusterCommands {
                         new ResourceCommand(
                                         access,
                                         "unpin",
-                                        "End what pin and avoid have asked for.",
+                                        "Remove the constraints of pin and avoid.",
                                         UnpinResource::new,
                                         "  systole unpin web")
                                 .command());

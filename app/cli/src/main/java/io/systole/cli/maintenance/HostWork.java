@@ -47,7 +47,7 @@ record HostWork(Optional<String> command, boolean reboots) {
             return Optional.empty();
         }
         if (!host.value().matches("[\\w.-]+"))
-            return failed("'%s' is no name to put into a command.".formatted(host));
+            return failed("'%s' is not a name that can be put into a command.".formatted(host));
         try {
             int exitCode =
                     new ProcessBuilder("sh", "-c", command.get().replace("{}", host.value()))

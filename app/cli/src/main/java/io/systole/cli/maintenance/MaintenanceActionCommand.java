@@ -29,8 +29,8 @@ final class MaintenanceActionCommand extends ClusterCommand {
         List<String> codes =
                 List.of(
                         " 0:done",
-                        " 1:refused: no maintenance has begun, or the configuration has changed meanwhile",
-                        "64:wrong usage",
+                        " 1:refused: no maintenance run is in progress, or the configuration has changed meanwhile",
+                        "64:invalid usage",
                         "69:no cluster answers on this host",
                         "77:not allowed");
         describe(options, name, header, codes, "  systole maintenance " + name);

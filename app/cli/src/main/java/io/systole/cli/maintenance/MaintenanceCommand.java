@@ -18,7 +18,7 @@ public final class MaintenanceCommand extends ClusterCommand {
         describe(
                 new Options(),
                 "maintenance",
-                "Maintain several hosts one after the other, or leave a VM alone.",
+                "Maintain hosts one after the other, or unmanage a VM.",
                 ExitCodes.QUESTION,
                 "  systole maintenance run xen2 xen1",
                 "  systole maintenance status",
@@ -32,7 +32,7 @@ public final class MaintenanceCommand extends ClusterCommand {
                         new ResourceCommand(
                                         access,
                                         "on",
-                                        "Only observe a VM: the cluster does not touch it.",
+                                        "Unmanage a VM: the cluster only monitors it.",
                                         name -> new ManageResource(name, false),
                                         "  systole maintenance on web")
                                 .command())
@@ -47,8 +47,8 @@ public final class MaintenanceCommand extends ClusterCommand {
                                 .command());
         command().addSubcommand("status", new MaintenanceStatusCommand(access).command());
         add(access, "pause", "Stop the run after the current host.", MaintenanceRequests::pause);
-        add(access, "skip", "Leave out the current host.", MaintenanceRequests::skip);
-        add(access, "abort", "Leave out all remaining hosts.", MaintenanceRequests::abort);
+        add(access, "skip", "Skip the current host.", MaintenanceRequests::skip);
+        add(access, "abort", "Skip all remaining hosts.", MaintenanceRequests::abort);
     }
 
     private void add(

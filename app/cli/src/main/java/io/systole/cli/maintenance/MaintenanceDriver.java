@@ -80,7 +80,7 @@ final class MaintenanceDriver {
         unfinished.ifPresent(it -> {
             remark(host, it.how());
             teller.tell(
-                    "%s %s stays empty.\nTo repeat it: %s\nTo leave it out: systole maintenance skip"
+                    "%s %s stays empty.\nTo repeat it: %s\nTo skip it: systole maintenance skip"
                             .formatted(it.sentence(), host, work.resumption()));
         });
         workedOn = Optional.empty();
@@ -102,7 +102,7 @@ final class MaintenanceDriver {
     }
 
     private int timeIsUp() {
-        teller.tell("The time is up. " + meanwhile());
+        teller.tell("Timed out. " + meanwhile());
         return Failure.TIMEOUT;
     }
 

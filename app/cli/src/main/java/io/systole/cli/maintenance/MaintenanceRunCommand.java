@@ -73,7 +73,11 @@ final class MaintenanceRunCommand extends ClusterCommand {
         if (reboot.isGiven()) requireBootIds(cluster, names);
         List<ChangePlan> plans = names.stream().map(host -> plan(cluster, host)).toList();
         for (int i = 0; i < names.size(); i++)
-            teller.tell("%s: %s".formatted(names.get(i), plans.get(i).text().stripTrailing()));
+            teller.tell(
+                    "%s: %s"
+                            .formatted(
+                                    names.get(i),
+                                    plans.get(i).text(change.display.display()).stripTrailing()));
         plans.stream()
                 .flatMap(plan -> plan.problems().stream())
                 .forEach(it -> teller.tell(it.sentence()));

@@ -39,7 +39,7 @@ public final class AuditJson {
         var map = new LinkedHashMap<String, Object>();
         map.put("command", tried.remedy().command());
         map.put("commands", tried.remedy().commands());
-        map.put("text", tried.remedy().summary());
+        map.put("text", tried.remedy().fix().summary());
         map.put("condition", tried.remedy().condition());
         map.put("avoided", tried.avoided());
         map.put("of", tried.of());
@@ -53,6 +53,7 @@ public final class AuditJson {
         map.put("policy", trial.policy());
         map.put("interrupted", trial.outages().stream().map(Outage::resource).toList());
         map.put("needlessly", trial.surprises().stream().map(Outage::resource).toList());
+        map.put("unpromoted", trial.unpromoted().stream().map(Trial.Unpromoted::resource).toList());
         map.put("stays", trial.stays().stream().map(HeldResource::resource).toList());
         return map;
     }

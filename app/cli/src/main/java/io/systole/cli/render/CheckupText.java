@@ -2,24 +2,49 @@ package io.systole.cli.render;
 
 import io.systole.control.checkup.Finding;
 import io.systole.control.status.ClusterStatus;
+import io.systole.control.text.Display;
+import io.systole.control.text.WrappedText;
 import java.util.List;
 
 /// The findings of a checkup, the worst first, each with what mends it.
 public final class CheckupText {
     private CheckupText() {}
 
-    public static String tell(ClusterStatus status, List<Finding> findings) {
-        var text = new StringBuilder(status.protection().sentence()).append('\n');
-        if (findings.isEmpty()) text.append("Nothing is to be mended.\n");
+    public static String tell(ClusterStatus status, List<Finding> findings, Display display) {
+        var text =
+                new WrappedText(display)
+                        .paragraph(status.protection().sentence())
+                        .paragraph(count(findings));
         int number = 0;
         for (Finding finding : findings) {
-            text.append(
-                    "\n%d. %s%s\n   %s\n"
-                            .formatted(++number, word(finding), finding.what(), finding.why()));
-            finding.command()
-                    .ifPresent(command -> text.append("   Next: ").append(command).append('\n'));
+            String label = ++number + ". ";
+            String indent = " ".repeat(label.length());
+            text.verbatim("\n")
+                    .labelled(label, word(finding) + finding.what())
+                    .labelled(indent, finding.why());
+            String next = "Next: ";
+            for (String command : display.commands(finding.steps())) {
+                text.verbatim(indent + next + command + "\n");
+                next = " ".repeat(next.length());
+            }
         }
         return text.toString();
+    }
+
+    private static String count(List<Finding> findings) {
+        if (findings.isEmpty()) return "No problems found.";
+        long problems =
+                findings.stream().filter(it -> it.severity() != Finding.Severity.ADVICE).count();
+        long hints = findings.size() - problems;
+        return (problems == 0
+                        ? "No problems"
+                        : problems == 1 ? "1 problem" : problems + " problems")
+                + " found"
+                + (hints == 0
+                        ? "."
+                        : hints == 1
+                                ? ", and 1 suggestion."
+                                : ", and %d suggestions.".formatted(hints));
     }
 
     private static String word(Finding finding) {

@@ -48,9 +48,9 @@ public final class HistoryText {
                     new Row(
                             "-",
                             alarm.at(),
-                            "%s went on running on %s after a false alarm"
+                            "%s kept running on %s after a false alarm"
                                     .formatted(alarm.resource(), alarm.host()),
-                            "its monitor failed (%s), but not when the host was asked again"
+                            "its monitor failed (%s), but not when it was repeated"
                                     .formatted(alarm.failure())));
         for (HostEvent event : history.hosts())
             rows.add(new Row(event.number().orElse("-"), event.at(), sentence(event), ""));
@@ -128,7 +128,7 @@ public final class HistoryText {
         Gap last = gaps.getLast();
         String others = gaps.size() == 1 ? "" : ", and also earlier";
         return Optional.of(
-                "systoled did not listen here for some time between %s and %s%s: something may be missing. Ask another host: ssh HOST systole history"
+                "systoled was not recording here for some time between %s and %s%s: something may be missing. Ask another host: ssh HOST systole history"
                         .formatted(time(last.from()), time(last.until()), others));
     }
 

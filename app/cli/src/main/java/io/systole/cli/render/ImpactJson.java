@@ -2,6 +2,7 @@ package io.systole.cli.render;
 
 import io.systole.control.text.ImpactText;
 import io.systole.model.NodeName;
+import io.systole.scheduler.outage.Fix;
 import io.systole.scheduler.outage.HeldResource;
 import io.systole.scheduler.outage.ImpactReport;
 import io.systole.scheduler.outage.ResourceImpact;
@@ -38,7 +39,8 @@ final class ImpactJson {
         map.put("nature", outage.justification());
         map.put("because", outage.because());
         map.put("rules", outage.rules());
-        map.put("avoidable-by", outage.avoidableBy());
+        outage.promotedOn().ifPresent(it -> map.put("promoted-on", it));
+        map.put("avoidable-by", Fix.sentences(outage.avoidableBy()));
         return map;
     }
 

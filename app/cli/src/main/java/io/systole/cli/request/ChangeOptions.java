@@ -1,5 +1,6 @@
 package io.systole.cli.request;
 
+import io.systole.cli.command.DisplayOptions;
 import io.systole.cli.command.Failure;
 import io.systole.cli.command.Layout;
 import io.systole.cli.command.Options;
@@ -16,6 +17,7 @@ public final class ChangeOptions {
     public final Value<String> reason;
     public final Flag noWait;
     public final Layout.Choice layout;
+    public final DisplayOptions display;
     private final Value<String> timeout;
     private Optional<Flag> force = Optional.empty();
 
@@ -30,6 +32,7 @@ public final class ChangeOptions {
                                 "TIME",
                                 "How long to wait, as 90s, 10m or 2h (default: as long as it takes).");
         layout = Layout.option(options);
+        display = DisplayOptions.of(options);
     }
 
     /// For commands whose migrations are checked first.
@@ -48,7 +51,7 @@ public final class ChangeOptions {
 
     public static Value<String> reason(Options options) {
         return options.named("--reason")
-                .text("TEXT", "The reason, told by `systole why` and `systole history`.");
+                .text("TEXT", "The reason, shown by `systole why` and `systole history`.");
     }
 
     /// When to stop waiting.
@@ -59,7 +62,7 @@ public final class ChangeOptions {
                                 .orElseThrow(() ->
                                         new Failure(
                                                 Failure.USAGE,
-                                                "--timeout wants a time as 90s, 10m or 2h, not '%s'"
+                                                "--timeout needs a time such as 90s, 10m or 2h, not '%s'"
                                                         .formatted(text))))
                 .map(time -> now.plus(time.toDuration()))
                 .orElse(Instant.MAX);

@@ -33,10 +33,12 @@ public final class CleanupCommand extends ClusterCommand {
                 options.named("-y", "--yes")
                         .flag("Accept the risk that a VM in doubt is started twice.");
         reason = ChangeOptions.reason(options);
+        options.named("--no-wait").flag("Accepted for scripts: cleanup never waits.");
+        options.named("--timeout").text("TIME", "Accepted for scripts: cleanup never waits.");
         describe(
                 options,
                 "cleanup",
-                "Forget the failures of a VM, so that it is started again.",
+                "Clear the failures of a VM, so that it can start again.",
                 Stream.concat(
                                 ExitCodes.QUESTION.stream(),
                                 Stream.of(
@@ -57,7 +59,7 @@ public final class CleanupCommand extends ClusterCommand {
         risk.ifPresent(out()::println);
         if (plan.isGiven() && risk.isEmpty())
             out().println(
-                            "The failures of %s would be forgotten, and the hosts probed for it."
+                            "The failures of %s would be cleared, and the hosts probed for it."
                                     .formatted(name));
         out().flush();
         if (plan.isGiven()) return risk.isPresent() ? ExitCodes.OUTAGE : ExitCodes.LIVE;
@@ -76,7 +78,7 @@ public final class CleanupCommand extends ClusterCommand {
                     throw new Failure(ExitCodes.FAILED, "The cluster refused it: " + refusal);
                 });
         out().println(
-                        "The failures of %s are forgotten. The cluster looks where it runs, and starts it if it should run."
+                        "The failures of %s are cleared. The cluster probes it, and starts it if it should run."
                                 .formatted(name));
         out().flush();
         return CommandLine.ExitCode.OK;

@@ -17,14 +17,12 @@ public final class DrainCommand extends ClusterCommand {
         super(access);
         var options = new Options();
         hosts = options.unnamedList("HOST", "The hosts to empty.");
-        partly =
-                options.named("--partly")
-                        .flag("Move what can leave even if a host can't be emptied.");
+        partly = options.named("--partly").flag("Move the other VMs even if some can't leave.");
         change = new ChangeOptions(options).withForce(options);
         describe(
                 options,
                 "drain",
-                "Empty hosts by live migration, and tell when they may be shut down.",
+                "Empty hosts by live migration, for maintenance.",
                 ExitCodes.DRAIN,
                 "  systole drain xen2 --reason 'new kernel'",
                 "  systole drain xen2 --plan                  who would leave, where to and how",

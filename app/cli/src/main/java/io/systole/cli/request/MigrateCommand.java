@@ -52,7 +52,7 @@ public final class MigrateCommand extends ClusterCommand {
         return new MigrateCommand(
                 access,
                 "relocate",
-                "Stop a VM and start it on another host, where it can't migrate live.",
+                "Move a VM by stopping it and starting it on another host.",
                 RelocateResource::new,
                 "  systole relocate web xen2",
                 "  systole relocate web xen2 --plan      what would be interrupted");

@@ -14,6 +14,8 @@ import io.systole.control.request.Request;
 import io.systole.control.request.Submission;
 import io.systole.control.request.Submission.Checked;
 import io.systole.control.request.Supposition;
+import io.systole.control.text.Display;
+import io.systole.control.text.WrappedText;
 import java.io.PrintWriter;
 import java.time.Instant;
 import java.time.LocalTime;
@@ -31,6 +33,7 @@ public final class RequestExecution implements Submission.Requester {
 
     private final OperatedCluster cluster;
     private final ChangeOptions options;
+    private final Display display;
     private final PrintWriter answer;
     private final PrintWriter story;
     private final ProgressWatcher follower;
@@ -43,6 +46,7 @@ public final class RequestExecution implements Submission.Requester {
             OperatedCluster cluster, ChangeOptions options, ClusterCommand command) {
         this.cluster = cluster;
         this.options = options;
+        this.display = options.display.display();
         this.answer = command.out();
         this.story = options.layout.isData() ? command.err() : command.out();
         this.follower = new ProgressWatcher(cluster, this::tell);
@@ -55,7 +59,7 @@ public final class RequestExecution implements Submission.Requester {
         objection.ifPresent(this::tell);
         if (objection.isEmpty()) {
             if (!isReady(request, latest))
-                throw new Failure(Failure.TIMEOUT, "The time is up. Nothing has been changed.");
+                throw new Failure(Failure.TIMEOUT, "Timed out. Nothing has been changed.");
             Submission.submit(cluster, request, options.reason.given(), this)
                     .ifPresent(RequestExecution::fail);
         }
@@ -77,9 +81,9 @@ public final class RequestExecution implements Submission.Requester {
         answer.print(
                 options.layout.tell(
                         () -> PlanReport.of(plan.before(), Supposition.of(request)),
-                        () -> plan.text(request)));
+                        () -> plan.text(request, display)));
         Optional<String> refusal = plan.refusal(request, isForced());
-        refusal.ifPresent(this::tell);
+        refusal.map(it -> request.besidePlan(plan, it)).ifPresent(this::tell);
         answer.flush();
         return refusal.isPresent() ? ExitCodes.BLOCKED : ExitCodes.of(plan.verdict());
     }
@@ -98,7 +102,7 @@ public final class RequestExecution implements Submission.Requester {
     @Override
     public Checked plan(Supplier<Checked> planning) {
         Checked checked = planning.get();
-        String text = checked.plan().text(checked.request());
+        String text = checked.plan().text(checked.request(), display);
         if (!text.equals(shown))
             story.print(
                     shown.isEmpty()
@@ -106,7 +110,10 @@ public final class RequestExecution implements Submission.Requester {
                             : "The cluster has changed meanwhile. The new plan:\n" + text);
         story.flush();
         shown = text;
-        return checked;
+        return new Checked(
+                checked.request(),
+                checked.plan(),
+                checked.refusal().map(it -> checked.request().besidePlan(checked.plan(), it)));
     }
 
     @Override
@@ -179,7 +186,7 @@ public final class RequestExecution implements Submission.Requester {
                     yield ExitCodes.MUST_STAY_ON;
                 }
                 case Progress.UnderWay _ -> {
-                    tell("The time is up. " + request.meanwhile());
+                    tell("Timed out. " + request.meanwhile());
                     yield Failure.TIMEOUT;
                 }
             };
@@ -191,14 +198,24 @@ public final class RequestExecution implements Submission.Requester {
     }
 
     private void tell(Event event) {
-        tell(
-                LocalTime.ofInstant(event.at(), ZoneId.systemDefault()).format(CLOCK)
-                        + "  "
-                        + event.sentence());
+        story.print(
+                new WrappedText(display)
+                        .labelled(
+                                LocalTime.ofInstant(event.at(), ZoneId.systemDefault())
+                                                .format(CLOCK)
+                                        + "  ",
+                                event.sentence()));
+        story.flush();
     }
 
     public void tell(String sentence) {
-        story.println(sentence);
+        // Lines that are laid out already are left as they are.
+        sentence.lines()
+                .forEach(line ->
+                        story.print(
+                                line.startsWith(" ")
+                                        ? display.localized(line) + "\n"
+                                        : new WrappedText(display).paragraph(line)));
         story.flush();
     }
 }

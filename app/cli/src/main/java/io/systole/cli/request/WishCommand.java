@@ -39,7 +39,7 @@ public final class WishCommand extends ClusterCommand {
                 options.named("--until")
                         .text(
                                 "TIME",
-                                "When it ends by itself: 90m, 12h, 7d or a date, with or without a time.");
+                                "When it expires: 90m, 12h, 7d or a date, with or without a time.");
         change = new ChangeOptions(options);
         describe(options, name, header, ExitCodes.CHANGE, examples);
     }

@@ -224,7 +224,7 @@ final class InputFiles {
     private Read<Found.Text> unpacked(String name, Consumer<DocumentSearch> how) {
         var found = new ArrayList<Found>();
         how.accept(new DocumentSearch(limits, _ -> false, found::add));
-        if (found.isEmpty()) return Read.damaged(name, "there is no document in it");
+        if (found.isEmpty()) return Read.damaged(name, "it contains no CIB");
         return switch (found.getFirst()) {
             case Found.Text text ->
                     text.bytes().length == 0 ? Read.damaged(name, "it is empty") : Read.of(text);

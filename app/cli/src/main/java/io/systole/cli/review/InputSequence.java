@@ -61,7 +61,7 @@ final class InputSequence {
     Optional<Flaw> hostsWithoutInputs() {
         var hosts =
                 last.stream()
-                        .flatMap(it -> CibDocument.hosts(it.document()).keySet().stream())
+                        .flatMap(it -> CibDocument.clusterNodes(it.document()).keySet().stream())
                         .filter(host -> !coordinators.contains(host))
                         .map(NodeName::value)
                         .toList();
@@ -69,7 +69,7 @@ final class InputSequence {
         return Optional.of(
                 new Flaw(
                         Flaw.Kind.HOST_WITHOUT_INPUTS,
-                        "No input is from %s. A host saves them only while it is the DC; if it has any, add its folder."
+                        "No input is from %s. A host saves them only while it is the DC; if it has any, add its directory."
                                 .formatted(String.join(" or ", hosts))));
     }
 

@@ -29,19 +29,22 @@ public final class ReviewCommand implements Callable<Integer> {
             options.unnamedList(
                     "0..*",
                     "FILE",
-                    "Folders, saved inputs, or archives of crm_report or sosreport, from all hosts (default: "
+                    "Directories, saved inputs, or archives of crm_report or sosreport, from all hosts (default: "
                             + USUAL_FOLDER
                             + ").");
     final Value<Integer> show =
             options.named("--show")
-                    .value(Integer.class, "N", "Tell all about the interruption with this number.");
+                    .value(
+                            Integer.class,
+                            "N",
+                            "Show the details of the interruption with this number.");
     final Flag compare =
             options.named("--compare")
                     .flag(
-                            "Also tell where Systole decides otherwise than the installed crm_simulate. Much slower.");
+                            "Also show where Systole decides differently from the installed crm_simulate. Much slower.");
     final Value<Path> html =
             options.named("--html")
-                    .value(Path.class, "FILE", "Also write a page with a timeline, as one file.");
+                    .value(Path.class, "FILE", "Also write an HTML report with a timeline.");
     final Flag anonymous =
             options.named("--anonymous")
                     .flag(
@@ -55,24 +58,24 @@ public final class ReviewCommand implements Callable<Integer> {
         options.addTo(command);
         command.name("review")
                 .usageMessage()
-                .header("Tell what a cluster has interrupted, and what Systole would have done.")
+                .header("Find past outages in saved scheduler inputs.")
                 .description(
                         "",
                         "Pacemaker saves the input of each decision. From these files: which resources were really stopped,"
-                                + " when, for how long and why, and a simulation of the policy continuity for each. Nothing is touched.",
+                                + " when, for how long and why, and a simulation of the policy continuity for each. Nothing is changed.",
                         "")
                 .footer(
-                        "  systole review xen1/ xen2/                  copies of two hosts' folders",
+                        "  systole review xen1/ xen2/                  copies from two hosts",
                         "  systole review report.tar.gz --show 3       all about the third",
-                        "  systole review --html past.html --anonymous a page to pass on");
+                        "  systole review --html past.html --anonymous a report to share");
         ExitCodes.describe(
                 command,
                 List.of(
                         " 0:done, also if some files are damaged",
-                        "64:wrong usage",
+                        "64:invalid usage",
                         "66:there is no saved input, or no such interruption",
                         "69:--compare finds no crm_simulate",
-                        "74:the page can't be written"));
+                        "74:the report can't be written"));
     }
 
     /// As picocli knows it.
@@ -116,7 +119,8 @@ public final class ReviewCommand implements Callable<Integer> {
             return new ReviewRun(words, comparison)
                     .over(names.stream().map(Path::of).toList(), InputFiles.HELD_BYTES, progress);
         } catch (InvalidPathException wrong) {
-            throw new Failure(Failure.NO_INPUT, wrong.getInput() + ": this is no file name");
+            throw new Failure(
+                    Failure.NO_INPUT, wrong.getInput() + ": this is not a valid file name");
         } catch (OutOfMemoryError _) {
             throw new Failure(
                     Failure.NO_INPUT,

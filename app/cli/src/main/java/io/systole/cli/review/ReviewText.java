@@ -25,7 +25,7 @@ record ReviewText(ReviewWords words) {
         report.comparison().ifPresent(it -> parts.add(lines(ReviewWords.comparison(it))));
         if (!review.interruptions().isEmpty())
             parts.add(
-                    "Add --show N for all about one of them, or --html FILE for a page to pass on.\n");
+                    "Add --show N for the details of one of them, or --html FILE for a report to share.\n");
         parts.removeIf(String::isEmpty);
         return String.join("\n", parts);
     }

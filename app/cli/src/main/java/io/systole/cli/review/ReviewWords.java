@@ -40,7 +40,8 @@ record ReviewWords(ZoneId zone) {
 
     static String headline(Review review) {
         int count = review.happened(Kind.HEALTHY).size();
-        if (count == 0) return "These inputs show no healthy resource that was stopped unasked.";
+        if (count == 0)
+            return "These inputs show no healthy resource that was stopped without a request.";
         if (count == 1) return "A resource was stopped once although nothing was wrong with it.";
         return "Resources were stopped %s although nothing was wrong with them."
                 .formatted(many(count, "time"));
@@ -56,7 +57,7 @@ record ReviewWords(ZoneId zone) {
                         - dependants;
         if (!healthy.isEmpty())
             lines.add(
-                    "In a simulation of the policy continuity, %s of these would have gone on%s."
+                    "In a simulation of the policy continuity, %s of these would have kept running%s."
                             .formatted(
                                     spared == 0 ? "none" : spared,
                                     dependants == 0
@@ -68,7 +69,7 @@ record ReviewWords(ZoneId zone) {
         long alarms = assuming(review.happened(Kind.FAILED), Assumption.FALSE_ALARM);
         if (alarms > 0)
             lines.add(
-                    "Before %s after a failed monitor, continuity would have asked again."
+                    "Before %s after a failed monitor, continuity would have repeated the monitor."
                             .formatted(many(alarms, "other stop")));
         return lines;
     }
@@ -91,7 +92,7 @@ record ReviewWords(ZoneId zone) {
         sections.add(
                 section(
                         review,
-                        "Planned; no history tells whether it was carried out",
+                        "Planned; no history shows whether it was carried out",
                         PastInterruption::onlyPlanned));
         sections.removeIf(it -> it.numbers().isEmpty());
         return sections;
@@ -110,7 +111,7 @@ record ReviewWords(ZoneId zone) {
 
     static String title(Kind kind) {
         return switch (kind) {
-            case HEALTHY -> "Healthy, and stopped all the same";
+            case HEALTHY -> "Stopped although healthy";
             case FAILED -> "Reported as failed";
             case LOST -> "Lost with a host";
             case REQUESTED -> "Requested";
@@ -170,7 +171,7 @@ record ReviewWords(ZoneId zone) {
             case HOST_FENCED -> its + " host " + host + " was fenced";
             case NO_QUORUM -> its + " host " + host + " had no quorum";
             case STOP_REQUESTED -> its + " stop or restart was requested";
-            case MOVE_REQUESTED -> it + " was told to leave " + host + ", and did not migrate";
+            case MOVE_REQUESTED -> it + " was asked to move " + host + ", and did not migrate";
             case REMOVED -> it + " was removed from the configuration";
             case TICKET_LOST -> its + " ticket was revoked";
             case DEFINITION_CHANGED -> its + " definition was changed";
@@ -178,7 +179,7 @@ record ReviewWords(ZoneId zone) {
             case SHUTDOWN -> its + " host " + host + " shut down";
             case MOVED -> it + " was moved from " + host + " by stop and start";
             case NO_PLACE -> it + " had no host to run on";
-            case REARRANGED -> it + " was started anew or rearranged";
+            case REARRANGED -> it + " was restarted or rearranged";
             case UNKNOWN -> its + " stop is planned in none of these inputs";
         };
     }
@@ -189,8 +190,11 @@ record ReviewWords(ZoneId zone) {
         String who = root.equals(it.resource()) ? "it" : root;
         return switch (alternative.verdict()) {
             case GOES_ON ->
-                    alternative.assumption().map(assumed -> goesOn(assumed, who)).orElse("goes on");
-            case HELD -> "goes on: " + who + " is not moved";
+                    alternative
+                            .assumption()
+                            .map(assumed -> goesOn(assumed, who))
+                            .orElse("keeps running");
+            case HELD -> "keeps running: " + who + " is not moved";
             case SAME -> "stops too";
             case UNKNOWN -> "unknown";
         };
@@ -198,10 +202,10 @@ record ReviewWords(ZoneId zone) {
 
     private static String goesOn(Assumption assumed, String who) {
         return switch (assumed) {
-            case OUTLIVED_MIGRATION -> "goes on, if " + who + " outlived the migration";
-            case FALSE_ALARM -> "goes on only if the alarm was false";
+            case OUTLIVED_MIGRATION -> "keeps running, if " + who + " outlived the migration";
+            case FALSE_ALARM -> "keeps running only if the alarm was false";
             case KEPT_ON_CHANGE ->
-                    "goes on only with on-change=keep, if " + who + " is found running";
+                    "keeps running only with on-change=keep, if " + who + " is found running";
         };
     }
 

@@ -66,7 +66,7 @@ public final class SchedulerCommand implements Callable<Integer> {
                 .addSubcommand("restart", new SchedulerRestartCommand(this).command)
                 .addSubcommand("finish", new SchedulerFinishCommand(this).command)
                 .usageMessage()
-                .header("Tell or change which scheduler decides in this Pacemaker cluster.")
+                .header("Show or change the cluster's scheduler and policy.")
                 .footerHeading("%nExamples:%n")
                 .footer(
                         "  systole scheduler status              which scheduler each host has",
@@ -88,7 +88,7 @@ public final class SchedulerCommand implements Callable<Integer> {
 
     static Value<String> reason(Options options) {
         return options.named("--reason")
-                .text("TEXT", "The reason, told by `systole config history`.");
+                .text("TEXT", "The reason, shown by `systole config history`.");
     }
 
     /// Declares `--plan` and `--yes`.

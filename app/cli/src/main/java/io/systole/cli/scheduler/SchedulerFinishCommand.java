@@ -8,7 +8,7 @@ final class SchedulerFinishCommand extends SchedulerSubcommand {
 
     SchedulerFinishCommand(SchedulerCommand parent) {
         super(parent);
-        usage().header("Finish an exchange of the scheduler that was interrupted.")
+        usage().header("Finish an interrupted change of the scheduler.")
                 .description(
                         "",
                         "Waits until the host has joined again, brings its transient attributes back, and ends the maintenance mode that the exchange has set.",

@@ -23,10 +23,10 @@ final class SchedulerPolicyCommand extends SchedulerSubcommand {
 
     SchedulerPolicyCommand(SchedulerCommand parent) {
         super(parent);
-        usage().header("Choose the policy by which Systole decides in this cluster.")
+        usage().header("Set the cluster's scheduling policy.")
                 .description(
                         "",
-                        "Plans by both policies first, and tells where they differ. Then sets the cluster option scheduling-policy. It takes effect at once, on all hosts.",
+                        "Plans with both policies first, and shows where they differ. Then sets the cluster option scheduling-policy. It takes effect at once, on all hosts.",
                         "")
                 .footer(
                         "  systole scheduler policy continuity",

@@ -12,7 +12,7 @@ final class SchedulerStatusCommand extends SchedulerSubcommand {
 
     SchedulerStatusCommand(SchedulerCommand parent) {
         super(parent);
-        usage().header("Tell which scheduler runs on each host, and by which policy it decides.")
+        usage().header("Show the scheduler of each host, and the policy.")
                 .footer("  systole scheduler status", "  systole scheduler status -o json");
     }
 

@@ -14,10 +14,10 @@ abstract class SchedulerSubcommand implements Callable<Integer> {
                     "0:done",
                     "1:failed",
                     "11:with --plan: something would be stopped, demoted, moved or fenced",
-                    "12:refused, and nothing was changed; the reason is told",
-                    "64:wrong usage",
+                    "12:refused, and nothing was changed; the reason is shown",
+                    "64:invalid usage",
                     "69:no cluster answers on this host, or something is not installed",
-                    "75:still under way when the time was up",
+                    "75:timed out while still in progress",
                     "77:only root may do this");
 
     final SchedulerCommand parent;

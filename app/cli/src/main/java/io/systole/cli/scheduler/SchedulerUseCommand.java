@@ -22,19 +22,19 @@ final class SchedulerUseCommand extends SchedulerSubcommand {
             SchedulerCommand.consent(
                     options,
                     "systole: also if this host is the DC and others come first."
-                            + " stock, under continuity: accepts no interruption, but sets the policy back, and has resources looked at anew"
+                            + " stock, under continuity: accepts no interruption, but sets the policy back, and has resources probed again"
                             + " where Pacemaker's own scheduler would interrupt them because of old failures.");
 
     final Value<String> reason = SchedulerCommand.reason(options);
 
     SchedulerUseCommand(SchedulerCommand parent) {
         super(parent);
-        usage().header("Exchange the scheduler of this host.")
+        usage().header("Change the scheduler of this host.")
                 .description(
                         "",
-                        "Both schedulers plan for the cluster first; where they differ, this is told with the reason."
+                        "Both schedulers plan for the cluster first; where they differ, this is shown with the reason."
                                 + " If this host is the DC, the cluster is in maintenance mode for some seconds, so that the"
-                                + " other hosts don't take it for lost. Go from host to host, the DC last.",
+                                + " other hosts don't consider it lost. Go from host to host, the DC last.",
                         "")
                 .footer(
                         "  systole scheduler use systole       Systole decides here",

@@ -2,6 +2,7 @@ package io.systole.cli.simulate;
 
 import io.systole.cib.Problem;
 import io.systole.cib.check.DocumentChecks;
+import io.systole.cli.command.DisplayOptions;
 import io.systole.cli.command.Failure;
 import io.systole.cli.command.Layout;
 import io.systole.cli.command.Options;
@@ -9,7 +10,7 @@ import io.systole.cli.command.Options.Flag;
 import io.systole.cli.command.Options.Value;
 import io.systole.cli.files.Documents;
 import io.systole.cli.render.AuditJson;
-import io.systole.control.text.AuditText;
+import io.systole.cli.render.AuditText;
 import io.systole.simulator.audit.Audit;
 import java.time.Instant;
 import java.util.concurrent.Callable;
@@ -24,10 +25,11 @@ public final class AuditCommand implements Callable<Integer> {
     private final Options options = new Options();
 
     final Value<String> file =
-            options.unnamed("1", String.class, "FILE", "The document; - for standard input.");
+            options.unnamed("1", String.class, "FILE", "The CIB; - for standard input.");
 
     final Layout.Choice layout = Layout.option(options);
 
+    final DisplayOptions display = DisplayOptions.of(options);
     final Flag help = options.help();
 
     private final CommandSpec command = CommandSpec.wrapWithoutInspection(this);
@@ -36,12 +38,12 @@ public final class AuditCommand implements Callable<Integer> {
         options.addTo(command);
         command.name("audit")
                 .usageMessage()
-                .header("Tell what maintenance and failures would interrupt, and what avoids it.")
+                .header("Simulate the drain and failure of each host, and suggest fixes.")
                 .description(
                         "",
-                        "On paper, each host is emptied and each host is lost, in turn: what would be interrupted, by which rule? Told"
-                                + " is what need not be: resources on other hosts, those that can migrate live, those that would not"
-                                + " come up again. Every command it advises has been tried on paper. Nothing is touched.",
+                        "Simulates the drain, the failure and the return of each host, and reports the outages that could be"
+                                + " avoided: of resources on other hosts, of those that can migrate live, and of those that would"
+                                + " stay down or lose their primary. Every suggested fix has been simulated. Nothing is changed.",
                         "")
                 .sortOptions(false)
                 .footerHeading("%nExamples:%n")
@@ -53,9 +55,9 @@ public final class AuditCommand implements Callable<Integer> {
                         UsageMessageSpec.keyValuesMap(
                                 " 0:nothing would be interrupted needlessly",
                                 "11:something would",
-                                "64:wrong usage",
+                                "64:invalid usage",
                                 "66:there is no such input",
-                                "78:the document can't be used"));
+                                "78:the CIB is invalid"));
     }
 
     /// As picocli knows it.
@@ -75,10 +77,14 @@ public final class AuditCommand implements Callable<Integer> {
         if (document.cib().status().nodes().isEmpty())
             throw new Failure(
                     Failure.CONFIGURATION,
-                    "%s has no status, so it does not tell what runs where.%nTake the document of a running cluster: cibadmin -Q"
+                    "%s has no status, so it does not show what runs where.%nUse the CIB of a running cluster: cibadmin -Q"
                             .formatted(document.title()));
         var audit = Audit.of(document.cib(), Instant.now(), AuditWorkers.showingProgress());
-        line.getOut().print(layout.tell(() -> AuditJson.data(audit), () -> AuditText.tell(audit)));
+        line.getOut()
+                .print(
+                        layout.tell(
+                                () -> AuditJson.data(audit),
+                                () -> AuditText.tell(audit, display.display())));
         line.getOut().flush();
         return audit.findings().isEmpty() ? CommandLine.ExitCode.OK : OUTAGE;
     }

@@ -41,7 +41,7 @@ public final class AuditWorkers implements Audit.Workers {
 
         String what =
                 switch (stage) {
-                    case HOSTS -> "hosts drained and lost on paper";
+                    case HOSTS -> "hosts simulated";
                     case REMEDIES -> "findings searched for remedies";
                 };
         bar.show(done, all, what);

@@ -26,7 +26,7 @@ final class DocumentProblems {
             Consumer<String> warn) {
         if (document.cib().status().nodes().isEmpty())
             warn.accept(
-                    "%s has no status, so all nodes count as lost. Take the document of a running cluster: cibadmin -Q"
+                    "%s has no status, so all nodes count as lost. Use the CIB of a running cluster: cibadmin -Q"
                             .formatted(document.title()));
         if (isSilent(options)) return;
         int most = options.output.isVerbose() ? problems.size() : MOST_WARNINGS;

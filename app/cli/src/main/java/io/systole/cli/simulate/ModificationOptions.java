@@ -23,10 +23,10 @@ final class ModificationOptions {
 
     final Values<String> fail =
             options.named("--fail")
-                    .texts("NODE", "Lose the node. (As --node-fail, but the name must be known.)");
+                    .texts("NODE", "Fail the node. (As --node-fail, but the name must be known.)");
 
     final Values<String> move =
-            options.named("--move").texts("RSC=NODE", "Ask the resource to go to the node.");
+            options.named("--move").texts("RSC=NODE", "Move the resource to the node.");
 
     final Values<String> nodeAttribute =
             options.named("--node-attribute")
@@ -105,7 +105,7 @@ final class ModificationOptions {
         int colon = text.lastIndexOf(':', equals);
         if (colon < 1 || equals < colon + 2) {
             throw new Failure(
-                    Failure.USAGE, "--node-attribute wants NODE:NAME=VALUE, not '" + text + "'");
+                    Failure.USAGE, "--node-attribute needs NODE:NAME=VALUE, not '" + text + "'");
         }
         return new Modification.NodeAttribute(
                 text.substring(0, colon),
@@ -116,7 +116,7 @@ final class ModificationOptions {
     private static Modification preference(String text) {
         int equals = text.indexOf('=');
         if (equals < 1 || equals == text.length() - 1) {
-            throw new Failure(Failure.USAGE, "--move wants RSC=NODE, not '" + text + "'");
+            throw new Failure(Failure.USAGE, "--move needs RSC=NODE, not '" + text + "'");
         }
         return new Modification.Preference(text.substring(0, equals), text.substring(equals + 1));
     }

@@ -38,7 +38,7 @@ record OccupiedHost(NodeName host, List<String> resources) {
     }
 
     String tell() {
-        return "%s can NOT be emptied: %s %s there. (--why RSC tells why.)%n"
+        return "%s can NOT be emptied: %s %s there. (--why RSC explains why.)%n"
                 .formatted(
                         host,
                         String.join(", ", resources),

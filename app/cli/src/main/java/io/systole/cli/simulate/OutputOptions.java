@@ -1,5 +1,6 @@
 package io.systole.cli.simulate;
 
+import io.systole.cli.command.DisplayOptions;
 import io.systole.cli.command.Layout;
 import io.systole.cli.command.Options;
 import io.systole.cli.command.Options.Flag;
@@ -17,12 +18,10 @@ final class OutputOptions {
 
     final Layout.Choice layout = Layout.option(options, "--format");
 
-    final Flag scores =
-            options.named("-s", "--show-scores").flag("Show the scores placement rests on.");
+    final Flag scores = options.named("-s", "--show-scores").flag("Show the placement scores.");
 
     final Flag utilization =
-            options.named("-U", "--show-utilization")
-                    .flag("Show what nodes offer and resources take.");
+            options.named("-U", "--show-utilization").flag("Show capacities and utilization.");
 
     final Flag attributes = options.named("-A", "--show-attrs").flag("Show node attributes.");
 
@@ -38,7 +37,10 @@ final class OutputOptions {
 
     final Values<Boolean> verbose =
             options.named("-V", "--verbose")
-                    .flags("Also tell what is wrong with the document; numbers in the picture.");
+                    .flags(
+                            "Also show problems of the CIB, the commands of all tools, and action numbers in the diagram.");
+    final DisplayOptions display =
+            new DisplayOptions(DisplayOptions.tool(options), this::isVerbose);
 
     final Value<Path> graph =
             options.named("-G", "--save-graph")
@@ -46,22 +48,19 @@ final class OutputOptions {
 
     final Value<Path> picture =
             options.named("-D", "--save-dotfile")
-                    .value(
-                            Path.class,
-                            "FILE",
-                            "Save the transition graph as a picture for Graphviz.");
+                    .value(Path.class, "FILE", "Save the transition graph as a Graphviz diagram.");
 
     final Flag allActions =
             options.named("-a", "--all-actions")
-                    .flag("Draw in the picture also what is not needed or not ours to do.");
+                    .flag("Include optional and unrunnable actions in the diagram.");
 
     final Value<Path> input =
             options.named("-I", "--save-input")
-                    .value(Path.class, "FILE", "Save the document the plan is made for.");
+                    .value(Path.class, "FILE", "Save the scheduler's input CIB.");
 
     final Value<Path> output =
             options.named("-O", "--save-output")
-                    .value(Path.class, "FILE", "Save the document as it would become.");
+                    .value(Path.class, "FILE", "Save the resulting CIB.");
 
     Optional<Path> graph() {
         return graph.given();

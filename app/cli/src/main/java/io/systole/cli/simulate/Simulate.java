@@ -104,7 +104,7 @@ public final class Simulate implements Callable<Integer> {
                 () -> ReportJson.data(report, problems, answers, options.output.scores.isGiven()),
                 () ->
                         onlyAnswers
-                                ? WhyText.tell(answers)
+                                ? WhyText.tell(answers, options.output.display.display())
                                 : occupied.stream().map(OccupiedHost::tell).collect(joining())
                                         + preface(answers)
                                         + ReportText.tell(report, options.output.extras())
@@ -114,11 +114,15 @@ public final class Simulate implements Callable<Integer> {
     private String preface(Answers answers) {
         return options.output.quiet.isGiven()
                 ? ""
-                : answers.impact().map(ImpactText::tell).orElse("");
+                : answers.impact()
+                        .map(it -> ImpactText.tell(it, options.output.display.display()))
+                        .orElse("");
     }
 
-    private static String appendix(Answers answers) {
-        return answers.isEmpty() ? "" : "\n" + WhyText.tell(answers);
+    private String appendix(Answers answers) {
+        return answers.isEmpty()
+                ? ""
+                : "\n" + WhyText.tell(answers, options.output.display.display());
     }
 
     private void warn(String text) {
@@ -129,7 +133,7 @@ public final class Simulate implements Callable<Integer> {
     private static void describe(CommandSpec command) {
         command.name("simulate")
                 .usageMessage()
-                .header("Tell what would happen to a cluster, and why, from a document alone.")
+                .header("Show what the scheduler would do with a CIB, and why.")
                 .description(
                         "",
                         "Shows the status, applies your changes to a copy, schedules, and simulates the result. Nothing is"
@@ -142,7 +146,7 @@ public final class Simulate implements Callable<Integer> {
                         "  systole simulate cib.xml --standby xen1 --policy continuity     the same, interrupting nothing needlessly",
                         "  systole simulate cib.xml --fail xen1 --why web   what happens to web if xen1 is lost, and why",
                         "  systole simulate cib.xml --why-not web=xen2      what keeps web away from xen2",
-                        "  cibadmin -Q | systole simulate -                 on the document of a running cluster",
+                        "  cibadmin -Q | systole simulate -                 on the CIB of a running cluster",
                         "  systole simulate -S -x pe-input-7.bz2            as crm_simulate prints it")
                 .exitCodeListHeading("%nExit codes:%n")
                 .exitCodeList(
@@ -151,9 +155,9 @@ public final class Simulate implements Callable<Integer> {
                                 "1:the plan could not be simulated to its end",
                                 "11:by the policy continuity: the plan interrupts something that runs",
                                 "12:a host that was to be emptied can't be",
-                                "64:wrong usage",
+                                "64:invalid usage",
                                 "66:there is no such input",
                                 "74:a file can't be written",
-                                "78:the document can't be used"));
+                                "78:the CIB is invalid"));
     }
 }

@@ -17,6 +17,7 @@ import io.systole.simulator.SimulationRequest.Depth;
 import io.systole.simulator.SimulationRequest.EffectiveTime;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -31,21 +32,20 @@ final class SimulateOptions {
                     "0..1",
                     String.class,
                     "FILE",
-                    "The document: as `cibadmin -Q` prints it, a pe-input-*.bz2, or a folder, crm_report or sosreport that holds one; - for standard input.");
+                    "The CIB: as `cibadmin -Q` prints it, a pe-input-*.bz2, or a directory, crm_report or sosreport that holds one; - for standard input.");
 
     final Value<String> xmlFile = options.named("-x", "--xml-file").text("FILE", "The same.");
 
-    final Flag pipe =
-            options.named("-p", "--xml-pipe").flag("Read the document from standard input.");
+    final Flag pipe = options.named("-p", "--xml-pipe").flag("Read the CIB from standard input.");
 
     final Values<String> why =
-            options.named("--why").texts("RSC", "Tell what happens to this resource, and why.");
+            options.named("--why").texts("RSC", "Explain what happens to this resource.");
 
     final Values<String> whyNot =
             options.named("--why-not")
                     .texts(
                             "RSC=NODE",
-                            "Tell why this resource does not run on this node, and what would change it.");
+                            "Explain why this resource does not run on this node, and what would change it.");
 
     final Flag simulate =
             options.named("-S", "--simulate")
@@ -106,19 +106,19 @@ final class SimulateOptions {
         xmlFile.given().ifPresent(given::add);
         if (pipe.isGiven()) given.add(Documents.STANDARD_INPUT);
         if (given.isEmpty()) {
-            throw new Failure(
-                    Failure.USAGE, "Which document? Name a file, or - for standard input.");
+            throw new Failure(Failure.USAGE, "No CIB given. Name a file, or - for standard input.");
         }
         if (given.size() > 1)
-            throw new Failure(Failure.USAGE, "One document at a time, please: " + given);
+            throw new Failure(Failure.USAGE, "Only one CIB can be given: " + given);
         if (inPlace.isGiven() && given.getFirst().equals(Documents.STANDARD_INPUT)) {
             throw new Failure(
-                    Failure.USAGE, "-X writes back to the file, and standard input is none.");
+                    Failure.USAGE,
+                    "-X writes back to the file, so it can't be used with standard input.");
         }
         if (inPlace.isGiven() && Documents.isWrapped(Path.of(given.getFirst()))) {
             throw new Failure(
                     Failure.USAGE,
-                    "-X writes back to the file, and this one is compressed, or holds more than the document. Save to another file with -O.");
+                    "-X writes back to the file, and this one is compressed, or contains more than the CIB. Save to another file with -O.");
         }
         return given.getFirst();
     }
@@ -126,7 +126,7 @@ final class SimulateOptions {
     private static void requirePair(String text) {
         int equals = text.indexOf('=');
         if (equals < 1 || equals == text.length() - 1) {
-            throw new Failure(Failure.USAGE, "--why-not wants RSC=NODE, not '" + text + "'");
+            throw new Failure(Failure.USAGE, "--why-not needs RSC=NODE, not '" + text + "'");
         }
     }
 
@@ -180,8 +180,8 @@ final class SimulateOptions {
                                 Failure.USAGE,
                                 "'"
                                         + text
-                                        + "' is no date and time. Maybe you mean '"
-                                        + present
+                                        + "' is not a valid date and time. For example: '"
+                                        + present.truncatedTo(ChronoUnit.SECONDS)
                                         + "'."));
     }
 

@@ -2,6 +2,7 @@ package io.systole.cli.status;
 
 import io.systole.cli.access.ClusterAccess;
 import io.systole.cli.access.ClusterCommand;
+import io.systole.cli.command.DisplayOptions;
 import io.systole.cli.command.ExitCodes;
 import io.systole.cli.command.Layout;
 import io.systole.cli.command.Options;
@@ -25,20 +26,22 @@ public final class DoctorCommand extends ClusterCommand {
     private static final int MOST_TRIED = 2000;
 
     private final Layout.Choice layout;
+    private final DisplayOptions display;
 
     public DoctorCommand(ClusterAccess access) {
         super(access);
         var options = new Options();
         layout = Layout.option(options);
+        display = DisplayOptions.of(options);
         describe(
                 options,
                 "doctor",
-                "Tell what could hurt the cluster one day, the worst first, and what mends it.",
+                "Check the cluster for risks and suggest fixes.",
                 List.of(
                         " 0:nothing is wrong; there may be advice",
-                        "10:VMs will be interrupted needlessly one day",
+                        "10:VMs risk avoidable outages",
                         "11:VMs stay down or are damaged if a host fails now",
-                        "64:wrong usage",
+                        "64:invalid usage",
                         "69:no cluster answers on this host",
                         "77:not allowed"),
                 "  systole doctor",
@@ -70,7 +73,10 @@ public final class DoctorCommand extends ClusterCommand {
                                 audit,
                                 access().schedulers(),
                                 access().isRecorded()));
-        out().print(layout.tell(() -> findings, () -> CheckupText.tell(status, findings)));
+        out().print(
+                        layout.tell(
+                                () -> findings,
+                                () -> CheckupText.tell(status, findings, display.display())));
         out().flush();
         Severity worst = findings.isEmpty() ? Severity.ADVICE : findings.getFirst().severity();
         return switch (worst) {

@@ -15,8 +15,10 @@ import io.systole.cli.render.StatusTable;
 import io.systole.control.ClusterView;
 import io.systole.control.request.OperatedCluster;
 import io.systole.control.status.ClusterStatus;
+import io.systole.control.text.Display;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.ZoneId;
 import picocli.CommandLine;
 
 /// `systole status`: whether the VMs are protected, and what runs where.
@@ -49,14 +51,14 @@ public final class StatusCommand extends ClusterCommand {
     public StatusCommand(ClusterAccess access) {
         super(access);
         var options = new Options();
-        watch = options.named("-w", "--watch").flag("Go on, and show each change.");
+        watch = options.named("-w", "--watch").flag("Keep running, and show each change.");
         ofCrmMon =
                 options.named(OF_CRM_MON).hidden().flags("Options of crm_mon, which are ignored.");
         layout = Layout.option(options);
         describe(
                 options,
                 "status",
-                "Tell whether the cluster is well, and what runs where.",
+                "Show the cluster's health, and what runs where.",
                 ExitCodes.QUESTION,
                 "  systole status",
                 "  systole status --watch",
@@ -67,7 +69,7 @@ public final class StatusCommand extends ClusterCommand {
     public Integer call() {
         if (!ofCrmMon.given().isEmpty())
             err().println(
-                            "Here, the options of crm_mon are not needed: `status` shows all that runs and all that does not, and `status --watch` goes on.");
+                            "Here, the options of crm_mon are not needed: `status` shows all that runs and all that does not, and `status --watch` keeps updating.");
         var cluster = connect();
         if (watch.isGiven()) watch(cluster);
         else out().print(text(cluster));
@@ -79,7 +81,9 @@ public final class StatusCommand extends ClusterCommand {
         ClusterView view = cluster.view();
         ClusterStatus status = cluster.status(view);
         var ink = Terminal.isThere() ? AnsiColors.ANSI : AnsiColors.NONE;
-        return layout.tell(() -> status, () -> StatusTable.of(status, view, ink));
+        return layout.tell(
+                () -> status,
+                () -> Display.localized(StatusTable.of(status, view, ink), ZoneId.systemDefault()));
     }
 
     /// Until it is interrupted.

@@ -2,6 +2,7 @@ package io.systole.cli.status;
 
 import io.systole.cli.access.ClusterAccess;
 import io.systole.cli.access.ClusterCommand;
+import io.systole.cli.command.DisplayOptions;
 import io.systole.cli.command.ExitCodes;
 import io.systole.cli.command.Layout;
 import io.systole.cli.command.Options;
@@ -12,6 +13,7 @@ import io.systole.control.request.Reasons;
 import io.systole.control.request.WhyReport;
 import io.systole.control.text.HostStateText;
 import io.systole.control.text.WhyText;
+import io.systole.control.text.WrappedText;
 import io.systole.model.NodeName;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,16 +23,18 @@ import picocli.CommandLine;
 public final class WhyCommand extends ClusterCommand {
     private final Value<String> thing;
     private final Layout.Choice layout;
+    private final DisplayOptions display;
 
     public WhyCommand(ClusterAccess access) {
         super(access);
         var options = new Options();
         thing = options.unnamed("1", String.class, "VM|HOST", "The VM or host.");
         layout = Layout.option(options);
+        display = DisplayOptions.of(options);
         describe(
                 options,
                 "why",
-                "Explain why a VM is on its host, or the state of a host.",
+                "Explain where a VM runs, or the state of a host.",
                 ExitCodes.QUESTION,
                 "  systole why web",
                 "  systole why xen2");
@@ -52,7 +56,11 @@ public final class WhyCommand extends ClusterCommand {
                                             List.of(
                                                     WhyReport.of(cluster.view(), host)
                                                             .with(troubles)),
-                                    () -> HostStateText.why(cluster.view(), host) + "\n"));
+                                    () ->
+                                            new WrappedText(display.display())
+                                                    .paragraph(
+                                                            HostStateText.why(cluster.view(), host))
+                                                    .toString()));
         } else {
             var known = new ArrayList<>(snapshot.resources());
             snapshot.hosts().forEach(it -> known.add(it.value()));
@@ -63,7 +71,10 @@ public final class WhyCommand extends ClusterCommand {
                                             WhyReport.of(snapshot, name).stream()
                                                     .map(it -> it.with(troubles))
                                                     .toList(),
-                                    () -> WhyText.tell(Reasons.why(snapshot, name))));
+                                    () ->
+                                            WhyText.tell(
+                                                    Reasons.why(snapshot, name),
+                                                    display.display())));
         }
         out().flush();
         return CommandLine.ExitCode.OK;

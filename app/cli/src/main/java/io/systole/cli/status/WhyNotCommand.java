@@ -2,6 +2,7 @@ package io.systole.cli.status;
 
 import io.systole.cli.access.ClusterAccess;
 import io.systole.cli.access.ClusterCommand;
+import io.systole.cli.command.DisplayOptions;
 import io.systole.cli.command.ExitCodes;
 import io.systole.cli.command.Layout;
 import io.systole.cli.command.Options;
@@ -18,6 +19,7 @@ public final class WhyNotCommand extends ClusterCommand {
     private final Value<String> resource;
     private final Value<String> host;
     private final Layout.Choice layout;
+    private final DisplayOptions display;
 
     public WhyNotCommand(ClusterAccess access) {
         super(access);
@@ -25,10 +27,11 @@ public final class WhyNotCommand extends ClusterCommand {
         resource = options.unnamed("1", String.class, "VM", "The VM.");
         host = options.unnamed("1", String.class, "HOST", "The host on which it does not run.");
         layout = Layout.option(options);
+        display = DisplayOptions.of(options);
         describe(
                 options,
                 "why-not",
-                "Tell what keeps a VM away from a host, and what would change that.",
+                "Explain why a VM does not run on a host.",
                 ExitCodes.QUESTION,
                 "  systole why-not web xen2");
     }
@@ -42,7 +45,10 @@ public final class WhyNotCommand extends ClusterCommand {
         out().print(
                         layout.tell(
                                 () -> WhyReport.whyNot(snapshot, name, where),
-                                () -> WhyText.tell(Reasons.whyNot(snapshot, name, where))));
+                                () ->
+                                        WhyText.tell(
+                                                Reasons.whyNot(snapshot, name, where),
+                                                display.display())));
         out().flush();
         return CommandLine.ExitCode.OK;
     }

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.systole.cli.Output;
 import io.systole.cli.command.Failure;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -90,9 +91,9 @@ class DevTest {
                 """
                 there is no example 'ofice'
                 Maybe you mean 'office'.
-                --speed wants a number of simulated seconds in a real one, or 'max', not 'fast'
-                Either --cib or --example, please.
-                --interactive is a conversation, and can't be had as data.
+                --speed needs a number of simulated seconds per second, or 'max', not 'fast'
+                Use either --cib or --example.
+                --interactive has no JSON or YAML output.
                 """,
                 err.toString());
     }
@@ -127,7 +128,8 @@ class DevTest {
     }
 
     private void assertTold(String part) {
-        assertTrue(out.toString().contains(part), () -> "'" + part + "' should be in:\n" + out);
+        assertTrue(
+                Output.shows(out.toString(), part), () -> "'" + part + "' should be in:\n" + out);
     }
 
     @Test
@@ -152,7 +154,7 @@ class DevTest {
     @Test
     void aTargetThatAlwaysFailsBlocksTheDrainAndNothingStops() {
         assertEquals(12, script("fail-migration domU2 xen1 1000", "drain xen2", "status"));
-        assertTold("xen2 can NOT be emptied: domU2 stays, for its migration has failed ");
+        assertTold("xen2 can NOT be emptied: domU2 stays: its migration has failed ");
         assertTold("0 migrations, 0 stops.");
     }
 
@@ -244,7 +246,7 @@ class DevTest {
                         "maintenance abort",
                         "maintenance status");
         assertEquals(0, code);
-        assertTold("No maintenance has begun.");
+        assertTold("No maintenance run is in progress.");
         assertTold("xen1: done\nxen2: paused\n");
         assertTold("xen1: done\nxen2: skipped\n");
         assertTold(", 0 stops.");
@@ -274,7 +276,7 @@ class DevTest {
                 "drain xen1",
                 "status",
                 "status --format json");
-        assertTold("--resource domU1 --meta --set-parameter on-change --parameter-value keep");
+        assertTold("With on-change=keep a VM keeps running");
         assertTold("running, not started since its parameters were changed");
         assertTold("\"changedSinceStart\": true");
         assertTold(", 0 stops.");

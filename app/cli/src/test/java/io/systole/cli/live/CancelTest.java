@@ -46,8 +46,7 @@ class CancelTest extends RehearsedCommands {
         assertTold("To move it after all: systole drain xen1");
         assertNeverLeft();
         type("why xen1");
-        assertTold(
-                "domU1 stays, for its migration was cancelled. To let it go: systole drain xen1");
+        assertTold("domU1 stays: its migration was cancelled. To move it: systole drain xen1");
 
         assertEquals(0, type("drain xen1"), () -> out + err);
         assertEquals(Optional.of(XEN2), host("domU1"));

@@ -76,7 +76,7 @@ class ClusterCommandsTest extends RehearsedCommands {
     @Test
     void aTimeLimitEndsTheWaitingOnly() {
         assertEquals(75, type("drain xen2 --timeout 1s"));
-        assertTold("The time is up. The drain continues.");
+        assertTold("Timed out. The drain continues.");
         assertEquals(64, type("drain xen2 --timeout soon"));
     }
 
@@ -97,7 +97,7 @@ class ClusterCommandsTest extends RehearsedCommands {
         assertTold("xen2 is safe to power off.");
         assertEquals(12, type("undrain xen2 --no-wait"));
         assertEquals(75, type("undrain xen2 --timeout 5s"));
-        assertTrue(err.contains("The time is up. Nothing has been changed."), err);
+        assertTrue(err.contains("Timed out. Nothing has been changed."), err);
         cluster.boot(XEN2);
         assertEquals(0, type("undrain xen2"));
         assertTold("xen2: not in the cluster yet.");
@@ -241,7 +241,7 @@ class ClusterCommandsTest extends RehearsedCommands {
                                                 "constraints",
                                                 rules -> rules.adding(notOnXen2("domU1")))));
         assertEquals(0, type("status"));
-        assertTold("At risk: if xen1 were lost, domU1, domU2 would not come up again.");
+        assertTold("At risk: if xen1 were lost, domU1 and domU2 would stay down.");
     }
 
     private static Element notOnXen2(String resource) {

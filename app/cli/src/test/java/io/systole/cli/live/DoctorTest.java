@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /// What `systole doctor` finds. Each test breaks one thing.
 class DoctorTest extends RehearsedCommands {
     private void isFound(int exitCode, String sentence, String command) {
-        assertEquals(exitCode, type("doctor"), () -> out + err);
+        assertEquals(exitCode, type("doctor --tool PACEMAKER"), () -> out + err);
         assertTold(sentence);
         assertTold("Next: " + command);
     }
@@ -23,7 +23,7 @@ class DoctorTest extends RehearsedCommands {
     void aHealthyClusterHasOnlyItsFencingToProve() {
         isFound(
                 0,
-                "Nothing shows that xen1 and xen2 can be fenced",
+                "Fencing of xen1 and xen2 has not been tested",
                 "systole drain xen1 && systole fence test xen1 && systole undrain xen1");
         assertFalse(out.contains("Danger") || out.contains("Warning"), out);
     }
@@ -54,7 +54,7 @@ class DoctorTest extends RehearsedCommands {
         cluster = started(document -> CibDocument.withOption(document, "stonith-enabled", "false"));
         isFound(
                 11,
-                "Danger: Fencing is switched off.",
+                "Danger: Fencing is disabled.",
                 "crm_attribute --type crm_config --name stonith-enabled --update true");
     }
 
@@ -87,7 +87,7 @@ class DoctorTest extends RehearsedCommands {
         type("avoid domU2 xen1");
         isFound(11, "If xen2 is lost, domU2 will stay down.", "systole why-not domU2 xen1");
         assertTold("xen2 can NOT be emptied: domU2 stays there.");
-        assertTold("domU2 avoids xen1, without an end.");
+        assertTold("domU2 avoids xen1, with no expiry.");
     }
 
     @Test

@@ -78,7 +78,7 @@ class DrainAdviceTest extends TextbookCommands {
         expect(
                 "drain kvm1",
                 11,
-                "web is pinned to kvm1 (dongle), and leaves it all the same.",
+                "web is pinned to kvm1 (dongle), but will leave it.",
                 "To override the pin of web, add --yes.");
         expect("maintenance run kvm1 --work true", 11, "web is pinned to kvm1");
         assertFalse(Drain.isOn(cluster.document(), KVM1));

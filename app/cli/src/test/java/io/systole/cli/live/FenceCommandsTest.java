@@ -14,7 +14,7 @@ class FenceCommandsTest extends RehearsedCommands {
     @Test
     void aFencingThatInterruptsNeedsAYes() {
         assertEquals(11, type("fence xen2 --plan"));
-        assertTold("domU2 is lost with xen2, and starts again on xen1.");
+        assertTold("domU2 is lost with xen2 and starts again on xen1.");
         assertEquals(11, type("fence xen2"));
         assertEquals(Optional.of(XEN2), host("domU2"));
         assertEquals(0, type("fence xen2 --yes --reason stuck"));

@@ -125,7 +125,7 @@ class HistoryOfTroubleTest extends RehearsedCommands {
 
         type("history db" + journal());
 
-        assertTrue(line("db migrated").endsWith("the cause is not on record here"), out);
+        assertTrue(line("db migrated").endsWith("the cause is not recorded here"), out);
     }
 
     @Test
@@ -135,7 +135,7 @@ class HistoryOfTroubleTest extends RehearsedCommands {
         cluster.crash("db");
         cluster.runTo(cluster.now().plusSeconds(900));
         type("history db" + journal());
-        assertTrue(line("db went on running").contains("its monitor failed (timed out)"), out);
+        assertTrue(line("db kept running").contains("its monitor failed (timed out)"), out);
         assertEquals(1, out.lines().filter(it -> it.contains("false alarm")).count(), out);
         assertTold("db restarted");
     }

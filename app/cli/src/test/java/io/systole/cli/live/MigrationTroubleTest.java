@@ -2,6 +2,7 @@ package io.systole.cli.live;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.systole.cli.Output;
 import io.systole.control.ResourceSettings;
 import io.systole.model.Task;
 import io.systole.rehearsal.Fault;
@@ -32,7 +33,13 @@ class MigrationTroubleTest extends TextbookCommands {
     }
 
     private void assertToldOnce(String part) {
-        assertEquals(1, Pattern.compile(Pattern.quote(part)).matcher(out).results().count(), out);
+        assertEquals(
+                1,
+                Pattern.compile(Pattern.quote(part))
+                        .matcher(Output.unwrapped(out))
+                        .results()
+                        .count(),
+                out);
     }
 
     private void drainToAHostWithoutTheXml() {
@@ -79,7 +86,7 @@ class MigrationTroubleTest extends TextbookCommands {
 
     @Test
     void aCleanUpOfAVmInDoubtNeedsConsent() {
-        expect("cleanup web --plan", 10, "would be forgotten");
+        expect("cleanup web --plan", 10, "would be cleared");
         drainToAHostWithoutTheXml();
         for (String line : List.of("cleanup web --plan", "cleanup web", "cleanup web kvm3")) {
             expect(line, 11, "can start web twice. First restore what the agent lacks on kvm3");

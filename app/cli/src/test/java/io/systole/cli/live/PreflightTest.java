@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.cib.document.Element;
+import io.systole.cli.Output;
 import io.systole.control.CibDocument;
 import io.systole.control.ResourceSettings;
 import java.util.List;
@@ -34,7 +35,8 @@ class PreflightTest extends RehearsedCommands {
                         "maintenance run xen1 --work true")) {
             assertEquals(12, type(command), () -> command + out + err);
             assertTrue(
-                    (out + err).contains(FINDING + " Make the file available on xen2"), out + err);
+                    Output.shows(out + err, FINDING + " Make the file available on xen2"),
+                    out + err);
             assertEquals(before, cluster.document());
         }
     }
@@ -91,9 +93,9 @@ class PreflightTest extends RehearsedCommands {
     void aDrainGivesUpAfterItsAttemptsAndGoesOnAfterTheRepair() {
         assertEquals(12, type("drain xen1 --force --timeout 10m"), () -> out + err);
         assertTold(
-                "xen1 can NOT be emptied: domU1 stays, for its migration has failed 3 times to xen2 ("
+                "xen1 can NOT be emptied: domU1 stays: its migration has failed 3 times to xen2 ("
                         + ERROR);
-        assertTold("xen1 is not empty yet: domU1 stays, for its migration has failed once");
+        assertTold("xen1 is not empty yet: domU1 stays: its migration has failed once");
         type("why domU1");
         assertTold(ERROR);
 

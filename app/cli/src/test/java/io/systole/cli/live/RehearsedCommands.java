@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.cib.document.Edit;
 import io.systole.cib.document.Element;
+import io.systole.cli.Output;
 import io.systole.cli.command.Failure;
 import io.systole.cli.dev.Documents;
 import io.systole.cli.dev.Example;
@@ -94,7 +95,7 @@ abstract class RehearsedCommands {
     }
 
     void assertTold(String part) {
-        assertTrue(out.contains(part), () -> "'" + part + "' should be in:\n" + out + err);
+        assertTrue(Output.shows(out, part), () -> "'" + part + "' should be in:\n" + out + err);
     }
 
     Optional<NodeName> host(String machine) {

@@ -41,7 +41,7 @@ class ResourceCommandsTest extends RehearsedCommands {
     void aVmThatCannotStartIsToldWithTheWayToTheReason() {
         type("stop domU1 --yes");
         assertEquals(12, type("start domU2"));
-        assertTold("domU2 does not start. `systole why domU2` tells why.");
+        assertTold("domU2 does not start. `systole why domU2` explains why.");
     }
 
     // ---- Restart and relocation.
@@ -79,7 +79,7 @@ class ResourceCommandsTest extends RehearsedCommands {
     @Test
     void aVmThatWouldGoBackAtOnceIsNotRelocated() {
         assertEquals(12, type("relocate domU2 xen1 --yes"));
-        assertTrue(err.contains("It would go back at once:"), err);
+        assertTrue(err.contains("It would move back immediately:"), err);
         assertEquals(Optional.of(XEN2), host("domU2"));
     }
 

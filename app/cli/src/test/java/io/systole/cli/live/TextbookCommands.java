@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.cib.document.Element;
 import io.systole.cib.xml.XmlTreeReader;
+import io.systole.cli.Output;
 import io.systole.model.NodeName;
 import io.systole.rehearsal.Faults;
 import io.systole.rehearsal.RehearsedCluster;
@@ -52,10 +53,11 @@ abstract class TextbookCommands extends RehearsedCommands {
         assertEquals(exitCode, type(line), () -> out + err);
         for (String part : parts)
             assertTrue(
-                    (out + err).contains(part), () -> "'" + part + "' should be in:\n" + out + err);
+                    Output.shows(out + err, part),
+                    () -> "'" + part + "' should be in:\n" + out + err);
     }
 
     void assertNotTold(String part) {
-        assertFalse((out + err).contains(part), out + err);
+        assertFalse(Output.shows(out + err, part), out + err);
     }
 }

@@ -242,7 +242,7 @@ class TrueStatusTest extends TextbookCommands {
     @Test
     void whatTheClusterWouldNotRecoverIsNotProtected() {
         expect("maintenance on web", 0);
-        expect("status", 0, "At risk: if kvm1 were lost, web would not come up again.");
+        expect("status", 0, "At risk: if kvm1 were lost, web would stay down.");
         change(document -> CibDocument.withOption(document, "maintenance-mode", "true"));
         expect("status", 0, "Unprotected: the cluster is in maintenance mode");
     }
@@ -251,7 +251,8 @@ class TrueStatusTest extends TextbookCommands {
     void withoutCorosyncsFiguresTheQuorumIsCalledUnknown() {
         var snapshot = new Snapshot(cluster.document(), cluster.now(), _ -> Policy.CONTINUITY);
         assertEquals(
-                List.of("whether the quorum would hold, for Corosync has not told its votes"),
+                List.of(
+                        "whether the quorum would hold, because Corosync has not reported its votes"),
                 ClusterStatus.of(snapshot, ClusterView.of(snapshot), Map.of())
                         .protection()
                         .unknown());
@@ -270,7 +271,7 @@ class TrueStatusTest extends TextbookCommands {
         expect(
                 "drain kvm1 --timeout 4m",
                 12,
-                "kvm1 can NOT be emptied: web stays, for its migration has failed ",
+                "kvm1 can NOT be emptied: web stays: its migration has failed ",
                 "The cluster tries again at 2026-");
         while (!cluster.isIdle()) cluster.step();
         expect(
@@ -295,7 +296,7 @@ class TrueStatusTest extends TextbookCommands {
     @Test
     void aVmIsNotCalledDownWhileTheHostsAreAskedAnew() {
         cluster.cleanUp("web");
-        expect("status", 0, "unknown, the hosts are being asked", "Not known: whether web runs.");
+        expect("status", 0, "unknown, the hosts are being probed", "Not known: whether web runs.");
     }
 
     @Test
@@ -308,7 +309,7 @@ class TrueStatusTest extends TextbookCommands {
                 "status",
                 0,
                 "At risk: kvm3 is lost, and its fencing has failed; mail",
-                "See to it that kvm3 is off, then: systole fence confirm kvm3\n");
+                "Make sure that kvm3 is off, then: systole fence confirm kvm3\n");
         expect("pin web kvm1 --until 1h --timeout 5s", 0, "and runs there");
         expect("unpin web --timeout 1m", 75, "Waiting for the fencing of kvm3, which has failed.");
         expect("fence confirm kvm3 --yes", 0);
@@ -321,9 +322,9 @@ class TrueStatusTest extends TextbookCommands {
     void aFenceTestThatFailsNamesTheDevice() {
         expect("drain kvm3", 0);
         cluster.breakFencing();
-        expect("fence test kvm3 --timeout 2s", 75, "up to fence-kvm3");
+        expect("fence test kvm3 --timeout 2s", 75, "uses fence-kvm3");
         pass(30);
-        expect("fence test kvm3", 1, "up to fence-kvm3");
+        expect("fence test kvm3", 1, "uses fence-kvm3");
         expect(
                 "status",
                 0,

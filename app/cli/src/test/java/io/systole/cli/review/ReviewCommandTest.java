@@ -83,7 +83,7 @@ class ReviewCommandTest {
     void whatWasAskedForIsToldApartAndEachAssumptionIsNamed() {
         assertTold(
                 review(PAST),
-                "Healthy, and stopped all the same: 5",
+                "Stopped although healthy: 5",
                 "Requested: 4",
                 "Lost with a host: 3",
                 "if db outlived the migration",
@@ -165,6 +165,14 @@ class ReviewCommandTest {
                         + Files.readString(place("page.html"));
         for (String name : List.of("wiki", "xen1", "xen2", "examples"))
             assertFalse(all.contains(name), name);
-        assertTold(all, "stopped all the same: 5");
+        assertTold(all, "Stopped although healthy: 5");
+    }
+
+    @Test
+    void theDiagramsOfACrmReportAreNoInputs() throws IOException {
+        copy();
+        String before = review(folder);
+        Files.writeString(folder.resolve("pe-input-3.dot"), "digraph \"g\" {}");
+        assertEquals(before, review(folder));
     }
 }

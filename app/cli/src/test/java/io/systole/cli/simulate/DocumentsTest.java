@@ -162,7 +162,7 @@ class DocumentsTest {
 
     @Test
     void ofTwoDocumentsInOneTextNoneIsGuessed() throws IOException {
-        assertRefused(bytes("before:\n" + cib(5) + "after:\n" + cib(6)), "several documents");
+        assertRefused(bytes("before:\n" + cib(5) + "after:\n" + cib(6)), "several CIBs");
     }
 
     @ParameterizedTest
@@ -181,7 +181,7 @@ class DocumentsTest {
     void endlessPackingIsRefused() throws IOException {
         byte[] content = bytes(cib(1));
         for (int i = 0; i <= Limits.PACKING_DEPTH; i++) content = packed("gz", content);
-        assertRefused(content, "packed more than");
+        assertRefused(content, "compressed more than");
     }
 
     @Test
@@ -216,5 +216,18 @@ class DocumentsTest {
         String output = new String(process.getInputStream().readAllBytes(), UTF_8);
         assertNotEquals(0, process.waitFor());
         assertTrue(output.contains(words), output);
+    }
+
+    @Test
+    void theCibOfASupportconfigIsFound() throws IOException {
+        byte[] report =
+                tar(
+                        Map.of(
+                                "scc_xen1/ha.txt",
+                                bytes(
+                                        "#==[ Command ]====#\n# /usr/sbin/cibadmin -Q\n"
+                                                + cib(7)
+                                                + "\n#==[ Log File ]====#\n")));
+        assertEquals("7", epoch(file("scc_xen1.txz", packed("xz", report))));
     }
 }

@@ -1,13 +1,18 @@
 package io.systole.cli.simulate;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.systole.cli.Output;
+import io.systole.cli.command.CommandLines;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 
 /// Situations that people reported, rebuilt with invented names, and what the answer has to explain.
@@ -16,18 +21,28 @@ class ReportedAnswersTest {
             Path.of(System.getProperty("systole.home", "../.."))
                     .resolve("app/cli/src/test/resources/reported");
 
-    private static void assertTold(String line, String... parts) {
-        String[] words = line.split(" ", -1);
+    private static String answer(String line) {
+        String[] words = (line + " --tool pcs").split(" ", -1);
         words[1] = REPORTS.resolve(words[1] + ".xml").toString();
         var out = new StringWriter();
-        new CommandLine(
-                        words[0].equals("audit")
-                                ? new AuditCommand().command()
-                                : new Simulate().command())
+        CommandLines.configure(
+                        new CommandLine(
+                                words[0].equals("audit")
+                                        ? new AuditCommand().command()
+                                        : new Simulate().command()))
                 .setOut(new PrintWriter(out))
                 .execute(Arrays.copyOfRange(words, 1, words.length));
+        return out.toString();
+    }
+
+    /// @param parts one that begins with `!` must not be in the answer
+    private static void assertTold(String line, String... parts) {
+        String answer = answer(line);
         for (String part : parts)
-            assertTrue(out.toString().contains(part), () -> part + " is not in:\n" + out);
+            assertEquals(
+                    !part.startsWith("!"),
+                    Output.shows(answer, part.replaceFirst("^!", "")),
+                    () -> part + "\n" + answer);
     }
 
     @Test
@@ -78,7 +93,7 @@ class ReportedAnswersTest {
                 "simulate failed-stop-without-fencing --why pos-db",
                 "disk full",
                 "repair",
-                "systole cleanup pos-db n1");
+                "pcs resource cleanup pos-db node=n1");
         assertTold("simulate failed-stop-without-fencing --standby n1", "n1 can NOT be emptied");
         assertTold(
                 "audit failed-stop-without-fencing",
@@ -92,7 +107,7 @@ class ReportedAnswersTest {
                 "simulate orphan-with-failed-stop --why oldvm",
                 "removed from the configuration",
                 "the stop of oldvm on n1 failed",
-                "systole cleanup oldvm n1");
+                "pcs resource cleanup oldvm node=n1");
     }
 
     @Test
@@ -109,20 +124,17 @@ class ReportedAnswersTest {
                 "simulate clones-not-interleaved --why vmx",
                 "To avoid it: set interleave=true on gfs-clone");
         assertTold(
-                "audit clones-not-interleaved",
-                "comes back, gfs and vmx restart",
-                "interleave=true");
+                "audit clones-not-interleaved", "returns, gfs and vmx restart", "interleave=true");
     }
 
     @Test
     void aBanThatAMoveLeftIsNamed() {
         assertTold(
-                "simulate ban-left-by-move -d n2 --why mail",
+                "simulate ban-left-by-move -d n2 --why mail --verbose",
                 "cli-ban-mail-on-n1",
                 "systole unpin mail",
                 "pcs resource clear mail");
-        assertTold(
-                "audit ban-left-by-move", "When n2 is lost, mail stops and doesn't come up again");
+        assertTold("audit ban-left-by-move", "n2 is drained or fails, mail stays down");
     }
 
     @Test
@@ -130,7 +142,7 @@ class ReportedAnswersTest {
         assertTold(
                 "simulate lost-ticket --policy continuity --why geo",
                 "because geo needs the ticket 'ticketA'",
-                "To have it run: grant the ticket");
+                "To run it: grant the ticket");
     }
 
     @Test
@@ -146,7 +158,7 @@ class ReportedAnswersTest {
     void anAuditTellsWhatItCouldNotTry() {
         assertTold(
                 "audit drbd-fence-constraint",
-                "Not in service, and so not tried: n1.",
+                "Not in service, so not checked: n1.",
                 "Not running, or about to stop: erp.");
     }
 
@@ -156,7 +168,7 @@ class ReportedAnswersTest {
             assertTold(
                     "simulate " + file + " --policy continuity",
                     "0 outages",
-                    "xen1 is asked again",
+                    "it is repeated on xen1",
                     "monitor=10000 on xen1");
         assertTold(
                 "simulate harmless-parameter-changed --policy continuity",
@@ -178,6 +190,149 @@ class ReportedAnswersTest {
                 "simulate preferred-host-returns --policy continuity --why job",
                 "it stays on n2",
                 "systole relocate job n1",
-                "pcs constraint delete location-job-n1-INFINITY");
+                "give the constraint 'location-job-n1-INFINITY' the finite score");
+    }
+
+    @Test
+    void aVmThatAFailedMigrationHasBlockedIsLocatedAndFreedByACleanUp() {
+        assertTold(
+                "simulate blocked-after-failed-migration --policy continuity --why books",
+                "on-fail=block prevents a new attempt",
+                "probably runs on sub1, not on sub2",
+                "pcs resource cleanup books node=sub1",
+                "books migrates live from sub1 to sub2",
+                "!active in more than one place");
+    }
+
+    @Test
+    void aThirdPartyVmHasItsMonitorRepeated() {
+        assertTold(
+                "simulate third-party-vm-monitor-timed-out --policy continuity",
+                "0 outages",
+                "it is repeated on sub1",
+                "!Recover");
+    }
+
+    @Test
+    void theFenceOfAStalePeerIsNeverLifted() {
+        assertTold(
+                "audit drbd-fenced-attribute --verbose",
+                "1 problem found",
+                "the data on sub2 may be stale",
+                "restore the replication to sub2",
+                "!drbd-fenced_books=0",
+                "!delete");
+    }
+
+    @Test
+    void anExclusivePinIsNamedOnce() {
+        String line = "simulate exclusive-pin --standby hv1 --policy continuity --why relay";
+        assertTold(line, "on-drain=stay");
+        assertEquals(2, answer(line).split("pin-relay-onhv1", -1).length, answer(line));
+    }
+
+    @Test
+    void aHostWhoseLibvirtdIsDeadIsFencedAfterTheHealthyVmHasLeft() {
+        assertTold(
+                "simulate libvirtd-dead --policy continuity --why logger --why hmi",
+                "logger migrates live from hv1",
+                "hmi waits until hv1 is fenced",
+                "!itself",
+                "!never");
+        assertTold(
+                "simulate libvirtd-dead --policy continuity",
+                "hmi is lost with hv1 and starts again",
+                "migrate_from on hv3 * Fencing hv1");
+    }
+
+    @Test
+    void aHealthAgentMustBeAllowedOnItsUnhealthyNode() {
+        assertTold(
+                "simulate health-agent-locked-out --why disk-health",
+                "To run it: set allow-unhealthy-nodes=true on disk-health-clone");
+        assertTold(
+                "simulate health-agent-locked-out --why-not web=n1",
+                "#health-storage",
+                "!allow-unhealthy-nodes");
+    }
+
+    @Test
+    void aPrimaryWithoutASuccessorIsAFinding() {
+        assertTold(
+                "audit secondary-cannot-take-over",
+                "1 problem found",
+                "If db1 is drained or fails, hdb has no promoted instance",
+                "promotion score -INFINITY on db2",
+                "!stickiness");
+    }
+
+    @Test
+    void anAddressIsNotSeparatedFromItsPrimary() {
+        assertTold(
+                "simulate address-left-on-secondary --why vip",
+                "vip-with-hdb-clone",
+                "!To avoid it");
+        assertTold(
+                "audit address-left-on-secondary --verbose",
+                "!vip restarts",
+                "!resource-stickiness");
+    }
+
+    @Test
+    void remoteNodesAreHosts() {
+        assertTold(
+                "audit remote-hosts",
+                "1 problem found",
+                "If cmp1 is drained or fails, gpu stays down",
+                "pcs constraint delete gpu-not-on-cmp2");
+        assertTold(
+                "simulate remote-hosts --fail cmp1 --why gpu",
+                "gpu stops on cmp1",
+                "cmp1 is lost",
+                "may not run on ctl1, ctl2 or ctl3",
+                "!delete the constraint 'gpu-on-computes'");
+    }
+
+    @Test
+    void aFiniteScoreIsAdvisedInsteadOfADeletion() {
+        assertTold(
+                "audit kept-apart-on-two-hosts --verbose",
+                "Fix: give the constraint 'member2-with-member1' the finite score",
+                "!delete");
+    }
+
+    @Test
+    void aSwitchoverIsCalledOne() {
+        assertTold(
+                "simulate healthy-database --policy continuity --standby db1",
+                "stops on db1; the promoted role moves to db2",
+                "!stays down");
+    }
+
+    @Test
+    void aFailedProbeIsNotCalledAMigration() {
+        assertTold(
+                "simulate third-party-vms --policy continuity --op-inject books_monitor_0@sub2=1 --why books",
+                "its probe failed on sub2",
+                "!migration");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "healthy-database",
+                "healthy-nfs-on-drbd",
+                "bundle-replicas",
+                "healthy-remote-hosts"
+            })
+    void aHealthyClusterHasNoFinding(String file) {
+        assertTold("audit " + file, "No problems found: each host");
+    }
+
+    @Test
+    void anAuditFitsTheTerminalAndBeginsWithItsVerdict() {
+        var lines = answer("audit ../../../../../../examples/office/cib").lines().toList();
+        assertTrue(lines.getFirst().startsWith("7 problems found"), lines.getFirst());
+        assertEquals(List.of(), lines.stream().filter(it -> it.length() > 100).toList());
     }
 }

@@ -13,6 +13,7 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.stream.Stream;
 import java.util.zip.GZIPOutputStream;
 import org.apache.commons.compress.compressors.bzip2.BZip2CompressorOutputStream;
 import org.junit.jupiter.api.BeforeEach;
@@ -57,11 +58,11 @@ class SimulateTest {
     }
 
     private Answer simulate(String... options) {
-        var arguments = new String[options.length + 2];
-        arguments[0] = "simulate";
-        arguments[1] = founding.toString();
-        System.arraycopy(options, 0, arguments, 2, options.length);
-        return run(arguments);
+        return run(
+                Stream.concat(
+                                Stream.of("simulate", founding.toString(), "--tool=pcs"),
+                                Stream.of(options))
+                        .toArray(String[]::new));
     }
 
     private void withoutMigrationOfDomU1() throws IOException {
@@ -91,16 +92,20 @@ class SimulateTest {
                 """
 
                 domU2 restarts on xen2: it is stopped and started again.
-                  because domU2 is ordered after domU1 (constraint 'someid'), and domU1 moves from xen1 to xen2 by stop and start
+                  because domU2 is ordered after domU1 (constraint 'someid'), and domU1 moves from xen1 to xen2 by
+                          stop and start
                     because xen1 is on standby
                     and domU1 can't migrate live: allow-migrate is not set
-                  To avoid it: set allow-migrate=true on domU1, if its hosts can migrate it live (tried: domU2 stays on xen2; also domU1 migrates live from xen1 to xen2)
-                        pcs resource meta domU1 allow-migrate=true
-                    or  crm resource meta domU1 set allow-migrate true
-                  Or: let Systole schedule, by the policy continuity, and set on-move=keep on domU2, if domU2 can do without domU1 for a while (tried: domU2 stays on xen2)
-                        systole scheduler policy continuity && crm_resource --resource domU2 --meta --set-parameter on-move --parameter-value keep
-                    or  systole scheduler policy continuity && pcs resource meta domU2 on-move=keep
-                    or  systole scheduler policy continuity && crm resource meta domU2 set on-move keep
+                  To avoid it: set allow-migrate=true on domU1, if its hosts can migrate it live (simulated: domU2
+                    stays on xen2; also domU1 migrates live from xen1 to xen2)
+                      pcs resource meta domU1 allow-migrate=true
+                  Or: make the ordering 'someid' optional, if domU2 can run without domU1 for a while (simulated:
+                    domU2 stays on xen2)
+                      cibadmin --modify --xml-text '<rsc_order id="someid" kind="Optional"/>'
+                  Or: switch to the policy continuity, and set on-move=keep on domU2, if domU2 can run without domU1
+                    for a while (simulated: domU2 stays on xen2)
+                      systole scheduler policy continuity
+                      pcs resource meta domU2 on-move=keep
                 """;
         assertTrue(answer.out().endsWith(why), answer.out());
         var classical = simulate("-S", "--standby", "xen1");
@@ -116,9 +121,9 @@ class SimulateTest {
                 domU1 moves from xen1 to xen2 by stop and start.
                   because xen1 is on standby
                   and domU1 can't migrate live: allow-migrate is not set
-                  To avoid it: set allow-migrate=true on domU1, if its hosts can migrate it live (tried: domU1 migrates live from xen1 to xen2)
-                        pcs resource meta domU1 allow-migrate=true
-                    or  crm resource meta domU1 set allow-migrate true
+                  To avoid it: set allow-migrate=true on domU1, if its hosts can migrate it live (simulated: domU1
+                    migrates live from xen1 to xen2)
+                      pcs resource meta domU1 allow-migrate=true
                   How the nodes compare:
                     xen2  score 0, chosen
                     xen1  score 110 (location 'domU1-home' +100, stickiness +10): xen1 is on standby
@@ -131,13 +136,14 @@ class SimulateTest {
         assertEquals(
                 """
                 domU1 will not run on xen2.
-                  because domU1 prefers xen1 (score 110) to xen2 (score 0): xen1 has location 'domU1-home' +100, stickiness +10
-                  To have it on xen2: pin domU1 to xen2 (tried: domU1 migrates live from xen1 to xen2)
-                        systole pin domU1 xen2
-                  Or: delete the constraint 'domU1-home', and migrate domU1 to xen2, if that constraint is no longer needed (tried: domU1 migrates live from xen1 to xen2)
-                        cibadmin --delete --xml-text '<rsc_location id="domU1-home"/>' && systole migrate domU1 xen2
-                    or  pcs constraint delete domU1-home && systole migrate domU1 xen2
-                    or  crm configure delete domU1-home && systole migrate domU1 xen2
+                  because domU1 prefers xen1 (score 110) to xen2 (score 0): xen1 has location 'domU1-home' +100,
+                          stickiness +10
+                  To run it on xen2: pin domU1 to xen2 (simulated: domU1 migrates live from xen1 to xen2)
+                      systole pin domU1 xen2
+                  Or: delete the constraint 'domU1-home', and migrate domU1 to xen2, if that constraint is no longer
+                    needed (simulated: domU1 migrates live from xen1 to xen2)
+                      pcs constraint delete domU1-home
+                      systole migrate domU1 xen2
 
                 domU1 runs on xen1, and stays there.
                 """,
@@ -153,12 +159,10 @@ class SimulateTest {
                         + """
 
                         domU1 does not stay on xen1.
-                          domU1 migrates live from xen1 to xen2: it goes on running.
+                          domU1 migrates live from xen1 to xen2: it keeps running.
                           because xen1 is on standby
-                          To have it on xen1: end the standby of xen1 (tried: domU1 stays on xen1)
-                                systole undrain xen1
-                            or  pcs node unstandby xen1
-                            or  crm node online xen1
+                          To run it on xen1: end the standby of xen1 (simulated: domU1 stays on xen1)
+                              pcs node unstandby xen1
                         """,
                 asked.out());
     }
@@ -251,7 +255,7 @@ class SimulateTest {
                 new Answer(64, "", "there is no node 'xen3'\nMaybe you mean 'xen1'.\n"),
                 simulate("--why-not", "domU1=xen3"));
         assertEquals(
-                new Answer(64, "", "--why-not wants RSC=NODE, not 'domU1'\n"),
+                new Answer(64, "", "--why-not needs RSC=NODE, not 'domU1'\n"),
                 simulate("--why-not", "domU1"));
     }
 
@@ -287,9 +291,12 @@ class SimulateTest {
                                 """
                                 0 resources move live, 1 outage
                                   domU1 stops on xen1 and starts again on xen2
-                                    why: xen1 is on standby; domU1 can't migrate live: allow-migrate is not set; domU1 may be stopped and started: on-drain=relocate applies to it
-                                    to avoid it: set allow-migrate=true on domU1, if its hosts can migrate it live (tried: domU1 migrates live from xen1 to xen2): `pcs resource meta domU1 allow-migrate=true`, or `crm resource meta domU1 set allow-migrate true`
-                                    or: set on-drain=stay on domU1 (tried: domU1 stays on xen1; but xen1 can't be emptied): `pcs resource meta domU1 on-drain=stay`, or `crm resource meta domU1 set on-drain stay`
+                                    why: xen1 is on standby; domU1 can't migrate live: allow-migrate is not set; domU1 may be
+                                         stopped and started: on-drain=relocate applies to it
+                                    to avoid it: set allow-migrate=true on domU1, if its hosts can migrate it live (simulated: domU1
+                                      migrates live from xen1 to xen2)
+                                        pcs resource meta domU1 allow-migrate=true
+                                    or: set on-drain=stay on domU1 (simulated: domU1 stays on xen1; but xen1 can't be emptied)
                                 """),
                 answer.out());
         assertEquals(0, simulate("--standby", "xen1", "--policy", "pacemaker").exitCode());
@@ -304,7 +311,7 @@ class SimulateTest {
                 answer.out()
                         .startsWith(
                                 """
-                                xen1 can NOT be emptied: domU1 stays there. (--why RSC tells why.)
+                                xen1 can NOT be emptied: domU1 stays there. (--why RSC explains why.)
                                 0 resources move live, 0 outages
                                   domU1 stays on xen1:\
                                 """),
@@ -360,7 +367,8 @@ class SimulateTest {
     void aTimeThatIsNoneIsRefused() {
         var answer = simulate("-t", "yesterday");
         assertEquals(64, answer.exitCode());
-        assertTrue(answer.err().startsWith("'yesterday' is no date and time."), answer.err());
+        assertTrue(
+                answer.err().startsWith("'yesterday' is not a valid date and time."), answer.err());
     }
 
     @Test

@@ -65,7 +65,7 @@ public final class SettingsFile {
     private void read(int number, String line) {
         var match = LINE.matcher(line);
         if (!match.matches()) {
-            refuse(number, "this is not understood. Settings look like: listen = \"0.0.0.0:7410\"");
+            refuse(number, "invalid syntax. Settings look like: listen = \"0.0.0.0:7410\"");
             return;
         }
         String name = match.group("name");

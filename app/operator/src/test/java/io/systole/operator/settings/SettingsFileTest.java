@@ -80,7 +80,7 @@ class SettingsFileTest {
             value = {
                 "lissten = \"0.0.0.0:7410\" | there is no setting 'lissten'. Maybe you mean 'listen'.",
                 "port = 7410                | there is no setting 'port'. There are: listen, certificate, key, history-days",
-                "listen = 0.0.0.0:7410      | this is not understood. Settings look like: listen = \"0.0.0.0:7410\"",
+                "listen = 0.0.0.0:7410      | invalid syntax. Settings look like: listen = \"0.0.0.0:7410\"",
                 "listen = \"0.0.0.0\"       | '0.0.0.0' is no address with a port, as 192.168.1.11:7410 or, for all addresses of this host, 0.0.0.0:7410",
                 "history-days = 0           | 'history-days' is a number of days, at least 1",
                 "key = \"/etc/key.pem\"     | the key needs its 'certificate' as well",

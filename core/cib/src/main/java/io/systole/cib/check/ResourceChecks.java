@@ -336,7 +336,7 @@ final class ResourceChecks {
                             "%s: %s is not a number from 0 to 9: '%s'"
                                     .formatted(subject, name, value),
                             "The nearest such number is used, or else the default.",
-                            "It says how often the host is asked after a failed monitor.");
+                            "It sets how often a failed monitor is repeated.");
             }
             case "failure-timeout" -> {
                 if (Interval.parse(value).isEmpty()) {

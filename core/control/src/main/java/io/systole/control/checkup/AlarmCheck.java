@@ -23,7 +23,7 @@ final class AlarmCheck {
     private static Finding finding(AlarmState.Refuted alarm) {
         boolean isFrequent = alarm.inARow() > 1;
         String what =
-                "The monitor of %s has raised %s on %s. Asked again, the host found it running."
+                "The monitor of %s has raised %s on %s. The repeated monitor found it running."
                         .formatted(
                                 alarm.resource(),
                                 isFrequent

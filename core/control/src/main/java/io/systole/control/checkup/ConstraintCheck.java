@@ -11,14 +11,14 @@ final class ConstraintCheck {
         if (Wish.isAnyExpired(cluster.document(), cluster.snapshot().now()))
             found.accept(
                     Finding.advice(
-                            "There are constraints of pins and moves that have ended.",
-                            "They have no effect, and hide what has.",
+                            "There are expired constraints of pins and moves.",
+                            "They have no effect, and clutter the configuration.",
                             "crm_resource --clear --expired"));
         Wish.lasting(cluster.document())
                 .forEach((resource, wish) ->
                         found.accept(
                                 Finding.advice(
-                                        wish.tell(resource) + ", without an end.",
+                                        wish.tell(resource) + ", with no expiry.",
                                         "It may be left from an earlier move, and limits where the VM can go.",
                                         "systole unpin " + resource)));
     }

@@ -36,6 +36,6 @@ final class DocumentCheck {
             return "Systole's answers may be wrong";
         return CibReader.novelty(document, problem.file()).equals(Optional.of(problem))
                 ? "Pacemaker is newer than Systole"
-                : "The configuration has a mistake";
+                : "The configuration has an error";
     }
 }

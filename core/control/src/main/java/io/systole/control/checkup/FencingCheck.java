@@ -2,7 +2,11 @@ package io.systole.control.checkup;
 
 import io.systole.control.FenceDevices;
 import io.systole.control.status.HostFencing;
+import io.systole.model.Commands;
+import io.systole.model.NameList;
 import io.systole.model.NodeName;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -17,10 +21,14 @@ final class FencingCheck {
     static void examine(Examined cluster, Consumer<Finding> found) {
         if (!cluster.snapshot().observe().isFencingEnabled())
             found.accept(
-                    Finding.danger(
-                            "Fencing is switched off.",
-                            "When a host can't be reached, its VMs are started elsewhere although they may still run. Two copies of a VM destroy its disk.",
-                            "crm_attribute --type crm_config --name stonith-enabled --update true"));
+                    Finding.of(
+                            Finding.Severity.DANGER,
+                            "Fencing is disabled.",
+                            "When a host can't be reached, its VMs are started elsewhere although they may still run. Two copies of a VM destroy its disk. Configure a fence device for each host, and only then enable fencing.",
+                            FenceDevices.all(cluster.document()).isEmpty()
+                                            && !FenceDevices.hasWatchdog(cluster.document())
+                                    ? List.of()
+                                    : List.of(Commands.clusterOption("stonith-enabled", "true"))));
         else if (FenceDevices.all(cluster.document()).isEmpty()
                 && !FenceDevices.hasWatchdog(cluster.document()))
             found.accept(
@@ -33,15 +41,18 @@ final class FencingCheck {
     }
 
     private static void examineHosts(List<HostFencing> hosts, Consumer<Finding> found) {
+        var byTrouble = new LinkedHashMap<HostFencing.FencingTrouble, List<NodeName>>();
         for (HostFencing host : hosts)
             host.trouble()
                     .ifPresent(it ->
-                            found.accept(
-                                    Finding.danger(
-                                            "%s can't be fenced: %s."
-                                                    .formatted(host.host(), it.reason()),
-                                            DOWN + " " + it.remedy() + ".",
-                                            it.command())));
+                            byTrouble.computeIfAbsent(it, _ -> new ArrayList<>()).add(host.host()));
+        byTrouble.forEach((it, those) ->
+                found.accept(
+                        Finding.danger(
+                                "%s can't be fenced: %s."
+                                        .formatted(NameList.and(those), it.reason()),
+                                DOWN + " " + it.remedy() + ".",
+                                it.command())));
         List<NodeName> unproven =
                 hosts.stream()
                         .filter(host -> host.trouble().isEmpty() && host.proof().isEmpty())
@@ -50,8 +61,8 @@ final class FencingCheck {
         if (!unproven.isEmpty())
             found.accept(
                     Finding.advice(
-                            "Nothing shows that %s can be fenced: that has not happened since the cluster started."
-                                    .formatted(Sentences.list(unproven, "and")),
+                            "Fencing of %s has not been tested since the cluster started."
+                                    .formatted(NameList.and(unproven)),
                             DOWN,
                             HostFencing.test(unproven.getFirst())));
     }

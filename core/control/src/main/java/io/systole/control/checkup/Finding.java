@@ -1,5 +1,7 @@
 package io.systole.control.checkup;
 
+import io.systole.model.Commands;
+import java.util.List;
 import java.util.Optional;
 
 /// Something that should be mended.
@@ -7,7 +9,27 @@ import java.util.Optional;
 /// @param what    what is found, as a sentence
 /// @param why     why it matters, as a sentence
 /// @param command what mends it, or tells more, if that is one line
-public record Finding(Severity severity, String what, String why, Optional<String> command) {
+/// @param steps   the same for each tool
+public record Finding(
+        Severity severity,
+        String what,
+        String why,
+        Optional<String> command,
+        List<Commands> steps) {
+    /// With a command that is the same for each tool.
+    public Finding(Severity severity, String what, String why, Optional<String> command) {
+        this(severity, what, why, command, command.map(Commands::of).stream().toList());
+    }
+
+    static Finding of(Severity severity, String what, String why, List<Commands> steps) {
+        return new Finding(
+                severity,
+                what,
+                why,
+                Optional.of(Commands.portable(steps)).filter(it -> !it.isEmpty()),
+                steps);
+    }
+
     /// The worst first.
     public enum Severity {
         /// VMs stay down, or are damaged, if a host fails now.
@@ -17,12 +39,24 @@ public record Finding(Severity severity, String what, String why, Optional<Strin
         ADVICE
     }
 
+    static Finding danger(String what, String why, Commands command) {
+        return of(Severity.DANGER, what, why, List.of(command));
+    }
+
     static Finding danger(String what, String why, String command) {
         return new Finding(Severity.DANGER, what, why, Optional.of(command));
     }
 
+    static Finding warning(String what, String why, Commands command) {
+        return of(Severity.WARNING, what, why, List.of(command));
+    }
+
     static Finding warning(String what, String why, String command) {
         return new Finding(Severity.WARNING, what, why, Optional.of(command));
+    }
+
+    static Finding advice(String what, String why, Commands command) {
+        return of(Severity.ADVICE, what, why, List.of(command));
     }
 
     static Finding advice(String what, String why, String command) {

@@ -5,11 +5,15 @@ import io.systole.control.status.DomainRisk;
 import io.systole.control.status.HostStatus;
 import io.systole.control.status.Protection;
 import io.systole.control.status.Protection.Level;
+import io.systole.control.text.AuditProblem;
+import io.systole.model.NameList;
 import io.systole.model.NodeName;
 import io.systole.scheduler.outage.ResourceImpact.Outage;
 import io.systole.simulator.audit.Audit;
+import io.systole.simulator.audit.AuditFinding;
 import io.systole.simulator.audit.HostEvent;
 import io.systole.simulator.audit.Trial;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +26,13 @@ final class HostLossCheck {
     static void examine(Examined cluster, Consumer<Finding> found) {
         Protection protection = cluster.status().protection();
         var homeless = homeless(cluster);
+        var unpromoted =
+                cluster.audit().stream()
+                        .flatMap(it -> it.findings().stream())
+                        .filter(it -> it.effect() == AuditFinding.Effect.UNPROMOTED)
+                        .toList();
+        AuditProblem.of(unpromoted)
+                .forEach(it -> found.accept(MaintenanceCheck.finding(Severity.DANGER, it)));
         boolean isAtRisk =
                 protection.level() == Level.AT_RISK || protection.level() == Level.UNPROTECTED;
         boolean isLastHost =
@@ -29,6 +40,7 @@ final class HostLossCheck {
         // The audit tells the same of all hosts.
         if ((isAtRisk || isLastHost)
                 && homeless.isEmpty()
+                && unpromoted.isEmpty()
                 && !DomainRisk.isTheOnlyOne(cluster.status()))
             found.accept(
                     new Finding(
@@ -37,12 +49,12 @@ final class HostLossCheck {
                             "If another host fails now, VMs may stay down."
                                     + protection.remedy().map(it -> " " + it).orElse(""),
                             protection.command()));
-        homeless.forEach((host, resources) ->
+        homeless.forEach((resources, hosts) ->
                 found.accept(
                         Finding.danger(
                                 "If %s is lost, %s will stay down."
-                                        .formatted(host, Sentences.list(resources, "and")),
-                                "No other host may run what is needed for it, or has room.",
+                                        .formatted(NameList.or(hosts), NameList.and(resources)),
+                                "No other host is allowed to run it and its dependencies, or has the capacity.",
                                 // After a drain, that host comes back first.
                                 protection
                                         .command()
@@ -50,12 +62,14 @@ final class HostLossCheck {
                                                 "systole why-not %s %s"
                                                         .formatted(
                                                                 resources.getFirst(),
-                                                                other(cluster, host))))));
+                                                                other(
+                                                                        cluster,
+                                                                        hosts.getFirst()))))));
     }
 
-    /// What stays down after the loss of each host.
-    private static Map<NodeName, List<String>> homeless(Examined cluster) {
-        var homeless = new LinkedHashMap<NodeName, List<String>>();
+    /// What stays down, with the hosts whose loss causes that.
+    private static Map<List<String>, List<NodeName>> homeless(Examined cluster) {
+        var homeless = new LinkedHashMap<List<String>, List<NodeName>>();
         for (Audit audit : cluster.audit().stream().toList())
             for (Trial trial : audit.trials(HostEvent.LOST, cluster.status().policy())) {
                 List<String> resources =
@@ -63,7 +77,8 @@ final class HostLossCheck {
                                 .filter(outage -> outage.to().isEmpty())
                                 .map(Outage::resource)
                                 .toList();
-                if (!resources.isEmpty()) homeless.put(trial.host(), resources);
+                if (!resources.isEmpty())
+                    homeless.computeIfAbsent(resources, _ -> new ArrayList<>()).add(trial.host());
             }
         return homeless;
     }

@@ -2,6 +2,7 @@ package io.systole.control.checkup;
 
 import io.systole.cib.document.Element;
 import io.systole.control.CibDocument;
+import io.systole.model.NameList;
 import io.systole.model.NodeName;
 import io.systole.model.Policy;
 import java.util.List;
@@ -28,7 +29,7 @@ final class InstallationCheck {
             found.accept(
                     Finding.advice(
                             "The service systoled does not start with this host.",
-                            "Without it there is no history here, and maintenance runs may not go on.",
+                            "Without it there is no history here, and maintenance runs may not continue.",
                             "systemctl enable --now systoled"));
     }
 
@@ -47,8 +48,8 @@ final class InstallationCheck {
                                     ? Finding.Severity.WARNING
                                     : Finding.Severity.ADVICE,
                             "Pacemaker's own scheduler runs on %s, and Systole on the others."
-                                    .formatted(Sentences.list(stock, "and")),
-                            "The one of the host that coordinates the cluster decides, and that changes. Pacemaker's own interrupts what the policy continuity protects.",
+                                    .formatted(NameList.and(stock)),
+                            "Only the DC's scheduler is used, and the DC can change. Pacemaker's own interrupts what the policy continuity protects.",
                             Optional.of(
                                     "ssh %s systole scheduler use systole"
                                             .formatted(stock.getFirst()))));
@@ -62,8 +63,8 @@ final class InstallationCheck {
             found.accept(
                     Finding.advice(
                             "The hosts have different versions of Systole: %s."
-                                    .formatted(Sentences.list(versions, "and")),
-                            "The one of the host that coordinates the cluster decides.",
+                                    .formatted(NameList.and(versions)),
+                            "Only the DC's scheduler is used.",
                             "systole scheduler status"));
     }
 
@@ -83,7 +84,7 @@ final class InstallationCheck {
             found.accept(
                     Finding.advice(
                             "The hosts have different versions of Pacemaker (feature sets %s)."
-                                    .formatted(Sentences.list(versions, "and")),
+                                    .formatted(NameList.and(versions)),
                             "A host with an older one can't join once all others have the newer.",
                             "crm_mon --one-shot --show-detail"));
     }

@@ -9,8 +9,10 @@ import io.systole.cib.config.ResourceDefinition.PrimitiveDefinition;
 import io.systole.cib.status.OperationHistories;
 import io.systole.control.ResourceSettings;
 import io.systole.control.Snapshot;
+import io.systole.model.Commands;
 import io.systole.model.Interval;
 import io.systole.model.LenientParser;
+import io.systole.model.NameList;
 import io.systole.model.PacemakerVersion;
 import io.systole.model.Policy;
 import java.time.Duration;
@@ -44,7 +46,7 @@ final class MachineCheck {
     private void collect(ResourceDefinition resource) {
         switch (resource) {
             case PrimitiveDefinition primitive -> {
-                if (primitive.agent().isMachine()) machines.add(primitive);
+                if (primitive.agent().isVm(allowsMigration(primitive))) machines.add(primitive);
             }
             case GroupDefinition group -> group.members().forEach(this::collect);
             case ResourceDefinition.CloneDefinition _, ResourceDefinition.BundleDefinition _ -> {}
@@ -76,15 +78,17 @@ final class MachineCheck {
                 .findFirst();
     }
 
+    private boolean allowsMigration(PrimitiveDefinition machine) {
+        return setting(machine, "allow-migrate").filter(LenientParser::isTrue).isPresent();
+    }
+
     private void liveMigration(Consumer<Finding> found) {
-        List<String> cold =
-                those(machine ->
-                        setting(machine, "allow-migrate").filter(LenientParser::isTrue).isEmpty());
+        List<String> cold = those(machine -> !allowsMigration(machine));
         if (!cold.isEmpty())
             found.accept(
                     Finding.warning(
                             "%s may not migrate live (allow-migrate is not set)."
-                                    .formatted(Sentences.list(cold, "and")),
+                                    .formatted(NameList.and(cold)),
                             "A drain stops it and starts it elsewhere." + others(cold),
                             command(cold, "allow-migrate", "true")));
     }
@@ -99,7 +103,7 @@ final class MachineCheck {
                     new Finding(
                             Finding.Severity.WARNING,
                             "A fault during a migration can lose %s (post-copy in migrate_options)."
-                                    .formatted(Sentences.list(postCopy, "and")),
+                                    .formatted(NameList.and(postCopy)),
                             "After the switch to post-copy neither host has the guest's whole memory."
                                     + remedy,
                             Optional.empty()));
@@ -109,7 +113,7 @@ final class MachineCheck {
                     new Finding(
                             Finding.Severity.ADVICE,
                             "A migration of %s can outlive its timeout (--p2p in migrate_options)."
-                                    .formatted(Sentences.list(peerToPeer, "and")),
+                                    .formatted(NameList.and(peerToPeer)),
                             "libvirt keeps copying after the agent has been killed. With the policy continuity, Systole then waits and probes again; otherwise the VM is restarted."
                                     + remedy,
                             Optional.empty()));
@@ -131,9 +135,9 @@ final class MachineCheck {
         if (!loose.isEmpty())
             found.accept(
                     Finding.warning(
-                            "Nothing keeps %s on the present host (resource-stickiness is 0)."
-                                    .formatted(Sentences.list(loose, "and")),
-                            "VMs move whenever a host comes back, only to balance their number."
+                            "Nothing keeps %s on the current host (resource-stickiness is 0)."
+                                    .formatted(NameList.and(loose)),
+                            "VMs move whenever a host returns, just to even out their number."
                                     + others(loose),
                             command(loose, "resource-stickiness", "100")));
     }
@@ -150,7 +154,7 @@ final class MachineCheck {
             found.accept(
                     Finding.warning(
                             "on-change=keep has no effect on %s: a changed parameter reboots the VM."
-                                    .formatted(Sentences.list(inVain, "and")),
+                                    .formatted(NameList.and(inVain)),
                             "With save_config_on_stop or sync_config_on_stop, checking a new config file would overwrite it."
                                     + others(inVain),
                             command(inVain, "on-change", "restart")));
@@ -161,8 +165,8 @@ final class MachineCheck {
             found.accept(
                     Finding.advice(
                             "Any change of a parameter reboots %s (on-change is not set)."
-                                    .formatted(Sentences.list(undecided, "and")),
-                            "With on-change=keep a VM goes on if its host finds it running with the new parameters; on-change=restart ends this advice."
+                                    .formatted(NameList.and(undecided)),
+                            "With on-change=keep a VM keeps running if its host finds it with the new parameters; on-change=restart silences this suggestion."
                                     + others(undecided),
                             command(undecided, "on-change", "keep")));
     }
@@ -184,8 +188,7 @@ final class MachineCheck {
         if (!inVain.isEmpty())
             found.accept(
                     Finding.warning(
-                            "migration-check has no effect on %s."
-                                    .formatted(Sentences.list(inVain, "and")),
+                            "migration-check has no effect on %s.".formatted(NameList.and(inVain)),
                             "It needs Pacemaker 2.1.5 or later. Upgrade Pacemaker, or turn the check off."
                                     + others(inVain),
                             command(inVain, "migration-check", "0")));
@@ -211,7 +214,7 @@ final class MachineCheck {
                     new Finding(
                             Finding.Severity.WARNING,
                             "migration-check checks nothing for %s (monitor_scripts is not set)."
-                                    .formatted(Sentences.list(empty, "and")),
+                                    .formatted(NameList.and(empty)),
                             "The agent passes even a paused guest. Set on-change=keep, then monitor_scripts to a script of your own or, with the QEMU guest agent and migration-check=20, to /usr/lib/systole/check-guest.",
                             Optional.empty()));
     }
@@ -227,9 +230,8 @@ final class MachineCheck {
                                 "systole maintenance off " + machine.id()));
     }
 
-    private static String command(List<String> resources, String name, String value) {
-        return "crm_resource --resource %s --meta --set-parameter %s --parameter-value %s"
-                .formatted(resources.getFirst(), name, value);
+    private static Commands command(List<String> resources, String name, String value) {
+        return Commands.metaAttribute(resources.getFirst(), name, value);
     }
 
     private static String others(List<String> resources) {
@@ -258,9 +260,9 @@ final class MachineCheck {
                 operation.map(it -> it.attribute("id", "")).orElse(machine.id() + "-migrate_to");
         found.accept(
                 Finding.warning(
-                        "The last live migration of %s took %d s, and its time limit is %d s."
+                        "The last live migration of %s took %d s, and its timeout is %d s."
                                 .formatted(machine.id(), took.toSeconds(), limit.toSeconds()),
-                        "Pacemaker's own scheduler stops a VM that has not migrated in time. With the policy continuity, Systole sees to the time itself.",
+                        "Pacemaker's own scheduler stops a VM that has not migrated in time. With the policy continuity, Systole extends the timeout itself.",
                         "cibadmin --modify --allow-create --scope resources --xml-text '<primitive id=\"%s\"><operations><op id=\"%s\" name=\"migrate_to\" interval=\"0\" timeout=\"%ds\"/></operations></primitive>'"
                                 .formatted(machine.id(), id, 4 * took.toSeconds())));
     }

@@ -1,11 +1,12 @@
 package io.systole.control.checkup;
 
 import io.systole.control.status.Protection.Level;
-import io.systole.control.text.AuditText;
+import io.systole.control.text.AuditProblem;
+import io.systole.scheduler.outage.Fix;
 import io.systole.simulator.audit.Audit;
 import io.systole.simulator.audit.AuditFinding;
 import io.systole.simulator.audit.HostEvent;
-import io.systole.simulator.remedy.Way;
+import java.util.List;
 import java.util.function.Consumer;
 
 /// What the drain of each host would interrupt needlessly, and which VMs could not leave.
@@ -16,7 +17,7 @@ final class MaintenanceCheck {
         if (cluster.audit().isEmpty()) {
             found.accept(
                     Finding.advice(
-                            "The cluster is too large to try the drain and the loss of each host here.",
+                            "The cluster is too large to simulate the drain and the failure of each host here.",
                             "`systole audit` does it, and takes some minutes.",
                             "cibadmin --query | systole audit -"));
             return;
@@ -24,21 +25,25 @@ final class MaintenanceCheck {
         // Where one host is drained, the others often can't be.
         if (cluster.status().protection().level() == Level.IN_MAINTENANCE) return;
         Audit audit = cluster.audit().get();
-        audit.findings().stream()
-                .filter(finding -> finding.event() != HostEvent.LOST)
-                .map(MaintenanceCheck::interruption)
-                .forEach(found);
+        var findings =
+                audit.findings().stream()
+                        .filter(it ->
+                                it.event() != HostEvent.LOST
+                                        && it.effect() != AuditFinding.Effect.UNPROMOTED)
+                        .toList();
+        AuditProblem.of(findings)
+                .forEach(it -> found.accept(finding(Finding.Severity.WARNING, it)));
     }
 
-    private static Finding interruption(AuditFinding finding) {
-        var way = finding.remedies().stream().findFirst().map(AuditFinding.Tried::remedy);
-        return new Finding(
-                Finding.Severity.WARNING,
-                AuditText.what(finding),
-                "Why: "
-                        + AuditText.why(finding)
+    static Finding finding(Finding.Severity severity, AuditProblem problem) {
+        var fix = problem.fixes().stream().findFirst().map(it -> it.remedy().fix());
+        return Finding.of(
+                severity,
+                problem.what(),
+                "Cause: "
+                        + problem.cause()
                         + "."
-                        + way.map(it -> " To avoid it: " + it.summary() + ".").orElse(""),
-                way.map(Way::command).filter(it -> !it.isEmpty()));
+                        + fix.map(it -> " Fix: " + it.action() + ".").orElse(""),
+                fix.map(Fix::steps).orElse(List.of()));
     }
 }

@@ -2,7 +2,9 @@ package io.systole.control.checkup;
 
 import io.systole.control.quorum.QuorumLoss;
 import io.systole.control.quorum.Votes;
+import io.systole.model.Commands;
 import io.systole.model.LenientParser;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -42,14 +44,14 @@ final class OptionCheck {
                     Finding.danger(
                             "The cluster ignores the loss of its quorum.",
                             "When the network splits, each part starts the VMs of the other.",
-                            set("no-quorum-policy", "freeze")));
-        else if (!quorum.equals("freeze") && cluster.status().hosts().size() > 2)
+                            Commands.clusterOption("no-quorum-policy", "freeze")));
+        else if (!quorum.equals("freeze") && cluster.snapshot().clusterNodes().size() > 2)
             found.accept(
                     Finding.advice(
                             "VMs are stopped when the cluster loses its quorum (no-quorum-policy=%s)."
                                     .formatted(quorum),
-                            "With freeze, those on the hosts that are left go on.",
-                            set("no-quorum-policy", "freeze")));
+                            "With freeze, the VMs on the remaining hosts keep running.",
+                            Commands.clusterOption("no-quorum-policy", "freeze")));
     }
 
     private static void quorumWithWatchdog(
@@ -63,25 +65,26 @@ final class OptionCheck {
                             Optional.empty()));
         if (policy.equals("ignore") || policy.equals("freeze"))
             found.accept(
-                    new Finding(
+                    Finding.of(
                             policy.equals("ignore")
                                     ? Finding.Severity.DANGER
                                     : Finding.Severity.WARNING,
                             "no-quorum-policy=%s keeps no VM running, because SBD has no disk."
                                     .formatted(policy),
                             "A host that loses the quorum resets with all its VMs.",
-                            Optional.of(delete("no-quorum-policy"))));
+                            List.of(delete("no-quorum-policy"))));
     }
 
     private static boolean isTrue(Examined cluster, String name) {
         return cluster.snapshot().observe().option(name).filter(LenientParser::isTrue).isPresent();
     }
 
-    private static String set(String name, String value) {
-        return "crm_attribute --type crm_config --name %s --update %s".formatted(name, value);
-    }
-
-    private static String delete(String name) {
-        return "crm_attribute --type crm_config --name %s --delete".formatted(name);
+    private static Commands delete(String name) {
+        return new Commands(
+                        "",
+                        "pcs property unset {0}",
+                        "",
+                        "crm_attribute --type crm_config --name {0} --delete")
+                .with(name);
     }
 }

@@ -18,7 +18,7 @@ public final class ComparisonText {
                     .formatted(after, before);
         var text =
                 new StringBuilder(
-                        "For the cluster as it is now, %s decides otherwise than %s:\n"
+                        "For the cluster as it is now, %s decides differently from %s:\n"
                                 .formatted(after, before));
         for (Difference difference : comparison.differences()) {
             text.append("  ").append(sentence(difference)).append('\n');

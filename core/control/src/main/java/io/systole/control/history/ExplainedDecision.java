@@ -77,7 +77,7 @@ public record ExplainedDecision(
         Stream<String> occasion = decision.occasion(movement).stream();
         if (movement.isAfterLoss()) return occasion.toList();
         var all = Stream.of(ofRequest, occasion, ofScheduler).flatMap(it -> it).distinct().toList();
-        return all.isEmpty() ? List.of("the cause is not on record here") : all;
+        return all.isEmpty() ? List.of("the cause is not recorded here") : all;
     }
 
     /// @param because sentences, each the reason of the one before

@@ -111,7 +111,7 @@ final class Departure {
         } else
             logOnce(
                     "abort",
-                    "Can't abort %s yet, although %s: %s. This is tried again every second."
+                    "Can't abort %s yet, although %s: %s. Retrying every second."
                             .formatted(name(), reason.describe(), refusal.get()));
     }
 

@@ -33,7 +33,7 @@ public record AvoidResource(String resource, NodeName host, Optional<Instant> un
         if (!view.isSettled(resource)) return new Progress.UnderWay("");
         return ActiveOnHost.hosts(view.document(), resource).contains(host)
                 ? new Progress.Blocked(
-                        "%s, but still runs there. `systole why %s` tells why."
+                        "%s, but still runs there. `systole why %s` explains why."
                                 .formatted(wish().tell(resource), resource))
                 : new Progress.Done(
                         "%s. To end it: systole unpin %s"

@@ -13,8 +13,10 @@ import io.systole.control.Snapshot;
 import io.systole.control.Wish;
 import io.systole.control.migration.Abort;
 import io.systole.control.text.Answers;
+import io.systole.control.text.Display;
 import io.systole.control.text.ImpactText;
 import io.systole.control.text.WhyText;
+import io.systole.control.text.WrappedText;
 import io.systole.model.InstanceName;
 import io.systole.model.NodeName;
 import io.systole.scheduler.Schedule;
@@ -133,7 +135,7 @@ public record ChangePlan(Snapshot before, Element changed, Schedule schedule, Im
     /// A resource leaves the host to which it is pinned, because that is drained.
     public record OverriddenPin(String resource, NodeName host, Optional<String> reason) {
         public String tell() {
-            return "%s is pinned to %s%s, and leaves it all the same."
+            return "%s is pinned to %s%s, but will leave it."
                     .formatted(resource, host, reason.map(it -> " (" + it + ")").orElse(""));
         }
     }
@@ -197,8 +199,8 @@ public record ChangePlan(Snapshot before, Element changed, Schedule schedule, Im
     }
 
     /// What migrates where, what is interrupted, and what stays.
-    public String text() {
-        return ImpactText.withMoves(impact);
+    public String text(Display display) {
+        return ImpactText.withMoves(impact, display);
     }
 
     /// What is down, and comes up.
@@ -213,11 +215,11 @@ public record ChangePlan(Snapshot before, Element changed, Schedule schedule, Im
     }
 
     /// The same with what starts, and the notes.
-    public String text(Request request) {
-        return text()
-                + Stream.concat(starts(), notes(request).stream())
-                        .map(note -> "  " + note + "\n")
-                        .collect(Collectors.joining());
+    public String text(Request request, Display display) {
+        var text = new WrappedText(display).verbatim(text(display));
+        Stream.concat(starts(), notes(request).stream())
+                .forEach(note -> text.paragraph("  ", note));
+        return text.toString();
     }
 
     /// Why a resource that shall be stopped would go on running.
@@ -253,7 +255,7 @@ public record ChangePlan(Snapshot before, Element changed, Schedule schedule, Im
     static Optional<String> whyNotStaying(Snapshot arrived, String resource, NodeName host) {
         return away(arrived.with(Migration.end(arrived.document(), resource)), resource, host)
                 .map(answer ->
-                        "It would go back at once: "
+                        "It would move back immediately: "
                                 + String.join(
                                         "; ",
                                         OperatorWords.of(arrived)
@@ -261,7 +263,7 @@ public record ChangePlan(Snapshot before, Element changed, Schedule schedule, Im
                                 + "."
                                 + answer.advice().ways().stream()
                                         .findFirst()
-                                        .map(way -> "\nTo keep it there: " + way.sentence())
+                                        .map(way -> "\nTo keep it there: " + way.fix().brief())
                                         .orElse(""));
     }
 

@@ -107,7 +107,7 @@ final class DrainOutlook {
                                 .add(
                                         HostStateText.blocked(host, it)
                                                 + (it.nextTry().isPresent() && !it.awaitsRetry()
-                                                        ? " The scheduler will look again."
+                                                        ? " The scheduler will check again."
                                                         : ""));
                 case HostState.Lost() -> blocked.add(HostStateText.why(view, host));
                 case HostState.ShuttingDown _ -> isUnderWay = true;

@@ -75,7 +75,7 @@ public final class MaintenanceRequests {
 
     private Optional<String> changeRun(UnaryOperator<Element> request) {
         return MaintenanceRun.of(cluster.document()).isEmpty()
-                ? Optional.of("No maintenance has begun.")
+                ? Optional.of("No maintenance run is in progress.")
                 : change(document -> because(request.apply(document), left(document)));
     }
 
@@ -94,7 +94,7 @@ public final class MaintenanceRequests {
     /// The progress of the run, a line for each host.
     public List<String> status() {
         var run = MaintenanceRun.of(cluster.document());
-        if (run.isEmpty()) return List.of("No maintenance has begun.");
+        if (run.isEmpty()) return List.of("No maintenance run is in progress.");
         var lines = new ArrayList<String>();
         run.forEach((host, state) -> {
             lines.add(MaintenanceText.host(cluster.document(), host, state));

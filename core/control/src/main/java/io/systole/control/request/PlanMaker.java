@@ -19,6 +19,7 @@ import io.systole.control.text.ImpactText;
 import io.systole.model.NodeName;
 import io.systole.scheduler.Schedule;
 import io.systole.scheduler.migrationhistory.Doubt;
+import io.systole.scheduler.outage.Fix;
 import io.systole.scheduler.outage.HeldResource;
 import io.systole.scheduler.outage.ImpactReport;
 import io.systole.scheduler.outage.ResourceImpact.Outage;
@@ -211,7 +212,11 @@ final class PlanMaker {
 
     private static Blocker blocker(HeldResource stay) {
         return new Blocker(
-                stay.resource(), stay.node(), stay.because(), stay.remedies(), stay.kind());
+                stay.resource(),
+                stay.node(),
+                stay.because(),
+                Fix.sentences(stay.remedies()),
+                stay.kind());
     }
 
     /// What has not left yet when a drain ends.

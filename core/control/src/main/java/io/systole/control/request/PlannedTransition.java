@@ -11,6 +11,7 @@ import io.systole.model.Task;
 import io.systole.model.TaskName;
 import io.systole.scheduler.Schedule;
 import io.systole.scheduler.explain.Why;
+import io.systole.scheduler.outage.Fix;
 import io.systole.scheduler.outage.ImpactReport;
 import io.systole.scheduler.outage.ResourceImpact.Outage;
 import java.time.Duration;
@@ -129,7 +130,8 @@ record PlannedTransition(List<PlannedStep> steps, List<PlannedOutage> outages, D
                 outage.from(),
                 outage.to(),
                 seconds,
-                outage.because(),
-                outage.avoidableBy());
+                outage.promotedOn().map(it -> "the promoted role moves to " + it + "; ").orElse("")
+                        + outage.because(),
+                Fix.sentences(outage.avoidableBy()));
     }
 }

@@ -14,8 +14,10 @@ import io.systole.control.Snapshot;
 import io.systole.control.text.Answers;
 import io.systole.control.text.HostStateText;
 import io.systole.control.text.WhyText;
+import io.systole.model.NameList;
 import io.systole.model.NodeName;
 import io.systole.scheduler.migrationhistory.Doubt;
+import io.systole.scheduler.outage.HeldResource;
 import io.systole.scheduler.outage.ResourceImpact.Outage;
 import io.systole.simulator.remedy.Advised;
 import io.systole.simulator.remedy.Advisor;
@@ -57,6 +59,11 @@ public sealed interface Request
     /// Why the request is refused because of its plan.
     default Optional<String> refusal(ChangePlan plan) {
         return Optional.empty();
+    }
+
+    /// The refusal for a reader who has just seen the plan.
+    default String besidePlan(ChangePlan plan, String refusal) {
+        return refusal;
     }
 
     /// Whether the hosts check its migrations first.
@@ -112,10 +119,30 @@ public sealed interface Request
         public Optional<String> refusal(ChangePlan plan) {
             return isPartly
                     ? Optional.empty()
-                    : DrainOutlook.obstacles(plan, hosts)
-                            .map(it ->
-                                    "%s\nTo move what can leave all the same: %s --partly"
-                                            .formatted(it, command()));
+                    : DrainOutlook.obstacles(plan, hosts).map(this::withWayOut);
+        }
+
+        private String withWayOut(String refusal) {
+            return "%s\nTo move the other VMs anyway: %s --partly".formatted(refusal, command());
+        }
+
+        @Override
+        public String besidePlan(ChangePlan plan, String refusal) {
+            var stays =
+                    plan.impact().stays().stream().filter(it -> hosts.contains(it.node())).toList();
+            if (stays.isEmpty() || !plan.impact().doubts().isEmpty() || refusal(plan).isEmpty())
+                return refusal;
+            return withWayOut(
+                    "%s can NOT be emptied: %s %s there."
+                            .formatted(
+                                    NameList.and(
+                                            stays.stream()
+                                                    .map(HeldResource::node)
+                                                    .distinct()
+                                                    .toList()),
+                                    NameList.and(
+                                            stays.stream().map(HeldResource::resource).toList()),
+                                    stays.size() == 1 ? "stays" : "stay"));
         }
 
         @Override
@@ -268,7 +295,9 @@ public sealed interface Request
 
         @Override
         public String meanwhile() {
-            return "The VMs continue to move back. `systole status` shows the progress.";
+            return isAlone
+                    ? "The VMs stay where they are. `systole status` shows the hosts."
+                    : "The VMs continue to move back. `systole status` shows the progress.";
         }
     }
 
@@ -282,9 +311,26 @@ public sealed interface Request
 
         @Override
         public Optional<String> objection(Element document) {
-            return Migration.isThere(document, resource, target)
+            return Migration.isThere(document, resource, target) && !isLeaving(document)
                     ? Optional.of(resource + " is on " + target + " already.")
                     : Optional.empty();
+        }
+
+        /// Until a migration has been cleaned up, the resource counts as active on its source, too.
+        private boolean isLeaving(Element document) {
+            return Migration.isThere(document, resource, target)
+                    && Migration.target(document, resource)
+                            .filter(it -> !it.equals(target))
+                            .isPresent();
+        }
+
+        @Override
+        public Progress ready(ClusterView view) {
+            return isLeaving(view.document())
+                    ? new Progress.UnderWay(
+                            "%s is leaving %s. It can migrate back when it has arrived."
+                                    .formatted(resource, target))
+                    : ResourceRequest.super.ready(view);
         }
 
         /// Only a live migration is accepted.
@@ -345,7 +391,7 @@ public sealed interface Request
                                         HostStateText.failed(failures),
                                         failures.getFirst().nextTry()));
             return new Progress.Blocked(
-                    "%s has not come to %s. `systole why-not %s %s` shows the reason."
+                    "%s has not moved to %s. `systole why-not %s %s` shows the reason."
                             .formatted(resource, target, resource, target));
         }
 

@@ -54,6 +54,7 @@ final class RequestedStop {
                 outage.justification(),
                 isItself ? "this is requested" : "it is tied to " + resource,
                 outage.rules(),
+                outage.promotedOn(),
                 List.of());
     }
 

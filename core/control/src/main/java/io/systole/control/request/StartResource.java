@@ -34,7 +34,7 @@ public record StartResource(String resource) implements ResourceRequest {
         if (!hosts.isEmpty())
             return new Progress.Done("%s runs on %s.".formatted(resource, Names.list(hosts)));
         String trouble =
-                "%s does not start. `systole why %s` tells why.".formatted(resource, resource);
+                "%s does not start. `systole why %s` explains why.".formatted(resource, resource);
         return view.awaitsRetry()
                 ? new Progress.UnderWay(trouble + " The scheduler will retry.")
                 : new Progress.Blocked(trouble);

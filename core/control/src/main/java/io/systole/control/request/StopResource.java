@@ -45,7 +45,7 @@ public record StopResource(String resource) implements ResourceRequest {
                     "%s is stopped. To start it: systole start %s".formatted(resource, resource));
         return view.isSettled(resource) && !view.awaitsRetry()
                 ? new Progress.Blocked(
-                        "%s still runs on %s. `systole why %s` tells why."
+                        "%s still runs on %s. `systole why %s` explains why."
                                 .formatted(resource, Names.list(hosts), resource))
                 : new Progress.UnderWay("");
     }

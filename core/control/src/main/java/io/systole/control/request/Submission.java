@@ -63,6 +63,6 @@ public final class Submission {
                 return refusal.map(it ->
                         new Rejection(Kind.REFUSED_BY_CLUSTER, "The cluster refused it: " + it));
         }
-        return Optional.of(new Rejection(Kind.BUSY, "The configuration changes all the time."));
+        return Optional.of(new Rejection(Kind.BUSY, "The configuration keeps changing."));
     }
 }

@@ -32,10 +32,6 @@ final class ContinuityTrial {
         input = new Schedule.Input(saved.cib(), saved.now(), Policy.CONTINUITY, saved.isLive());
     }
 
-    boolean rests() {
-        return !input.schedule().graph().hasWork();
-    }
-
     Alternative of(String resource, Origin origin) {
         Result result =
                 results.computeIfAbsent(

@@ -21,7 +21,10 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// What Pacemaker's rules make of a saved input. It is planned on demand: most inputs are followed by no interruption.
+/// What the scheduler has made of a saved input. It is planned on demand: most inputs are followed by no interruption.
+///
+/// An input does not show which scheduler read it. If it names `continuity`, that policy explains what it can, and Pacemaker's
+/// rules the rest.
 final class PastPlan {
     /// What `crm_report` writes in place of a secret.
     private static final String MASK = "****";
@@ -33,6 +36,7 @@ final class PastPlan {
     private final Map<String, Diagnosis> down;
     private final Map<String, Diagnosis> unfinished;
     private @Nullable Made made;
+    private @Nullable Made underContinuity;
 
     PastPlan(SavedInput first) {
         this(first, new Histories(first.document()), Map.of(), Map.of());
@@ -59,7 +63,7 @@ final class PastPlan {
         if (made != null && begun.contains(input.name()))
             for (Outage outage : made.impact().outages())
                 if (!downThen.containsKey(outage.resource()))
-                    rest.put(outage.resource(), diagnosis(outage));
+                    rest.put(outage.resource(), diagnosis(made, outage));
         rest.entrySet()
                 .removeIf(it ->
                         downThen.containsKey(it.getKey())
@@ -73,10 +77,34 @@ final class PastPlan {
 
     /// Empty unless the plan interrupts the resource.
     Optional<Diagnosis> diagnosis(String resource) {
-        return made().impact().outages().stream()
+        return underOwnPolicy()
+                .flatMap(it -> diagnosis(it, resource))
+                .or(() -> diagnosis(made(), resource));
+    }
+
+    private Optional<Diagnosis> diagnosis(Made plan, String resource) {
+        return plan.impact().outages().stream()
                 .filter(it -> it.resource().equals(resource))
                 .findFirst()
-                .map(this::diagnosis);
+                .map(it -> diagnosis(plan, it));
+    }
+
+    /// Whether the cluster asks for `continuity`, and that stops nothing of the resource.
+    boolean sparesUnderOwnPolicy(String resource) {
+        return underOwnPolicy().filter(it -> diagnosis(it, resource).isEmpty()).isPresent();
+    }
+
+    private Optional<Made> underOwnPolicy() {
+        var asked = made().schedule().input();
+        if (underContinuity == null
+                && Scheduler.policyOf(asked.cib(), input.at())
+                        .equals(Optional.of(Policy.CONTINUITY))) {
+            var schedule =
+                    new Schedule.Input(asked.cib(), asked.now(), Policy.CONTINUITY, asked.isLive())
+                            .schedule();
+            underContinuity = new Made(schedule, schedule.impact(), made().trial());
+        }
+        return Optional.ofNullable(underContinuity);
     }
 
     Optional<NodeName> migrationTarget(String resource) {
@@ -116,20 +144,18 @@ final class PastPlan {
                                 && follows.partnerOutcome().resource().equals(first));
     }
 
-    /// Whether the cluster asks for `continuity`, under which nothing is to be done. An input doesn't tell which scheduler read it.
+    /// Whether the cluster asks for `continuity`, under which nothing is to be done.
     boolean restsUnderOwnPolicy() {
-        var asked = made().schedule().input();
-        return Scheduler.policyOf(asked.cib(), input.at()).equals(Optional.of(Policy.CONTINUITY))
-                && made().trial().rests();
+        return underOwnPolicy().filter(it -> !it.schedule().graph().hasWork()).isPresent();
     }
 
-    private Diagnosis diagnosis(Outage outage) {
-        Origin origin =
-                new OriginSearch(explanation(), made().impact(), histories, down).of(outage);
+    private Diagnosis diagnosis(Made plan, Outage outage) {
+        Explanation explanation = plan.schedule().explanation();
+        Origin origin = new OriginSearch(explanation, plan.impact(), histories, down).of(outage);
         Diagnosis earlier = unfinished.get(outage.resource());
         if (earlier != null && earlier.origin().equals(origin)) return earlier;
         var causes =
-                explanation().why(outage.resource()).stream()
+                explanation.why(outage.resource()).stream()
                         .flatMap(why -> why.causes().stream())
                         .toList();
         var secrets = Secrets.of(input.document());

@@ -152,7 +152,13 @@ final class ResourceTrail {
                         .filter(it -> it.host().equals(host) && it.hasWorked())
                         .findFirst()
                         .map(PastOperation::began);
-        var planned = step.plan().diagnosis(resource);
+        // Under continuity the probe after a failed migration has found a guest that had died.
+        var planned =
+                step.plan()
+                        .diagnosis(resource)
+                        .filter(_ ->
+                                !isOnlyProbed(step, host)
+                                        || !step.plan().sparesUnderOwnPolicy(resource));
         if (planned.isEmpty()) return new Down(withoutPlan(step, host, stop), false);
 
         // A probe has answered what the simulation only assumes.

@@ -24,7 +24,7 @@ public final class DomainRisk {
         return new Protection(
                 Level.AT_RISK,
                 reason(worst),
-                Optional.of("`systole why %s` tells what helps.".formatted(worst.resource())),
+                Optional.of("`systole why %s` suggests a fix.".formatted(worst.resource())),
                 Optional.empty(),
                 byDocument.mayLose(),
                 byDocument.unknown());

@@ -157,7 +157,7 @@ public record HostFencing(
     private static Optional<FencingTrouble> ban(
             Snapshot snapshot, NodeName host, String device, BiPredicate<String, NodeName> bans) {
         List<NodeName> others =
-                snapshot.hosts().stream()
+                snapshot.clusterNodes().stream()
                         .filter(other ->
                                 !other.equals(host)
                                         && CibDocument.isOnline(snapshot.document(), other))
@@ -167,7 +167,7 @@ public record HostFencing(
                 : Optional.of(
                         new FencingTrouble(
                                 device + " is banned from all other hosts that are online",
-                                "Let another host use it",
+                                "Allow it on another host",
                                 "systole fence status"));
     }
 
@@ -182,7 +182,7 @@ public record HostFencing(
                         new FencingTrouble(
                                 "the last attempt with %s has failed"
                                         .formatted(String.join(", ", devices)),
-                                "Mend that",
+                                "Repair the device",
                                 test(host)));
     }
 

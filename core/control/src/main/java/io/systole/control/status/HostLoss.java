@@ -18,5 +18,7 @@ sealed interface HostLoss {
 
     record StayDown(NodeName host, List<String> resources) implements HostLoss {}
 
+    record NoPrimary(NodeName host, List<String> resources) implements HostLoss {}
+
     record Overfilled(NodeName host, long wanted, long free) implements HostLoss {}
 }

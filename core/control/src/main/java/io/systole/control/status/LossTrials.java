@@ -8,6 +8,7 @@ import io.systole.control.Snapshot;
 import io.systole.control.quorum.QuorumLoss;
 import io.systole.control.quorum.Votes;
 import io.systole.model.NodeName;
+import io.systole.scheduler.Schedule;
 import io.systole.scheduler.observe.PrimitiveState;
 import io.systole.scheduler.outage.ImpactReport;
 import java.util.ArrayList;
@@ -36,6 +37,7 @@ final class LossTrials {
     private final List<HostFencing> fencing;
     private final List<MemoryShortage> shortages;
     private final Votes votes;
+    private final List<String> promoted;
 
     /// @param resources those that must survive
     LossTrials(
@@ -52,16 +54,24 @@ final class LossTrials {
                 snapshot.hosts().stream()
                         .filter(host -> CibDocument.isOnline(snapshot.document(), host))
                         .toList();
+        boolean isPromotable = !ConfiguredResources.of(snapshot.cib()).promotable().isEmpty();
         usesOtherHosts =
-                !ConfiguredResources.of(snapshot.cib()).promotable().isEmpty()
-                        || clones.stream().anyMatch(it -> !it.hosts().containsAll(online));
+                isPromotable || clones.stream().anyMatch(it -> !it.hosts().containsAll(online));
         running = resources.stream().filter(it -> !it.hosts().isEmpty()).toList();
         shortages =
                 MemoryShortage.of(
                         snapshot,
                         hosts,
                         resources.stream().filter(PlacedResource::isMachine).toList());
-        votes = snapshot.votes().orElseGet(() -> Votes.oneEach(online, hosts.size()));
+        votes =
+                snapshot.votes()
+                        .orElseGet(() ->
+                                Votes.oneEach(
+                                        online.stream()
+                                                .filter(snapshot.clusterNodes()::contains)
+                                                .toList(),
+                                        snapshot.clusterNodes().size()));
+        promoted = isPromotable ? snapshot.schedule().explanation().promoted() : List.of();
     }
 
     /// In the order of the hosts.
@@ -86,9 +96,10 @@ final class LossTrials {
     List<String> unknown() {
         var unknown = new ArrayList<String>();
         if (snapshot.votes().isEmpty())
-            unknown.add("whether the quorum would hold, for Corosync has not told its votes");
+            unknown.add(
+                    "whether the quorum would hold, because Corosync has not reported its votes");
         else if (online.stream().anyMatch(host -> votes.without(List.of(host)).isTie()))
-            unknown.add("whether the quorum would hold, for auto_tie_breaker decides");
+            unknown.add("whether the quorum would hold, because auto_tie_breaker decides");
         List<String> listless = FenceDevices.withoutHostList(snapshot.document());
         if (fencing.stream()
                 .anyMatch(it ->
@@ -96,7 +107,7 @@ final class LossTrials {
                                 && it.proof().isEmpty()
                                 && listless.containsAll(it.devices())))
             unknown.add(
-                    "which hosts %s can reach (`systole fence status` asks)"
+                    "which hosts %s can reach (`systole fence status` checks)"
                             .formatted(String.join(", ", listless)));
         return unknown;
     }
@@ -130,7 +141,8 @@ final class LossTrials {
     }
 
     private HostLoss planned(NodeName host) {
-        ImpactReport impact = snapshot.scheduleWithout(host).impact();
+        Schedule schedule = snapshot.scheduleWithout(host);
+        ImpactReport impact = schedule.impact();
         var doubtful = new HashSet<>(on(host));
         impact.live().forEach(move -> doubtful.remove(move.resource()));
         for (var outage : impact.outages())
@@ -146,6 +158,7 @@ final class LossTrials {
                         || (!state.managed() && on(host).contains(state.id()))
                         || state.nodes().contains(host)) doubtful.add(state.id());
                 else doubtful.remove(state.id());
+        doubtful.remove(host.value()); // The connection to a remote node.
         List<String> down = among(doubtful);
         // After a migration that is cut short the hosts are asked first, and no plan tells what
         // follows.
@@ -153,7 +166,15 @@ final class LossTrials {
                 && !isSettled
                 && running.stream().anyMatch(it -> it.state() == PlacedResource.State.MIGRATING))
             return new HostLoss.Untried(host);
-        return down.isEmpty() ? new HostLoss.Survived(host) : new HostLoss.StayDown(host, down);
+        if (!down.isEmpty()) return new HostLoss.StayDown(host, down);
+        var unpromoted = new ArrayList<>(promoted);
+        if (!unpromoted.isEmpty()) unpromoted.removeAll(schedule.explanation().promoted());
+        if (!unpromoted.isEmpty())
+            unpromoted.removeAll(
+                    snapshot.withLost(List.of(host)).atRest().schedule().explanation().promoted());
+        return unpromoted.isEmpty()
+                ? new HostLoss.Survived(host)
+                : new HostLoss.NoPrimary(host, unpromoted);
     }
 
     private List<String> among(Set<String> names) {

@@ -21,6 +21,7 @@ import io.systole.control.text.HostStateText;
 import io.systole.model.NaturalOrder;
 import io.systole.model.NodeName;
 import io.systole.model.Task;
+import io.systole.scheduler.migrationhistory.BlockedMigration;
 import io.systole.scheduler.migrationhistory.MigrationState;
 import io.systole.scheduler.observe.AlarmState;
 import io.systole.scheduler.observe.Observation;
@@ -120,7 +121,10 @@ final class PlacedResources {
                                         .stream()
                                         .toList()
                                 : status.nodes());
-        Optional<NodeName> host = hosts.stream().findFirst();
+        Optional<NodeName> host =
+                status.blockedMigration()
+                        .map(BlockedMigration::likely)
+                        .or(() -> hosts.stream().findFirst());
         State state = state(status, hosts);
         Optional<Migration> migration =
                 state == State.MIGRATING ? migration(status) : Optional.empty();
@@ -184,6 +188,8 @@ final class PlacedResources {
     }
 
     private Optional<String> note(PrimitiveState status, State state) {
+        if (status.blockedMigration().isPresent())
+            return status.blockedMigration().map(BlockedMigration::because);
         if (status.doubt().isPresent() && !lost.containsAll(status.nodes()))
             return status.doubt().map(it -> it.because() + ". " + it.advice());
         if (state == State.UNKNOWN
@@ -192,9 +198,9 @@ final class PlacedResources {
             return Optional.of("not found with its changed parameters, and not restarted yet");
         if (state == State.UNKNOWN)
             return Optional.of(
-                    status.nodes().isEmpty() ? "the hosts are being asked" : "its host is lost");
+                    status.nodes().isEmpty() ? "the hosts are being probed" : "its host is lost");
         if (status.migration().isInDoubt() && status.pending().isEmpty())
-            return Optional.of("the hosts are being asked where it runs");
+            return Optional.of("the hosts are being probed for it");
         if (alarms.containsKey(status.id())) return Optional.of(alarms.get(status.id()).tell());
         if (!status.managed()) return Optional.of("the cluster may not act on it");
         boolean shallLeave = status.nodes().stream().anyMatch(host -> Drain.isOn(document, host));

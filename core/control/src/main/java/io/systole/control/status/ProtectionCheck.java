@@ -11,6 +11,7 @@ import io.systole.control.status.PlacedResource.State;
 import io.systole.control.status.Protection.Level;
 import io.systole.control.text.HostStateText;
 import io.systole.control.text.ShutdownText;
+import io.systole.model.NameList;
 import io.systole.model.NodeName;
 import io.systole.scheduler.migrationhistory.Doubt;
 import io.systole.scheduler.observe.AlarmState;
@@ -24,7 +25,6 @@ import java.util.stream.Collectors;
 
 /// Finds out how well a cluster is protected. The most serious problem decides.
 final class ProtectionCheck {
-    private static final int MOST_NAMED = 3;
 
     private final ClusterView view;
     private final Snapshot snapshot;
@@ -55,7 +55,7 @@ final class ProtectionCheck {
 
     Protection verdict() {
         if (!CibDocument.isAnyHostOnline(snapshot.document()))
-            return atRisk(HostStateText.NOT_JOINED, "Look again in a minute, or on another host.");
+            return atRisk(HostStateText.NOT_JOINED, "Check again in a minute, or on another host.");
         return noRecovery()
                 .or(() -> DelayedRecovery.of(snapshot))
                 .or(this::lostHost)
@@ -82,7 +82,7 @@ final class ProtectionCheck {
                         Protection.of(
                                 Level.UNPROTECTED,
                                 "the cluster is in maintenance mode, so it recovers nothing",
-                                "`systole doctor` tells how to end it."))
+                                "`systole doctor` shows how to end it."))
                 : Optional.empty();
     }
 
@@ -138,6 +138,13 @@ final class ProtectionCheck {
                                 "%s is in doubt: %s".formatted(state.id(), doubt.because()),
                                 doubt.advice()));
             }
+        for (PrimitiveState state : observed.primitives())
+            if (state.blockedMigration().isPresent())
+                return state.blockedMigration()
+                        .map(it ->
+                                atRisk(
+                                        "%s is blocked: %s".formatted(state.id(), it.because()),
+                                        "Next step: " + it.remedy(state.id())));
         List<String> failed = resources(it -> it.state() == State.FAILED);
         if (!failed.isEmpty())
             return Optional.of(atRisk(subject(failed, "has", "have") + " failed", why(failed)));
@@ -163,7 +170,7 @@ final class ProtectionCheck {
     }
 
     private static String why(List<String> resources) {
-        return "`systole why %s` tells why.".formatted(resources.getFirst());
+        return "`systole why %s` explains why.".formatted(resources.getFirst());
     }
 
     private Optional<Protection> noFencing() {
@@ -219,6 +226,8 @@ final class ProtectionCheck {
         if (risk.isPresent()) return risk.get().withMayLose(mayLose);
         if (!missing.isEmpty())
             return atRisk(absence(missing), switchOn(missing)).withMayLose(mayLose);
+        Optional<Protection> mixed = MixedSchedulers.of(snapshot);
+        if (mixed.isPresent() && !isMaintained) return mixed.get().withMayLose(mayLose);
         if (isMaintained)
             return inMaintenance(drained, mayLose.isEmpty() && drained.containsAll(untried))
                     .withMayLose(mayLose);
@@ -226,9 +235,9 @@ final class ProtectionCheck {
         if (!untried.isEmpty())
             unknown.add(
                     "whether all would fit without "
-                            + list(untried)
+                            + NameList.and(untried)
                             + (view.isSettled()
-                                    ? ", for only the fullest hosts were tried (`systole audit` tries all)"
+                                    ? ", because only the fullest hosts were simulated (`systole audit` simulates all)"
                                     : " meanwhile"));
         List<String> unseen = resources(it -> it.state() == State.UNKNOWN);
         if (!unseen.isEmpty()) unknown.add("whether " + subject(unseen, "runs", "run"));
@@ -269,15 +278,21 @@ final class ProtectionCheck {
                     ifLost(
                             host,
                             missing,
-                            list(down) + " would not come up again",
+                            NameList.and(down) + " would stay down",
                             "To see the reason: systole why-not %s HOST"
                                     .formatted(down.getFirst()));
+            case HostLoss.NoPrimary(var host, var names) ->
+                    ifLost(
+                            host,
+                            missing,
+                            "no instance of %s could be promoted".formatted(NameList.and(names)),
+                            why(names));
             case HostLoss.Overfilled(var host, var wanted, var free) ->
                     ifLost(
                             host,
                             missing,
                             "its VMs would need %d MB where %d MB are free".formatted(wanted, free),
-                            "`systole doctor` tells more.");
+                            "`systole doctor` shows the details.");
         };
     }
 
@@ -298,7 +313,7 @@ final class ProtectionCheck {
     }
 
     private static String switchOn(List<NodeName> missing) {
-        return "Switch %s on, and start Pacemaker there.".formatted(list(missing));
+        return "Switch %s on, and start Pacemaker there.".formatted(NameList.and(missing));
     }
 
     private Protection inMaintenance(List<NodeName> drained, boolean isLast) {
@@ -325,7 +340,8 @@ final class ProtectionCheck {
         return Protection.of(
                         Level.IN_MAINTENANCE,
                         String.join("; ", parts),
-                        (occupied.isEmpty() ? "After the work: " : "To call it off: ") + command)
+                        (occupied.isEmpty() ? "After the work: " : "To cancel the drain: ")
+                                + command)
                 .by(command);
     }
 
@@ -348,16 +364,6 @@ final class ProtectionCheck {
     }
 
     private static String subject(List<?> things, String ofOne, String ofMany) {
-        return list(things) + " " + (things.size() == 1 ? ofOne : ofMany);
-    }
-
-    /// `db, web, mail and 4 more`
-    private static String list(List<?> things) {
-        boolean isLong = things.size() > MOST_NAMED + 1;
-        return things.stream()
-                        .limit(isLong ? MOST_NAMED : things.size())
-                        .map(Object::toString)
-                        .collect(Collectors.joining(", "))
-                + (isLong ? " and %d more".formatted(things.size() - MOST_NAMED) : "");
+        return NameList.and(things) + " " + (things.size() == 1 ? ofOne : ofMany);
     }
 }

@@ -81,7 +81,7 @@ public final class HostStateText {
 
     /// What to do about a lost host that can't be fenced.
     public static String confirmation(NodeName host) {
-        return "See to it that %s is off, then: systole fence confirm %s".formatted(host, host);
+        return "Make sure that %s is off, then: systole fence confirm %s".formatted(host, host);
     }
 
     /// Why it does not leave, without a subject.
@@ -114,15 +114,15 @@ public final class HostStateText {
         var reasons = new ArrayList<String>();
         for (HostState.Remaining remaining : blocked.remaining())
             reasons.add(
-                    "%s stays, for %s%s"
+                    "%s stays: %s%s"
                             .formatted(
                                     remaining.resource(),
                                     because(remaining),
                                     remaining.remedy().isEmpty() || blocked.awaitsRetry()
                                             ? ""
-                                            : ". To let it go: " + remaining.remedy()));
+                                            : ". To move it: " + remaining.remedy()));
         if (blocked.awaitsRetry() && !blocked.isWorthWaitingFor())
-            return "%s can NOT be emptied: %s. The cluster tries again at %s. To try at once after a repair: systole cleanup %s"
+            return "%s can NOT be emptied: %s. The cluster tries again at %s. To retry now after a repair: systole cleanup %s"
                     .formatted(
                             host,
                             String.join("; ", reasons),

@@ -1,10 +1,12 @@
 package io.systole.control.text;
 
 import io.systole.scheduler.migrationhistory.Doubt;
+import io.systole.scheduler.outage.Fix;
 import io.systole.scheduler.outage.HeldResource;
 import io.systole.scheduler.outage.ImpactReport;
 import io.systole.scheduler.outage.InterruptionCause;
 import io.systole.scheduler.outage.ResourceImpact;
+import java.util.HashSet;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -13,37 +15,48 @@ import java.util.stream.Collectors;
 public final class ImpactText {
     private ImpactText() {}
 
-    public static String tell(ImpactReport impact) {
-        return count(impact) + "\n" + trouble(impact);
+    public static String tell(ImpactReport impact, Display display) {
+        return withTrouble(new WrappedText(display).paragraph(count(impact)), impact, display);
     }
 
     /// The same, and before the outages what moves live.
-    public static String withMoves(ImpactReport impact) {
-        var text = new StringBuilder(count(impact)).append('\n');
+    public static String withMoves(ImpactReport impact, Display display) {
+        var text = new WrappedText(display).paragraph(count(impact));
         for (ResourceImpact.Live move : impact.live())
-            text.append(
-                    "  %s migrates live from %s to %s\n"
+            text.paragraph(
+                    "  ",
+                    "%s migrates live from %s to %s"
                             .formatted(move.resource(), move.from(), move.to()));
-        return text.append(trouble(impact)).toString();
+        return withTrouble(text, impact, display);
     }
 
-    private static String trouble(ImpactReport impact) {
-        var text = new StringBuilder();
-        for (ResourceImpact.Outage outage : impact.outages()) text.append(tell(outage));
+    private static String withTrouble(WrappedText text, ImpactReport impact, Display display) {
+        for (ResourceImpact.Outage outage : impact.outages()) {
+            text.paragraph("  ", what(outage)).labelled("    why: ", outage.because());
+            if (!outage.rules().isEmpty())
+                text.labelled(
+                        outage.rules().size() == 1 ? "    rule: " : "    rules: ",
+                        outage.rules().stream()
+                                .map(id -> "'" + id + "'")
+                                .collect(Collectors.joining(", ")));
+            add(text, "to avoid it", outage.avoidableBy(), display);
+        }
         for (ResourceImpact.Leaves leaving : impact.leaving())
-            text.append(
-                    "  %s leaves %s; other instances of %s go on\n"
+            text.paragraph(
+                    "  ",
+                    "%s leaves %s; other instances of %s keep running"
                             .formatted(leaving.resource(), leaving.from(), leaving.service()));
-
         for (Doubt doubt : impact.doubts())
-            text.append(
-                    "  %s is in doubt: %s\n    next step: %s\n"
-                            .formatted(doubt.resource(), doubt.because(), doubt.remedy()));
+            text.paragraph("  ", "%s is in doubt: %s".formatted(doubt.resource(), doubt.because()))
+                    .labelled("    next step: ", doubt.remedy());
+        var shown = new HashSet<String>();
         for (HeldResource stay : impact.stays()) {
             if (impact.doubts().stream().anyMatch(it -> it.resource().equals(stay.resource())))
                 continue;
-            text.append("  ").append(stay.tell()).append('\n');
-            text.append(ways("to let it go", stay.remedies()));
+            text.paragraph("  ", stay.tell());
+            // Resources that are held for one cause have the same fix.
+            if (stay.remedies().stream().limit(1).anyMatch(it -> shown.add(it.action())))
+                add(text, "to move it", stay.remedies(), display);
         }
         return text.toString();
     }
@@ -61,30 +74,31 @@ public final class ImpactText {
         return doubts == 0 ? text : text + ", %d in doubt".formatted(doubts);
     }
 
-    private static String tell(ResourceImpact.Outage outage) {
-        var text = new StringBuilder("  ").append(outage.resource());
-        text.append(outage.kind() == InterruptionCause.HOST_LOST ? " is lost with " : " stops on ");
-        text.append(outage.from());
-        outage.to()
-                .ifPresentOrElse(
-                        to ->
-                                text.append(" and starts again")
-                                        .append(to.equals(outage.from()) ? " there" : " on " + to),
-                        () -> text.append(" and stays down"));
-        text.append("\n    why: ").append(outage.because()).append('\n');
-        if (!outage.rules().isEmpty())
-            text.append(outage.rules().size() == 1 ? "    rule: " : "    rules: ")
-                    .append(
-                            outage.rules().stream()
-                                    .map(id -> "'" + id + "'")
-                                    .collect(Collectors.joining(", ")))
-                    .append('\n');
-        return text.append(ways("to avoid it", outage.avoidableBy())).toString();
+    /// `web stops on xen1 and starts again on xen2`
+    public static String what(ResourceImpact.Outage outage) {
+        String end =
+                outage.promotedOn()
+                        .map(it -> "; the promoted role moves to " + it)
+                        .or(() ->
+                                outage.to()
+                                        .map(to ->
+                                                " and starts again"
+                                                        + (to.equals(outage.from())
+                                                                ? " there"
+                                                                : " on " + to)))
+                        .orElse(" and stays down");
+        return outage.resource()
+                + (outage.kind() == InterruptionCause.HOST_LOST ? " is lost with " : " stops on ")
+                + outage.from()
+                + end;
     }
 
-    private static String ways(String purpose, List<String> ways) {
-        return ways.isEmpty()
-                ? ""
-                : "    " + purpose + ": " + String.join("\n    or: ", ways) + "\n";
+    /// Only the mildest fix has its commands, unless the display is verbose.
+    private static void add(WrappedText text, String purpose, List<Fix> fixes, Display display) {
+        for (int i = 0; i < fixes.size(); i++) {
+            Fix fix = fixes.get(i);
+            text.paragraph("    ", (i == 0 ? purpose : "or") + ": " + fix.summary());
+            if (i == 0 || display.verbose()) text.commands("        ", fix.steps());
+        }
     }
 }

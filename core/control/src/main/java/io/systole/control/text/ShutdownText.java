@@ -48,7 +48,7 @@ public final class ShutdownText {
                                     .formatted(host));
             case Shutdown.Unknown() ->
                     Optional.of(
-                            "Corosync has not told its votes. Count them as root on a host: corosync-quorumtool -s");
+                            "Corosync has not reported its votes. Count them as root on a host: corosync-quorumtool -s");
         };
     }
 
@@ -75,7 +75,7 @@ public final class ShutdownText {
             case FREEZE -> "no VM would be recovered any more";
             case FENCE -> "the other hosts would be fenced";
             case RESET -> "the other hosts would reset (SBD without a disk)";
-            case IGNORE -> "the other hosts would go on";
+            case IGNORE -> "the other hosts would keep running";
         };
     }
 }

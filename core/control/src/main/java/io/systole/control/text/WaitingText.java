@@ -52,7 +52,7 @@ public final class WaitingText {
             return Optional.empty();
         return Optional.of(
                 operations.isEmpty()
-                        ? "Waiting for the cluster to carry out its plan. `systole status` tells what is wrong."
+                        ? "Waiting for the cluster to carry out its plan. `systole status` shows what is wrong."
                         : "Waiting for: " + operations + ".");
     }
 

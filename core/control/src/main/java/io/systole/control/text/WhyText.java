@@ -23,6 +23,10 @@ public final class WhyText {
     private WhyText() {}
 
     public static String tell(Answers answers) {
+        return tell(answers, Display.PORTABLE);
+    }
+
+    public static String tell(Answers answers, Display display) {
         var words = answers.words();
         var paragraphs = new LinkedHashSet<String>();
         for (Advised<Why> advised : answers.whys()) {
@@ -30,22 +34,22 @@ public final class WhyText {
             var choice =
                     answers.choice(why.resource())
                             .filter(it -> it.answer().place().isPresent() && isChosenByScores(why));
-            paragraphs.add(
-                    words.what(why)
-                            + "\n"
-                            + tell(words.lines(why.causes()))
-                            + tell(advised.advice())
-                            + choice.map(it -> tell(it.answer(), words) + tell(it.advice()))
-                                    .orElse(""));
+            var text = new WrappedText(display).paragraph(words.what(why));
+            add(text, words.lines(why.causes()));
+            add(text, advised.advice());
+            choice.ifPresent(it -> {
+                add(text, it.answer(), words);
+                add(text, it.advice());
+            });
+            paragraphs.add(text.toString());
         }
         for (Advised<WhyNot> advised : answers.whyNots()) {
             WhyNot whyNot = advised.answer();
-            paragraphs.add(
-                    whyNot.tell()
-                            + "\n"
-                            + whyNot.what().map(what -> "  " + what + "\n").orElse("")
-                            + tell(words.lines(whyNot.obstacles()))
-                            + tell(advised.advice()));
+            var text = new WrappedText(display).paragraph(whyNot.tell());
+            whyNot.what().ifPresent(it -> text.paragraph("  ", it));
+            add(text, words.lines(whyNot.obstacles()));
+            add(text, advised.advice());
+            paragraphs.add(text.toString());
         }
         return String.join("\n", paragraphs);
     }
@@ -59,54 +63,42 @@ public final class WhyText {
                                 it instanceof Reason.Kept
                                         || it.isDoubt()
                                         || it instanceof Reason.Blocked
+                                        || it instanceof Reason.BlockedByMigration
                                         || it instanceof Reason.Unmanaged);
     }
 
-    private static String tell(List<Cause.Line> lines) {
-        var text = new StringBuilder();
+    private static void add(WrappedText text, List<Cause.Line> lines) {
         int before = -1;
         for (Cause.Line line : lines) {
-            text.append("  ".repeat(1 + Math.min(line.depth(), DEEPEST_INDENT)))
-                    .append(line.depth() > before ? "because " : "and ")
-                    .append(line.sentence())
-                    .append('\n');
+            text.labelled(
+                    "  ".repeat(1 + Math.min(line.depth(), DEEPEST_INDENT))
+                            + (line.depth() > before ? "because " : "and "),
+                    line.sentence());
             before = line.depth();
         }
-        return text.toString();
     }
 
-    public static String tell(Advice advice) {
-        var text = new StringBuilder();
-        for (Way way : advice.ways())
-            text.append(tell("  ", text.isEmpty() ? advice.goal().purpose() : "Or", way));
-        for (String warning : advice.warnings()) text.append("  ").append(warning).append(".\n");
-        return text.toString();
-    }
-
-    /// Beneath the words a line for each tool; one of them is enough.
-    static String tell(String indent, String purpose, Way way) {
-        var text = new StringBuilder(indent + purpose + ": " + way.summary() + "\n");
-        String joint = "    ";
-        for (String command : way.commands()) {
-            text.append(indent).append("  ").append(joint).append(command).append('\n');
-            joint = "or  ";
+    private static void add(WrappedText text, Advice advice) {
+        String purpose = advice.goal().purpose();
+        for (Way way : advice.ways()) {
+            text.paragraph("  ", purpose + ": " + way.fix().summary())
+                    .commands("      ", way.fix().steps());
+            purpose = "Or";
         }
-        return text.toString();
+        for (String warning : advice.warnings()) text.paragraph("  ", warning + ".");
     }
 
-    private static String tell(NodeChoice choice, OperatorWords words) {
-        if (choice.standings().isEmpty()) return "";
+    private static void add(WrappedText text, NodeChoice choice, OperatorWords words) {
+        if (choice.standings().isEmpty()) return;
         int width =
                 choice.standings().stream()
                         .mapToInt(standing -> standing.node().value().length())
                         .max()
                         .orElse(1);
-        var text = new StringBuilder("  How the nodes compare:\n");
+        text.paragraph("  ", "How the nodes compare:");
         for (NodeRating standing : choice.standings())
-            text.append("    %-".concat(width + "s  ").formatted(standing.node()))
-                    .append(tell(standing, words))
-                    .append('\n');
-        return text.toString();
+            text.labelled(
+                    ("    %-" + width + "s  ").formatted(standing.node()), tell(standing, words));
     }
 
     private static String tell(NodeRating standing, OperatorWords words) {
@@ -114,13 +106,23 @@ public final class WhyText {
         if (standing.chosen()) text.append(", chosen");
         String weights = standing.weights().stream().map(ScorePart::tell).collect(joining(", "));
         if (!weights.isEmpty()) text.append(" (").append(weights).append(')');
-        if (standing.obstacles().isEmpty()) return text.toString();
+
+        // A ban that is listed among the weights needs no sentence, and makes any comparison
+        // pointless.
+        var obstacles =
+                standing.obstacles().stream()
+                        .filter(it ->
+                                !standing.score().isMinusInfinity()
+                                        || !(it.reason() instanceof Reason.Outweighed))
+                        .filter(it ->
+                                !(it.reason() instanceof Reason.Banned ban
+                                        && it.because().isEmpty()
+                                        && standing.weights().contains(ban.by())))
+                        .toList();
+        if (obstacles.isEmpty()) return text.toString();
         return text
                 + ": "
-                + standing.obstacles().stream()
-                        .map(it -> brief(it, words))
-                        .distinct()
-                        .collect(joining("; "));
+                + obstacles.stream().map(it -> brief(it, words)).distinct().collect(joining("; "));
     }
 
     /// Where all scores stand in view, a comparison need not repeat them.

@@ -63,7 +63,7 @@ public final class XenTroubles {
                                     .formatted(vm));
             case Removal.GuestStandsStill(var host) ->
                     Optional.of(
-                            "Keep it while %s stands still on %s. If it stays after that"
+                            "Keep it while %s is paused on %s. If it stays after that"
                                     .formatted(vm, host));
             case Removal.GuestOnSameHost() ->
                     Optional.of(
@@ -98,11 +98,11 @@ public final class XenTroubles {
                         vm,
                         guest.host(),
                         Kind.SUSPENDED,
-                        "%s is suspended on %s: it stands still, although its agent says that it runs."
+                        "%s is suspended on %s: it is paused, although its agent reports it as running."
                                 .formatted(vm, guest.host()),
                         retry.isPresent()
-                                ? "The next try to migrate it wakes it. To try at once"
-                                : "The next try to migrate it may wake it. If nothing else does",
+                                ? "The next migration attempt resumes it. To retry now"
+                                : "The next migration attempt may resume it. If nothing else does",
                         retry.orElse("systole restart " + quoted(vm))));
     }
 

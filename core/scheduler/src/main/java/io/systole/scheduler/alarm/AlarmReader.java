@@ -84,7 +84,9 @@ public final class AlarmReader {
 
     private static int retries(Primitive resource) {
         if (resource.isConnection() || resource.isRemoved()) return 0;
-        long usual = resource.agent().isMachine() ? RETRIES_OF_A_VM : 0;
+        // Dummy is for tests, where a failure is meant to count.
+        long usual =
+                resource.isVm() && !resource.agent().type().equals("Dummy") ? RETRIES_OF_A_VM : 0;
         long wanted =
                 LenientParser.integer(resource.meta("monitor-retries").orElse("")).orElse(usual);
         return Math.clamp(wanted, 0, SecondOpinion.MOST_QUESTIONS);

@@ -2,6 +2,8 @@ package io.systole.scheduler.explain;
 
 import static java.util.stream.Collectors.joining;
 
+import io.systole.model.NameList;
+import io.systole.model.NodeName;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -38,7 +40,7 @@ public record Cause(Reason reason, List<Cause> because) {
         var all = sentences(causes);
         return all.stream()
                 .limit(MOST_IN_BRIEF)
-                .collect(joining("; ", "", all.size() > MOST_IN_BRIEF ? "; …" : ""));
+                .collect(joining("; ", "", all.size() > MOST_IN_BRIEF ? "; and more" : ""));
     }
 
     /// Each sentence once, followed by its causes.
@@ -55,13 +57,34 @@ public record Cause(Reason reason, List<Cause> because) {
             Map<String, Line> lines) {
         var merged = new LinkedHashMap<String, List<Cause>>();
         for (Cause cause : causes)
-            for (Cause told : cause.isOnlyPoints() ? cause.because : List.of(cause))
-                merged.computeIfAbsent(words.apply(told.reason), _ -> new ArrayList<>())
-                        .addAll(told.because);
+            for (Cause told : cause.isOnlyPoints() ? cause.because : List.of(cause)) {
+                List<NodeName> banned = told.bannedAlike(causes);
+                // One constraint that bans several nodes is explained once, for the first of them.
+                if (told.reason instanceof Reason.Banned ban && banned.size() > 1)
+                    merged.putIfAbsent(
+                            ReasonText.banned(ban, NameList.or(banned)),
+                            new ArrayList<>(told.because));
+                else
+                    merged.computeIfAbsent(words.apply(told.reason), _ -> new ArrayList<>())
+                            .addAll(told.because);
+            }
         merged.forEach((sentence, beneath) -> {
             boolean isNew = lines.putIfAbsent(sentence, new Line(depth, sentence)) == null;
             collect(beneath, isNew ? depth + 1 : depth, words, lines);
         });
+    }
+
+    private List<NodeName> bannedAlike(List<Cause> causes) {
+        if (!(reason instanceof Reason.Banned own) || !own.by().isConstraint()) return List.of();
+        return causes.stream()
+                .flatMap(it ->
+                        it.reason instanceof Reason.Banned ban
+                                        && ban.resource().equals(own.resource())
+                                        && ban.by().equals(own.by())
+                                ? Stream.of(ban.node())
+                                : Stream.empty())
+                .distinct()
+                .toList();
     }
 
     /// The score that a request or a failed migration makes tells less than these do themselves.

@@ -18,6 +18,7 @@ import io.systole.scheduler.placement.Pin;
 import io.systole.scheduler.plan.MoveKind;
 import io.systole.scheduler.plan.PlannedAction;
 import io.systole.scheduler.plan.PlannedInput;
+import io.systole.scheduler.situation.Doubts;
 import io.systole.scheduler.situation.Situation;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -147,7 +148,9 @@ final class CauseSearch {
         var condition = assignment.of(node);
         var connection =
                 node.connection().filter(_ -> !condition.isClean() || condition.shuttingDown());
-        return own.unfit(node, connection.map(this::fate).orElse(List.of()));
+        List<Cause> failures = connection.map(own::trouble).orElse(List.of());
+        return own.unfit(
+                node, failures.isEmpty() ? connection.map(this::fate).orElse(List.of()) : failures);
     }
 
     /// Empty unless it is held.
@@ -190,7 +193,8 @@ final class CauseSearch {
         Outcome outcome = decided.outcome(primitive);
         var found = new ArrayList<>(own.of(primitive));
         boolean isSettled = !found.isEmpty() || decided.isLeftAlone(primitive);
-        found.addAll(own.trouble(primitive));
+        if (Doubts.blockedMigration(situation, primitive).isEmpty())
+            found.addAll(own.trouble(primitive));
         if (outcome.disturbed())
             for (Primitive inside : primitive.launched())
                 if (situation.of(inside).failed()) found.addAll(own.failures(inside));
@@ -303,7 +307,7 @@ final class CauseSearch {
             boolean isUnset = cold.because() == MoveKind.Hindrance.NOT_CONFIGURED;
             found.add(new Reason.NotLive(name, cold.because().reason(), isUnset).end());
         }
-        if (!primitive.isMigratable() && !primitive.agent().isMachine()) return found;
+        if (!primitive.isVm()) return found;
         for (Colocation colocation : decided.index.primaries(primitive))
             if (colocation.score().isInfinity()
                     && colocation.primaryRole() == Role.PROMOTED

@@ -14,7 +14,7 @@ final class ChangeText {
         if (it.change().isEmpty())
             return "Nothing happens to " + it.name() + ": it " + predicate(it) + ".";
         if (it.isStuck()) return it.clause() + ".";
-        if (it.is(Verb.MIGRATE) || it.is(Verb.RELOAD)) return it.clause() + ": it goes on running.";
+        if (it.is(Verb.MIGRATE) || it.is(Verb.RELOAD)) return it.clause() + ": it keeps running.";
         return it.clause()
                 + (it.is(Verb.RESTART) || it.is(Verb.RECOVER)
                         ? ": it is stopped and started again."
@@ -32,7 +32,7 @@ final class ChangeText {
         Phrase phrase = phrase(it.change().get());
         String plain = phrase.verb() + phrase.rest();
         if (it.mood() == Outcome.Mood.NEVER_BEGINS)
-            return "should " + plain + ", but that never begins";
+            return "should " + plain + ", but that can never start";
         if (it.isStuck()) return "should " + plain + ", but that is impossible";
         if (it.mood() == Outcome.Mood.WOULD_HAPPEN) return "would " + plain;
         return (phrase.verb().equals("be") ? "is" : phrase.verb() + "s") + phrase.rest();

@@ -22,8 +22,8 @@ public sealed interface CopyLimitWarning {
     record Unheard() implements CopyLimitWarning {
         @Override
         public String sentence() {
-            return "So many resources are colocated with each other that not all of what they say of each other could be"
-                    + " heard: scores may differ from Pacemaker's.";
+            return "So many resources are colocated with each other that not all of their preferences could be"
+                    + " applied: scores may differ from Pacemaker's.";
         }
     }
 

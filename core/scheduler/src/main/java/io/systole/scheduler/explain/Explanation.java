@@ -2,10 +2,14 @@ package io.systole.scheduler.explain;
 
 import io.systole.model.NaturalOrder;
 import io.systole.model.NodeName;
+import io.systole.model.Role;
 import io.systole.scheduler.alarm.Alarm;
 import io.systole.scheduler.drift.Drift;
 import io.systole.scheduler.drift.Drift.SecretChange;
+import io.systole.scheduler.inventory.Bundle;
+import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
+import io.systole.scheduler.inventory.Resource;
 import io.systole.scheduler.observe.AlarmState;
 import io.systole.scheduler.observe.Observation;
 import io.systole.scheduler.outage.ImpactAnalysis;
@@ -200,6 +204,45 @@ public final class Explanation {
     /// The same for a resource and all that belongs to it.
     public List<Outcome> outcomes(String resource) {
         return primitives(resource).map(decided()::outcome).toList();
+    }
+
+    /// The names of the resources that have a promoted instance after the plan.
+    public List<String> promoted() {
+        return outcomes().stream()
+                .filter(it -> it.well() && it.role() == Role.PROMOTED)
+                .map(Outcome::name)
+                .distinct()
+                .toList();
+    }
+
+    public ConstraintEffects constraintEffects() {
+        return ConstraintEffects.of(decided());
+    }
+
+    /// The host on which a node runs before the plan: for a guest node that of its VM or container, otherwise the node itself.
+    public NodeName host(NodeName node) {
+        return situation
+                .inventory()
+                .node(node.value())
+                .flatMap(Node::launcher)
+                .flatMap(situation::currentNode)
+                .map(Node::name)
+                .orElse(node);
+    }
+
+    /// Whether it is part of a bundle of which another replica keeps running.
+    public boolean isSpareReplica(String resource) {
+        return situation
+                .inventory()
+                .resource(resource)
+                .map(Resource::topIncludingBundle)
+                .filter(it ->
+                        it instanceof Bundle bundle
+                                && bundle.replicas().stream()
+                                        .map(replica -> decided().outcome(replica.container()))
+                                        .anyMatch(container ->
+                                                container.well() && !container.disturbed()))
+                .isPresent();
     }
 
     /// What the plan does to all that runs, with the causes in brief.

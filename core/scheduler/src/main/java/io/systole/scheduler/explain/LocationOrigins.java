@@ -14,11 +14,13 @@ import io.systole.scheduler.constraint.Location;
 import io.systole.scheduler.inventory.Inventory;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Resource;
+import io.systole.scheduler.inventory.ResourceDiscovery;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.TreeSet;
 import java.util.function.Function;
 
@@ -52,6 +54,35 @@ final class LocationOrigins {
         return RequestedLocation.of(location)
                 .map(it -> List.of(new Reason.Requested(resource, it, note).end()))
                 .orElseGet(() -> rule(location, node, true));
+    }
+
+    ConstraintEffects.Source source(String id) {
+        if (id.equals(ScorePart.HEALTH)) return ConstraintEffects.Source.HEALTH;
+        if (id.startsWith(DRBD)) return ConstraintEffects.Source.DRBD;
+        boolean isTested =
+                index.definition(id).orElse(null) instanceof LocationDefinition location
+                        && location.rules().stream().anyMatch(it -> !tests(it).isEmpty());
+        return isTested
+                ? ConstraintEffects.Source.ATTRIBUTE
+                : ConstraintEffects.Source.ADMINISTRATOR;
+    }
+
+    /// The locations that confine a resource to the nodes that they name.
+    List<Cause> exclusive(Resource resource) {
+        return resource.top().primitives().stream()
+                .flatMap(it -> index.locations(it).stream())
+                .filter(it -> it.discovery() == ResourceDiscovery.EXCLUSIVE)
+                .distinct()
+                .map(it ->
+                        new Reason.Confined(
+                                        resource.plainName(),
+                                        it.id(),
+                                        it.wishes().stream()
+                                                .filter(wish -> !wish.score().isNegative())
+                                                .map(wish -> wish.node().name())
+                                                .toList())
+                                .end())
+                .toList();
     }
 
     /// The rules that would let the resource run on the node, if they applied.
@@ -92,7 +123,10 @@ final class LocationOrigins {
                 later.filter(it -> applies != RuleEvaluator.passes(rule, at.apply(it))).findFirst();
         return List.of(
                 new Reason.Rule(location.id(), node.name(), applies, RuleText.of(rule), until)
-                        .from(attributes(rule, node)));
+                        .from(
+                                tests(rule).stream()
+                                        .map(it -> attribute(node, it.name(), it.value()))
+                                        .toList()));
     }
 
     private static boolean isAboutTime(Condition condition) {
@@ -101,19 +135,36 @@ final class LocationOrigins {
                         && rule.conditions().stream().anyMatch(LocationOrigins::isAboutTime));
     }
 
-    /// Without the built-in ones, which nobody can change.
-    private List<Cause> attributes(Condition condition, Node node) {
-        var found = new ArrayList<Cause>();
+    private record Test(String name, String value) {}
+
+    /// The attributes that a rule reads, without the built-in ones.
+    private static List<Test> tests(Condition condition) {
+        var found = new ArrayList<Test>();
         if (condition instanceof Condition.Rule rule) {
             String scoring = rule.attributes().get("score-attribute");
-            if (scoring != null) found.add(attribute(node, scoring, "1"));
-            for (Condition part : rule.conditions()) found.addAll(attributes(part, node));
+            if (scoring != null) found.add(new Test(scoring, "1"));
+            for (Condition part : rule.conditions()) found.addAll(tests(part));
         } else if (condition instanceof Condition.NodeAttribute(_, var test)) {
             String name = test.getOrDefault("attribute", "#");
             if (!name.startsWith("#") || name.startsWith(HEALTH))
-                found.add(attribute(node, name, test.getOrDefault("value", "1")));
+                found.add(new Test(name, test.getOrDefault("value", "1")));
         }
         return found;
+    }
+
+    /// A guess from the name, and from where the attribute is stored.
+    private Reason.Writer writer(String name) {
+        String lower = name.toLowerCase(Locale.ROOT);
+        if (lower.startsWith(HEALTH)) return Reason.Writer.HEALTH_AGENT;
+        if (lower.contains("drbd") || lower.contains("fenced")) return Reason.Writer.FENCE_HANDLER;
+        if (lower.startsWith("ping") || lower.startsWith("ethmonitor"))
+            return Reason.Writer.NETWORK_AGENT;
+        boolean isTransient =
+                inventory.cib().status().nodes().stream()
+                        .flatMap(it -> it.transientAttributes().stream())
+                        .flatMap(it -> it.pairs().stream())
+                        .anyMatch(it -> it.name().equals(name));
+        return isTransient ? Reason.Writer.AGENT : Reason.Writer.UNKNOWN;
     }
 
     private Cause attribute(Node node, String name, String named) {
@@ -123,7 +174,8 @@ final class LocationOrigins {
         LenientParser.integer(named).ifPresent(number -> others.add(Long.toString(number + 1)));
         node.attribute(name).ifPresent(others::remove);
         var found =
-                new Reason.Attribute(node.name(), name, node.attribute(name), List.copyOf(others));
+                new Reason.Attribute(
+                        node.name(), name, node.attribute(name), List.copyOf(others), writer(name));
         if (inventory.nodes().stream().anyMatch(it -> it.attribute(name).isPresent()))
             return found.end();
         var alike = new SpellingSuggestion(node.attributes().keySet()).nearest(name).stream();

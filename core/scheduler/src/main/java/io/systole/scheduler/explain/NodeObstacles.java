@@ -110,7 +110,7 @@ final class NodeObstacles {
             case TICKET -> List.of(); // The same on all nodes, and among its own causes.
             case SHUTDOWN_LOCK ->
                     List.of(new Reason.LockedElsewhere(name, new NodeName(part.by())).end());
-            case NOT_NAMED -> List.of(new Reason.NotNamed(name, node.name()).end());
+            case NOT_NAMED -> confined(resource, node);
             case CAPACITY ->
                     List.of(
                             new Reason.NoRoom(name, node.name(), shortages(resource, node))
@@ -122,6 +122,13 @@ final class NodeObstacles {
                     List.of(new Reason.NoNodeForIt(name, node.name(), node.isInsideBundle()).end());
             case NODE, STICKINESS, KEPT, PROMOTION -> isFit ? List.of(banned.end()) : List.of();
         };
+    }
+
+    private List<Cause> confined(Resource resource, Node node) {
+        List<Cause> exclusive = origins.exclusive(resource);
+        return exclusive.isEmpty()
+                ? List.of(new Reason.NotNamed(resource.plainName(), node.name()).end())
+                : exclusive;
     }
 
     private Cause notThoughtOf(Resource resource, Node node) {

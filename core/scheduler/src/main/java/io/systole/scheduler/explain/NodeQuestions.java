@@ -88,8 +88,8 @@ record NodeQuestions(DecidedPlan decided) {
                         .toList();
         String what =
                 places.isEmpty()
-                        ? "No instance of %s has a place.".formatted(copies.name())
-                        : "The instances of %s have their places on %s."
+                        ? "No instance of %s is assigned to a node.".formatted(copies.name())
+                        : "The instances of %s are assigned to %s."
                                 .formatted(copies.name(), ReasonText.list(places));
         return new WhyNot(
                 copies.name(),

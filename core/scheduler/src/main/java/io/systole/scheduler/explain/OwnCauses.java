@@ -63,13 +63,24 @@ final class OwnCauses {
         if (activity.isLocationUncertain()) return List.of(new Reason.InDoubt(name).end());
         var found = new ArrayList<Cause>();
         if (primitive.isRemoved()) found.add(new Reason.Removed(name).end());
-        if (activity.blocked()) found.add(new Reason.Blocked(name).from(blockade(primitive)));
+        if (activity.blocked())
+            found.add(
+                    blockedByMigration(primitive)
+                            .orElseGet(() -> new Reason.Blocked(name).from(blockade(primitive))));
         if (!assignment.isManaged(primitive)) found.addAll(unmanaged(primitive));
         if (inventory.options().stopAll()) found.add(new Reason.EverythingStopped().end());
         if (primitive.targetRole() == Role.STOPPED)
             found.add(new Reason.Disabled(name).from(setting(primitive, "target-role")));
         found.addAll(tickets(primitive));
         return found;
+    }
+
+    private Optional<Cause> blockedByMigration(Primitive primitive) {
+        return Doubts.blockedMigration(situation, primitive)
+                .map(it ->
+                        new Reason.BlockedByMigration(
+                                        primitive.plainName(), it.likely(), it.other())
+                                .from(failures(primitive)));
     }
 
     private List<Cause> blockade(Primitive primitive) {
@@ -204,7 +215,7 @@ final class OwnCauses {
                             + failed.resource().agent()
                             + ", or what it needs, is not installed";
         if (entry.exitCode() == ExitCode.NOT_CONFIGURED)
-            result = "its parameters are wrong, which counts for all nodes";
+            result = "its parameters are invalid, which bans it from all nodes";
         var words = entry.attribute("exit-reason").filter(it -> !it.isBlank()).map(withoutSecrets);
         String name = failed.resource().plainName();
         var task = entry.isProbe() ? TaskName.of("probe") : entry.task();

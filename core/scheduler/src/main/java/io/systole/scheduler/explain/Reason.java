@@ -1,9 +1,11 @@
 package io.systole.scheduler.explain;
 
 import io.systole.cib.config.RequestedLocation;
+import io.systole.model.ExecutionStatus;
 import io.systole.model.NodeName;
 import io.systole.model.Role;
 import io.systole.model.Score;
+import io.systole.model.Task;
 import io.systole.model.TaskName;
 import java.time.Instant;
 import java.util.List;
@@ -39,6 +41,9 @@ public sealed interface Reason {
 
     /// It may only run where a location names the node, and none names this one.
     record NotNamed(String resource, NodeName node) implements Reason {}
+
+    /// A location with `resource-discovery=exclusive` allows only these nodes.
+    record Confined(String resource, String constraint, List<NodeName> nodes) implements Reason {}
 
     record NoNodeForIt(String resource, NodeName node, boolean insideBundle) implements Reason {}
 
@@ -104,6 +109,12 @@ public sealed interface Reason {
             implements Reason {}
 
     record Blocked(String resource) implements Reason {}
+
+    /// Its migration has failed, and its `on-fail` is `block`.
+    ///
+    /// @param node where it probably runs
+    record BlockedByMigration(String resource, NodeName node, NodeName otherNode)
+            implements Reason {}
 
     record InDoubt(String resource) implements Reason {}
 
@@ -247,7 +258,12 @@ public sealed interface Reason {
             TaskName operation,
             String value,
             Optional<String> detail)
-            implements Reason {}
+            implements Reason {
+        public boolean isMonitorTimeout() {
+            return operation.equals(Task.MONITOR)
+                    && value.equalsIgnoreCase(ExecutionStatus.TIMED_OUT.toString());
+        }
+    }
 
     /// @param until when the target may be tried again; none if it may be now
     record MigrationFailed(String resource, NodeName node, int failCount, Optional<Instant> until)
@@ -274,8 +290,23 @@ public sealed interface Reason {
             implements Reason {}
 
     /// @param otherValues those of other nodes, and those that the rule names
-    record Attribute(NodeName node, String name, Optional<String> value, List<String> otherValues)
+    record Attribute(
+            NodeName node,
+            String name,
+            Optional<String> value,
+            List<String> otherValues,
+            Writer writer)
             implements Reason {}
+
+    /// What has probably set a node attribute.
+    enum Writer {
+        FENCE_HANDLER,
+        HEALTH_AGENT,
+        NETWORK_AGENT,
+        AGENT,
+        /// It is permanent, or set nowhere.
+        UNKNOWN
+    }
 
     enum NodeState {
         UNCLEAN,

@@ -4,6 +4,7 @@ import static java.util.stream.Collectors.joining;
 
 import io.systole.model.NodeName;
 import io.systole.model.Score;
+import io.systole.scheduler.migrationhistory.BlockedMigration;
 import io.systole.scheduler.observe.AlarmState;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,18 +19,16 @@ final class ReasonText {
         return switch (reason) {
             case Reason.NodeUnfit it ->
                     it.node() + state(it) + it.detail().map(": "::concat).orElse("");
-            case Reason.Banned(var name, var node, var by) when by.kind() == ScorePart.Kind.HOLD ->
-                    "%s may not run on %s now: %s".formatted(name, node, by.name());
-            case Reason.Banned(var name, var node, var by) ->
-                    by.kind() == ScorePart.Kind.HISTORY
-                            ? "%s may not run on %s until it is cleaned up".formatted(name, node)
-                            : "%s may not run on %s: %s".formatted(name, node, by.tell())
-                                    + (by.points().isMinusInfinity()
-                                            ? ""
-                                            : " (any negative sum forbids a node)");
+            case Reason.Banned it -> banned(it, it.node().value());
             case Reason.NotNamed(var name, var node) ->
                     "%s may only run where a location constraint names the node, and none names %s"
                             .formatted(name, node);
+            case Reason.Confined(var name, var id, var nodes) ->
+                    "%s may only run on %s: location '%s' has resource-discovery=exclusive"
+                            .formatted(
+                                    name,
+                                    nodes.isEmpty() ? "the nodes that it names" : list(nodes),
+                                    id);
             case Reason.NoNodeForIt(var name, var node, var isInside) ->
                     isInside
                             ? node
@@ -42,20 +41,20 @@ final class ReasonText {
             case Reason.NoRoom it -> it.node() + " has no room for " + it.resource() + needs(it);
             case Reason.PartnerElsewhere it -> elsewhere(it);
             case Reason.PartnerThere(var name, var node, var partner, var bond) ->
-                    "%s must not run where %s does (%s), and that has %s"
+                    "%s must not run where %s does (%s), which is on %s"
                             .formatted(name, partner, bond.tell(), node);
             case Reason.PartnerBarred(var name, var node, var partner, var bond) ->
                     "%s must run with %s (%s), and can't run on %s"
                             .formatted(partner, name, bond.tell(), node);
             case Reason.AllInstancesPlaced(var name, var most) ->
-                    "all instances of %s have their places elsewhere: there may be %d (clone-max, or replicas)"
+                    "all instances of %s are assigned to other nodes: the limit is %d (clone-max, or replicas)"
                             .formatted(name, most);
             case Reason.NodeIsFull(var name, var node, var most) ->
                     "%s has as many instances of %s as it may have: %d".formatted(node, name, most);
             case Reason.Follows(var name, var tie, var bond, var other) ->
                     name + tie(tie) + other.name() + bracket(bond) + ", and " + other.clause();
             case Reason.NotInterleaved(var name, var partner) ->
-                    "each instance of %s depends on all instances of %s, for %1$s lacks interleave=true"
+                    "each instance of %s depends on all instances of %s, because %1$s lacks interleave=true"
                             .formatted(name, partner);
             case Reason.WaitsInVain(var name, var partner, var bond) ->
                     name
@@ -63,31 +62,33 @@ final class ReasonText {
                             + (partner.equals(name) ? "itself" : partner)
                             + bracket(bond);
             case Reason.WaitsForOperation(var name, var partner, var task, var node) ->
-                    "%s waits for the %s of %s on %s: Pacemaker takes up a new plan only when what it has begun is over"
+                    "%s waits for the %s of %s on %s: Pacemaker starts a new transition only when all running operations have ended"
                             .formatted(
                                     name, task.isMigration() ? "migration" : task, partner, node);
             case Reason.WaitsForFencing it ->
                     it.resource() + " waits until " + it.node() + " is fenced";
-            case Reason.ShallRun(var name) -> name + " shall run, and nothing stands in the way";
+            case Reason.ShallRun(var name) -> name + " is enabled, and nothing prevents its start";
             case Reason.Starting(var name) -> "the start of " + name + " has not finished";
             case Reason.Unfencing(var name) ->
                     name
                             + " requires unfencing, and its node has to be unfenced: a fence device is new there, or has changed";
             case Reason.Removed(var name) ->
                     name + " was removed from the configuration, or is one instance too many";
-            case Reason.Disabled(var name) -> name + " shall not run";
+            case Reason.Disabled(var name) -> name + " is disabled";
             case Reason.Unmanaged(var name, var maintenance, var node) ->
                     name
                             + (maintenance ? " is in maintenance" : " is unmanaged")
                             + node.map(it -> ", and is left on " + it)
-                                    .orElse(", and is left alone");
+                                    .orElse(", so the cluster does not touch it");
             case Reason.Blocked(var name) ->
                     name
                             + " is blocked: it may still be active, so nothing is done to it until it is cleaned up";
+            case Reason.BlockedByMigration(var name, var node, var other) ->
+                    name + " is blocked: " + new BlockedMigration(node, other).because();
             case Reason.AskedAgain(var name, var node, var detail) ->
                     new AlarmState.Open(name, node, detail).tell();
             case Reason.InDoubt(var name) ->
-                    "a migration of %s has failed, and where it runs is still being found out"
+                    "a migration of %s has failed, and where it runs is still being probed"
                             .formatted(name);
             case Reason.StillCopying it ->
                     "%s is left alone: %s".formatted(it.resource(), it.detail());
@@ -99,7 +100,7 @@ final class ReasonText {
                     confirmed
                             ? name
                                     + " has not been started since its parameters were changed (on-change=keep)"
-                            : "the parameters of %s were changed, and it goes on if its host finds it running with them (on-change=keep)"
+                            : "the parameters of %s were changed, and it keeps running if its host finds it with them (on-change=keep)"
                                     .formatted(name);
             case Reason.ChangeRejected(var name, var detail) ->
                     "the agent fails with the changed parameters of %s (%s), so it is not restarted or migrated. Correct the parameters or the file they name, without a clean-up"
@@ -136,12 +137,12 @@ final class ReasonText {
                     "%s is as good for %s as %s (score %s), and %s"
                             .formatted(other, name, node, score, tieBreak(by));
             case Reason.PlacedEarlier(var name, var node) ->
-                    "%s got its place on %s before those that decided the final scores got theirs"
+                    "%s was assigned to %s before the resources that determined the final scores"
                             .formatted(name, node);
             case Reason.Prevented it ->
-                    it.resource() + " has its place on " + it.node() + ", but can't run there";
+                    it.resource() + " is assigned to " + it.node() + ", but can't run there";
             case Reason.MerePreference(var name, var node, var spared, var parts) ->
-                    "%s would rather be on %s%s, but %s can't migrate live, and is not stopped for a mere preference"
+                    "%s prefers %s%s, but %s can't migrate live, and is not stopped just for a preference"
                             .formatted(
                                     name,
                                     node,
@@ -154,7 +155,10 @@ final class ReasonText {
                                                                     .toList())
                                                     + ")",
                                     spared);
-            case Reason.InVain(_, var node, var parts) -> sum(node, parts) + ", but in vain";
+            case Reason.InVain(var name, var node, var parts) ->
+                    "%s prefers %s (%s), but does not run there"
+                            .formatted(
+                                    name, node, list(parts.stream().map(ScorePart::tell).toList()));
             case Reason.RoomTaken(var node, var partner) -> partner + " gets the room on " + node;
             case Reason.UnknownNode(var id, var node) ->
                     "the location '%s' has no effect: no node is called %s".formatted(id, node);
@@ -171,7 +175,7 @@ final class ReasonText {
             case Reason.Stays it -> stays(it);
             case Reason.PromotionLocation(var name, var node, var by) ->
                     name
-                            + (by.points().isNegative() ? " shall not" : " shall")
+                            + (by.points().isNegative() ? " must not" : " should")
                             + " be promoted on %s: %s".formatted(node, by.tell());
             case Reason.PromotionScore(var name, var node, var attribute, var score) ->
                     "the agent of %s has set %s on %s (the node attribute %s)"
@@ -194,7 +198,7 @@ final class ReasonText {
                             + owner.map(" is set on "::concat)
                                     .orElse(" is the default of all resources");
             case Reason.Leftover(var owner, var name, var value, var parent) ->
-                    "%s has %s=%s of its own, probably left over; but once stopped, it could not start while %s is left alone"
+                    "%s has %s=%s of its own, probably left over; but once stopped, it could not start while %s is unmanaged"
                             .formatted(owner, name, value, parent);
             case Reason.Option(var name, var value) -> "the cluster has " + name + "=" + value;
             case Reason.Failure(var name, var node, var task, var result, var words) ->
@@ -215,8 +219,36 @@ final class ReasonText {
                                     .formatted(
                                             id, rule, applies ? "applies" : "does not apply", node)
                             + until.map(it -> " until " + it).orElse("");
-            case Reason.Attribute(var node, var name, var value, _) ->
-                    "the attribute %s of %s is %s".formatted(name, node, value.orElse("not set"));
+            case Reason.Attribute it ->
+                    "the attribute %s of %s is %s%s"
+                            .formatted(
+                                    it.name(), it.node(), it.value().orElse("not set"), writer(it));
+        };
+    }
+
+    static String banned(Reason.Banned ban, String nodes) {
+        ScorePart by = ban.by();
+        String fact = ban.resource() + " may not run on " + nodes;
+        if (by.kind() == ScorePart.Kind.HOLD) return fact + " now: " + by.name();
+        if (by.kind() == ScorePart.Kind.HISTORY) return fact + " until it is cleaned up";
+        return fact
+                + ": "
+                + by.tell()
+                + (by.points().isMinusInfinity() ? "" : " (any negative total bans a node)");
+    }
+
+    private static String writer(Reason.Attribute it) {
+        return switch (it.writer()) {
+            case FENCE_HANDLER ->
+                    ", probably set by a replication fence handler: the data on %s may be stale"
+                            .formatted(it.node());
+            case HEALTH_AGENT -> " (a health agent sets it)";
+            case NETWORK_AGENT -> " (a connectivity check sets it)";
+            case AGENT -> " (a resource agent or script sets it)";
+            case UNKNOWN ->
+                    it.value().isEmpty()
+                            ? ""
+                            : " (a script or fence handler may have set it: find out why before you change it)";
         };
     }
 
@@ -288,14 +320,14 @@ final class ReasonText {
         var wanted = it.contributions().stream().map(ScorePart::name).distinct().toList();
         if (!wanted.isEmpty()) return it.node() + " is preferred: " + list(wanted);
         return it.hasChoice()
-                ? "it runs there already, and nothing speaks for another host"
+                ? "it already runs there, and no other host is preferred"
                 : "no other host can run it";
     }
 
     private static String requested(Reason.Requested it) {
         var request = it.request();
         String note = it.detail().map(text -> " (" + text + ")").orElse("");
-        String left = ", without an end: a move, ban or pin has left '" + request.id() + "' behind";
+        String left = ", with no expiry: a move, ban or pin has left '" + request.id() + "' behind";
         String end = request.until().map(time -> " until " + time + note).orElse(note + left);
         return switch (request.kind()) {
             case PIN -> it.resource() + " is pinned to " + request.node() + end;

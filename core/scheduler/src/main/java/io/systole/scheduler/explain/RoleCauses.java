@@ -107,10 +107,10 @@ final class RoleCauses {
         Resource whole = instance.parent().orElse(null) instanceof Group group ? group : instance;
         var told =
                 whole.primitives().stream()
-                        .map(it -> score(it, node))
+                        .map(it -> score(decided, it, node))
                         .filter(it -> it.score().isPresent())
                         .toList();
-        for (var score : told.isEmpty() ? List.of(score(instance, node)) : told)
+        for (var score : told.isEmpty() ? List.of(score(decided, instance, node)) : told)
             found.add(score.end());
         for (Location location : decided.index.locations(instance))
             for (Location.Wish wish : location.wishes()) {
@@ -124,12 +124,16 @@ final class RoleCauses {
         return found;
     }
 
-    private Reason.PromotionScore score(Primitive instance, Node node) {
+    static Reason.PromotionScore score(DecidedPlan decided, Primitive instance, Node node) {
         boolean isOfHost =
                 instance.meta("container-attribute-target")
                         .filter("host"::equalsIgnoreCase)
                         .isPresent();
-        Node where = node.launcher().filter(_ -> isOfHost).flatMap(assignment::node).orElse(node);
+        Node where =
+                node.launcher()
+                        .filter(_ -> isOfHost)
+                        .flatMap(decided.assignment::node)
+                        .orElse(node);
         String numbered =
                 "master-" + decided.situation.of(instance).historyId().orElse(instance.id());
         String name =

@@ -12,7 +12,7 @@ import java.util.List;
 /// @param by     the constraint, partner or attribute that made it; empty where the kind says it all
 /// @param points what it adds to the score; −INFINITY is a ban
 public record ScorePart(Kind kind, String by, Score points) {
-    private static final String HEALTH = "node-health";
+    static final String HEALTH = "node-health";
 
     public enum Kind {
         NODE("score of the node"),
@@ -28,10 +28,10 @@ public record ScorePart(Kind kind, String by, Score points) {
         BUNDLE("place in the bundle"),
         COLOCATION("colocation"),
         PARTNER("preference of colocated resources"),
-        KEPT("kept possible all the same"),
+        KEPT("kept available for a colocated resource"),
         PROMOTION("promotion score"),
         INSTANCE("other instances of the clone"),
-        ROLE("shall be stopped"),
+        ROLE("must be stopped"),
         CAPACITY("not enough capacity"),
         HOLD("not in this transition");
 
@@ -59,7 +59,7 @@ public record ScorePart(Kind kind, String by, Score points) {
                 : kind.words + " '" + by + "'";
     }
 
-    boolean isHealth() {
+    public boolean isHealth() {
         return by.equals(HEALTH);
     }
 

@@ -29,7 +29,13 @@ record StandingHolds(Situation situation, RunningResources running) {
             var activity = situation.of(primitive);
             MigrationState migration = activity.migration();
             if (isToBeTidiedUp(primitive) && !mayWaitInACircle(primitive)) {
-                var arrived = new MigrationState.Arrived(running.node(primitive));
+                var arrived =
+                        migration instanceof MigrationState.Arrived
+                                ? migration
+                                : new MigrationState.Arrived(
+                                        running.node(primitive),
+                                        List.copyOf(activity.danglingSources()),
+                                        true);
                 holds.add(running.hold(primitive, new HoldReason.Migration(arrived)));
             }
             if (activity.settlesMigration() && migration.isWaiting())

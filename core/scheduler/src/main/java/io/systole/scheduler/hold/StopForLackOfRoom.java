@@ -47,7 +47,7 @@ record StopForLackOfRoom(PlanReview review, AvailableNodes nodes) implements Hol
                         .allMatch(it ->
                                 !situation.of(it).isActive()
                                         && it.top().priority() <= priority
-                                        && (interruption.hasNoPlace() || !it.agent().isMachine()));
+                                        && (interruption.hasNoPlace() || !it.isVm()));
     }
 
     private Optional<? extends HoldReason> reason(Primitive resource, Node from) {

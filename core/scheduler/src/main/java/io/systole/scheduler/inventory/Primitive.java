@@ -67,6 +67,10 @@ public final class Primitive extends Resource {
         return migratable;
     }
 
+    public boolean isVm() {
+        return agent().isVm(migratable);
+    }
+
     /// `on-drain`, or its default.
     public OnDrain onDrain() {
         return OnDrain.of(this, migratable);

@@ -41,7 +41,7 @@ public record ChangeDoubt(Stage stage, int question, String answer) {
     public static Optional<ChangeDoubt> read(
             InventoryBuilder inventory, Primitive resource, Node node, List<HistoryEntry> entries) {
         if (!inventory.policy().has(Behavior.KEEP_AFTER_CHANGE)
-                || !resource.agent().isMachine()
+                || !resource.agent().isLibvirtOrXen()
                 || !ChangeCheck.isWantedFor(resource)) return Optional.empty();
         var once = entries.stream().filter(it -> !it.interval().isRecurring()).toList();
         if (!ChangeCheck.isDenied(once)

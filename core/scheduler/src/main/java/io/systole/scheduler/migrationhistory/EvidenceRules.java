@@ -113,7 +113,7 @@ final class EvidenceRules {
         boolean applies =
                 attempt.isDeparture()
                         && source.report().lacksStop()
-                        && resource.agent().isMachine()
+                        && resource.agent().isLibvirtOrXen()
                         && !resource.options().unmanaged()
                         && source.says(ProbeAnswer.ABSENT)
                         && target.says(ProbeAnswer.ABSENT)

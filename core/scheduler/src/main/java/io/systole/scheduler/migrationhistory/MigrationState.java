@@ -1,6 +1,7 @@
 package io.systole.scheduler.migrationhistory;
 
 import io.systole.cib.status.Route;
+import io.systole.model.NameList;
 import io.systole.scheduler.inventory.Node;
 import java.time.Instant;
 import java.util.List;
@@ -24,7 +25,21 @@ public sealed interface MigrationState {
     record ArrivingUnprobed(Route ends, Instant since) implements MigrationState {}
 
     /// It runs on the host, and has yet to be stopped where something of it may be left.
-    record Arrived(Node host) implements MigrationState {}
+    ///
+    /// @param hasMigrated false if only a failed probe points to the other nodes
+    record Arrived(Node host, List<Node> leftovers, boolean hasMigrated) implements MigrationState {
+        public Arrived {
+            leftovers = List.copyOf(leftovers);
+        }
+
+        private String cleanUp() {
+            String nodes = NameList.and(leftovers);
+            return hasMigrated
+                    ? "the clean-up on %s after its migration comes first".formatted(nodes)
+                    : "its probe failed on %s, so a precautionary stop there comes first"
+                            .formatted(nodes);
+        }
+    }
 
     /// The migration has failed or was cut off, and probes must find out where the resource runs.
     ///
@@ -128,16 +143,15 @@ public sealed interface MigrationState {
             case None _ -> "it is not migrating";
             case Copying _, ArrivingUnprobed _ -> "a migration there is under way";
             case AwaitingArrival _ -> "a migration there is half done and will be finished first";
-            case Arrived _ -> "a migration there was completed, and what it left behind goes first";
-            case Uncertain _ ->
-                    "a migration failed, and where it runs now is still being found out";
+            case Arrived it -> it.cleanUp();
+            case Uncertain _ -> "a migration failed, and where it runs now is still being probed";
             case StillCopying it ->
                     "its migration to %s has timed out, and may still be copying"
                             .formatted(it.target());
             case Unseen it ->
                     "it has migrated to %s and probably runs there, but its agent can't check that"
                             .formatted(it.target());
-            case GivenUp _ -> "live migration has failed too often; it will be tried again later";
+            case GivenUp _ -> "live migration has failed too often; it will be retried later";
         };
     }
 }

@@ -10,6 +10,7 @@ import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.OperationOptions;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.migrationhistory.AvoidedTarget;
+import io.systole.scheduler.migrationhistory.BlockedMigration;
 import io.systole.scheduler.migrationhistory.Doubt;
 import io.systole.scheduler.migrationhistory.MigrationLimit;
 import io.systole.scheduler.migrationhistory.MigrationOptions;
@@ -48,6 +49,7 @@ public record PrimitiveState(
         MigrationState migration,
         Optional<Duration> migrationLimit,
         Optional<Doubt> doubt,
+        Optional<BlockedMigration> blockedMigration,
         boolean probed,
         boolean keptAfterChange,
         boolean missedAfterChange,
@@ -108,6 +110,7 @@ public record PrimitiveState(
                 activity.migration(),
                 limit(primitive, situation),
                 Doubts.of(situation, primitive),
+                Doubts.blockedMigration(situation, primitive),
                 !online.isEmpty() && activity.knownOn().containsAll(online),
                 activity.keptAfterChange(),
                 activity.missedAfterChange(),

@@ -9,15 +9,15 @@ import java.util.List;
 /// @param remedies  what would let it go; empty unless that has been tried
 /// @param kind equal for resources whose causes are of the same kinds; not for people
 public record HeldResource(
-        String resource, NodeName node, String because, List<String> remedies, String kind) {
+        String resource, NodeName node, String because, List<Fix> remedies, String kind) {
     /// Where the causes are not known, only equal sentences are of one kind.
-    public HeldResource(String resource, NodeName node, String because, List<String> remedies) {
+    public HeldResource(String resource, NodeName node, String because, List<Fix> remedies) {
         this(resource, node, because, remedies, because);
     }
 
     /// All remedies in one line; may be empty.
     public String remedy() {
-        return String.join("; or ", remedies);
+        return String.join("; or ", Fix.sentences(remedies));
     }
 
     public String tell() {

@@ -1,5 +1,8 @@
 package io.systole.scheduler.outage;
 
+import io.systole.model.NodeName;
+import io.systole.model.Role;
+import io.systole.model.Task;
 import io.systole.scheduler.constraint.ConstraintIndex;
 import io.systole.scheduler.constraint.Constraints;
 import io.systole.scheduler.drift.Drift;
@@ -18,6 +21,7 @@ import io.systole.scheduler.situation.Situation;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -78,7 +82,8 @@ public final class ImpactAnalysis {
         Primitive resource = interruption.resource();
         var from = interruption.from().name();
         if (leaving.contains(resource))
-            return new ResourceImpact.Leaves(resource.id(), from, resource.top().id());
+            return new ResourceImpact.Leaves(
+                    resource.id(), from, resource.topIncludingBundle().id());
         var cause = interruption.cause();
         return new ResourceImpact.Outage(
                 resource.id(),
@@ -90,7 +95,21 @@ public final class ImpactAnalysis {
                 interruption.justification(),
                 because.apply(resource),
                 rules(interruption),
+                successor(resource),
                 List.of());
+    }
+
+    /// The node on which another instance is promoted in its place.
+    private Optional<NodeName> successor(Primitive instance) {
+        if (assignment.currentRole(instance) != Role.PROMOTED) return Optional.empty();
+        return instance.top().primitives().stream()
+                .filter(it -> it.baseId().equals(instance.baseId()))
+                .flatMap(it -> effects.of(it).stream())
+                .filter(it -> it.is(Task.PROMOTE))
+                .flatMap(it -> it.node().stream())
+                .filter(it -> !situation.of(instance).active().contains(it))
+                .map(Node::name)
+                .findFirst();
     }
 
     private List<String> rules(Interruption interruption) {

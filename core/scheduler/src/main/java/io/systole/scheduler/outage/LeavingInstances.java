@@ -1,7 +1,9 @@
 package io.systole.scheduler.outage;
 
 import io.systole.model.Role;
+import io.systole.scheduler.inventory.Bundle;
 import io.systole.scheduler.inventory.Clone;
+import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.placement.Assignment;
 import io.systole.scheduler.situation.Situation;
@@ -11,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/// Clone instances that leave a drained node, while other instances keep running.
+/// Clone instances and replicas of bundles that leave a drained node, while other instances keep running.
 ///
 /// Only those that interrupt no other resource, and a promoted one only if another is promoted already.
 record LeavingInstances(Situation situation, Assignment assignment, PlanEffects effects) {
@@ -36,16 +38,31 @@ record LeavingInstances(Situation situation, Assignment assignment, PlanEffects 
 
     private boolean leaves(Interruption interruption) {
         Primitive resource = interruption.resource();
-        var home = situation.of(interruption.from());
+        Node host =
+                interruption
+                        .from()
+                        .launcher()
+                        .filter(_ -> interruption.from().isInsideBundle())
+                        .flatMap(situation::currentNode)
+                        .orElse(interruption.from());
+        var home = situation.of(host);
         boolean emptied = home.standby() || home.shuttingDown();
         return emptied
                 && home.online()
-                && !effects.isFenced(interruption.from())
+                && !effects.isFenced(host)
                 && !interruption.cause().kind().isForced()
                 && !interruption.cause().kind().isAskedFor()
-                && resource.top() instanceof Clone clone
-                && !clone.isUnique()
-                && othersKeepRunning(resource, clone);
+                && isRedundant(resource);
+    }
+
+    private boolean isRedundant(Primitive resource) {
+        if (resource.top() instanceof Clone clone)
+            return !clone.isUnique() && othersKeepRunning(resource, clone);
+        return resource.topIncludingBundle() instanceof Bundle bundle
+                && bundle.replicas().stream()
+                        .map(Bundle.Replica::container)
+                        .anyMatch(it ->
+                                situation.of(it).isActive() && effects.interruption(it).isEmpty());
     }
 
     private boolean othersKeepRunning(Primitive resource, Clone clone) {

@@ -25,7 +25,8 @@ public sealed interface ResourceImpact {
     /// @param root        where the interruption begins
     /// @param because     why, as a sentence
     /// @param rules       ids of the constraints that force it, if any do
-    /// @param avoidableBy what would avoid it; empty unless that has been tried
+    /// @param promotedOn  the node that takes over its promoted role
+    /// @param avoidableBy what would avoid it; empty unless that has been simulated
     record Outage(
             String resource,
             boolean canMigrate,
@@ -36,7 +37,8 @@ public sealed interface ResourceImpact {
             Justification justification,
             String because,
             List<String> rules,
-            List<String> avoidableBy)
+            Optional<NodeName> promotedOn,
+            List<Fix> avoidableBy)
             implements ResourceImpact {
         public Outage {
             rules = List.copyOf(rules);
@@ -48,7 +50,7 @@ public sealed interface ResourceImpact {
         /// @param because the causes of what happens to it
         public record Root(String resource, String because) {}
 
-        public Outage avoidableBy(List<String> ways) {
+        public Outage avoidableBy(List<Fix> ways) {
             return new Outage(
                     resource,
                     canMigrate,
@@ -59,6 +61,7 @@ public sealed interface ResourceImpact {
                     justification,
                     because,
                     rules,
+                    promotedOn,
                     ways);
         }
 

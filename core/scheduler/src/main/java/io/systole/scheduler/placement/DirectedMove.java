@@ -22,7 +22,7 @@ public record DirectedMove(Primitive resource, Node node, Purpose purpose) imple
     public String because() {
         return switch (purpose) {
             case Evades(var instance, var home) ->
-                    "%s is stopped on %s, and another instance is well on %s"
+                    "%s is stopped on %s, and another instance is healthy on %s"
                             .formatted(instance.plainName(), home, node);
             case MakesRoom(var other, var home) -> "it makes room on " + home + " for " + other;
             case TakesRoom(var other) -> other + " makes room for it there";

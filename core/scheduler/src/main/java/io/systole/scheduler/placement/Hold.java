@@ -33,12 +33,11 @@ public record Hold(Primitive resource, Node node, Strength strength, HoldReason 
                             ? "no setting allows its interruption"
                             : "moving it would interrupt " + other.plainName();
             case HoldReason.Accompanies(var other, var bond) ->
-                    "it must be together with %s (%s), which stays"
-                            .formatted(other.plainName(), bond);
+                    "it is colocated with %s (%s), which stays".formatted(other.plainName(), bond);
             case HoldReason.NeededBy(var user, var where, var isUncertain, var migrates) ->
                     user.plainName()
                             + (isUncertain
-                                    ? " needs it, and where that runs is still being found out"
+                                    ? " needs it, and where that runs is still being probed"
                                     : (migrates ? " migrates to " : " stays on ")
                                             + where
                                             + " and needs it");
@@ -50,7 +49,7 @@ public record Hold(Primitive resource, Node node, Strength strength, HoldReason 
                                     .map(Object::toString)
                                     .collect(joining(" "));
             case HoldReason.AwaitsRetry(var vm) ->
-                    "the migration of %s to %s has just failed, and will be tried again"
+                    "the migration of %s to %s has just failed, and will be retried"
                             .formatted(vm.plainName(), node);
             case HoldReason.Migration(var state) -> state.describe();
             case HoldReason.Plain.DRAIN_STAY -> node + " is drained, and on-drain is stay";
@@ -58,9 +57,9 @@ public record Hold(Primitive resource, Node node, Strength strength, HoldReason 
             case HoldReason.Plain.CHANGE_IN_DOUBT ->
                     "its host has not found it with its changed parameters";
             case HoldReason.Plain.DEADLOCK ->
-                    "it and others would wait for one another without end";
+                    "it and others would wait for one another indefinitely";
             case HoldReason.Plain.WAITS_IN_VAIN -> "its move would wait for what can't happen";
-            case HoldReason.Plain.RETRY -> "migrating it has just failed, and will be tried again";
+            case HoldReason.Plain.RETRY -> "migrating it has just failed, and will be retried";
             case HoldReason.Plain.ROOM_TAKEN -> "others would take its room there";
         };
     }

@@ -25,7 +25,7 @@ public sealed interface MoveKind {
         UNMANAGED("it is unmanaged"),
         FAILED("it has failed and must be recovered"),
         START_PENDING("its start is still in progress"),
-        AGENT_CHANGED("its agent was exchanged"),
+        AGENT_CHANGED("its agent was replaced"),
         REPLACED("its new parameters may name something else than what runs"),
         SOURCE_UNCLEAN("the node it leaves is unclean"),
         TARGET_UNCLEAN("the node it goes to is unclean"),

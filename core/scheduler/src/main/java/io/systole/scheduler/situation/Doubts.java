@@ -7,6 +7,7 @@ import io.systole.model.ExitCode;
 import io.systole.model.Task;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
+import io.systole.scheduler.migrationhistory.BlockedMigration;
 import io.systole.scheduler.migrationhistory.ChangeDoubt;
 import io.systole.scheduler.migrationhistory.Doubt;
 import io.systole.scheduler.migrationhistory.MigrationState;
@@ -39,6 +40,27 @@ public final class Doubts {
                                             .currentNode(resource)
                                             .map(node -> doubts.changed(doubt, node)));
         };
+    }
+
+    public static Optional<BlockedMigration> blockedMigration(
+            Situation situation, Primitive resource) {
+        if (!situation.of(resource).blocked()) return Optional.empty();
+        var failed =
+                situation.failedOperations().stream()
+                        .filter(it -> it.resource() == resource)
+                        .map(FailedOperation::entry)
+                        .toList();
+        if (!failed.stream().allMatch(it -> it.task().isMigration())) return Optional.empty();
+        return failed.stream()
+                .flatMap(entry ->
+                        entry
+                                .route()
+                                .map(it ->
+                                        entry.task().equals(Task.MIGRATE_TO)
+                                                ? new BlockedMigration(it.source(), it.target())
+                                                : new BlockedMigration(it.target(), it.source()))
+                                .stream())
+                .findFirst();
     }
 
     private Doubt unseen(MigrationState.Unseen state) {

@@ -137,6 +137,14 @@ final class HistoryReader {
         }
     }
 
+    /// A node that must be fenced can't repeat a monitor, so its open alarms count as failures. Call this when all else is known.
+    void confirmAlarmsOfUncleanNodes() {
+        for (Alarm alarm : builder.alarms)
+            if (alarm.isOpen() && builder.of(alarm.node()).unclean)
+                builder.of(alarm.resource()).failToStop();
+        builder.alarms.removeIf(it -> builder.of(it.node()).unclean);
+    }
+
     private void readLock(
             ActivityBuilder activity, Primitive resource, Node node, ResourceHistory history) {
         long since = LenientParser.integer(history.attribute("shutdown-lock", "0")).orElse(0);

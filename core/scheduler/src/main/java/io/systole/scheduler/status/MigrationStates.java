@@ -6,6 +6,7 @@ import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.migrationhistory.MigrationOptions;
 import io.systole.scheduler.migrationhistory.MigrationState;
+import java.util.List;
 import java.util.Optional;
 
 /// Derives the [MigrationState] of a resource, after all histories have been read. The first row that applies decides:
@@ -32,7 +33,11 @@ record MigrationStates(SituationBuilder builder, OperationHistories status) {
         Node host = activity.active.getFirst();
         var copying = copying(activity.name(), host);
         if (copying.isPresent()) return copying.get();
-        if (!activity.danglingSources.isEmpty()) return new MigrationState.Arrived(host);
+        if (!activity.danglingSources.isEmpty())
+            return new MigrationState.Arrived(
+                    host,
+                    activity.danglingSources,
+                    involves(activity.name(), activity.danglingSources));
         int failures = activity.recentMigrationFailures();
         return failures > 0 && failures >= MigrationOptions.of(resource).attempts()
                 ? new MigrationState.GivenUp(host)
@@ -66,5 +71,13 @@ record MigrationStates(SituationBuilder builder, OperationHistories status) {
                                         source, target, attempt.entry().began()));
         }
         return Optional.empty();
+    }
+
+    private boolean involves(String name, List<Node> nodes) {
+        return status.migrations(name).stream()
+                .anyMatch(it ->
+                        nodes.stream()
+                                .map(node -> node.name().value())
+                                .anyMatch(node -> it.leaves(node) || it.goesTo(node)));
     }
 }

@@ -71,6 +71,7 @@ final class StatusReading {
         for (Resource resource : inventoryBuilder.topLevel())
             resource.forEachPrimitive(migrations::settle);
         histories.recoverMissed();
+        histories.confirmAlarmsOfUncleanNodes();
         guests.settle();
     }
 

@@ -123,7 +123,7 @@ class WhyNotTest {
                         "<rsc_colocation id='apart' rsc='web' with-rsc='db' score='-INFINITY'/>")
                 .constraint(location("home", "db", "a", "INFINITY"));
         assertEquals(
-                List.of("web must not run where db does (constraint 'apart'), and that has a"),
+                List.of("web must not run where db does (constraint 'apart'), which is on a"),
                 obstacles(ask(cluster, "web", "a")));
     }
 
@@ -157,7 +157,7 @@ class WhyNotTest {
                 .resource(dummy("free", "is-managed", "false"))
                 .running("free", "a");
         assertEquals(
-                List.of("off shall not run", "target-role=Stopped is set on off"),
+                List.of("off is disabled", "target-role=Stopped is set on off"),
                 obstacles(ask(cluster, "off", "a")));
         assertEquals(
                 List.of("free is unmanaged, and is left on a", "is-managed=false is set on free"),
@@ -171,7 +171,7 @@ class WhyNotTest {
         cluster.resource(cloneOf("cloned", dummy("web"), "clone-max", "1"))
                 .constraint(location("home", "cloned", "a", "10"));
         String reason =
-                "all instances of %s have their places elsewhere: there may be 1 (clone-max, or replicas)";
+                "all instances of %s are assigned to other nodes: the limit is 1 (clone-max, or replicas)";
         assertEquals(List.of(reason.formatted("cloned")), obstacles(ask(cluster, "cloned", "b")));
         assertEquals(List.of(reason.formatted("web")), obstacles(ask(cluster, "web", "b")));
         assertEquals(Verdict.COMES, ask(cluster, "cloned", "a").verdict());

@@ -40,7 +40,7 @@ class WhyTest {
         assertEquals(
                 List.of(
                         new Told(
-                                "domU1 migrates live from xen1 to xen2: it goes on running.",
+                                "domU1 migrates live from xen1 to xen2: it keeps running.",
                                 List.of("xen1 is on standby"))),
                 told(explain(estate(MIGRATES).attribute("xen1", "standby", "true")).why("domU1")));
     }
@@ -101,7 +101,7 @@ class WhyTest {
         assertEquals(
                 List.of(
                         new Told(
-                                "dns should start on xen1, but that never begins.",
+                                "dns should start on xen1, but that can never start.",
                                 List.of(
                                         "dns waits for mail (constraint 'mail-dns')",
                                         "mail waits for ldap (constraint 'ldap-mail')",

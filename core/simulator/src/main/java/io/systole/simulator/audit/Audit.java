@@ -7,6 +7,8 @@ import io.systole.model.NodeName;
 import io.systole.model.Policy;
 import io.systole.scheduler.Schedule;
 import io.systole.scheduler.Scheduler;
+import io.systole.scheduler.explain.Cause;
+import io.systole.scheduler.explain.Reason;
 import io.systole.scheduler.outage.HeldResource;
 import io.systole.scheduler.outage.ResourceImpact.Outage;
 import io.systole.simulator.audit.AuditFinding.Effect;
@@ -105,12 +107,7 @@ public record Audit(
                 };
         return mayDiffer
                 ? events.play(other.host(), other.event(), Policy.CONTINUITY)
-                : new Trial(
-                        other.host(),
-                        other.event(),
-                        Policy.CONTINUITY,
-                        other.outages(),
-                        other.stays());
+                : other.under(Policy.CONTINUITY);
     }
 
     public List<Trial> trials(HostEvent event, Policy of) {
@@ -157,6 +154,18 @@ public record Audit(
                 harms.computeIfAbsent(origin, _ -> new ArrayList<>())
                         .add(new Harm(trial, it.resource(), root, it.because(), it.rules(), goal));
             }
+            for (Trial.Unpromoted it : trial.unpromoted())
+                harms.computeIfAbsent(
+                                new Origin(trial.event(), it.resource(), Effect.UNPROMOTED),
+                                _ -> new ArrayList<>())
+                        .add(
+                                new Harm(
+                                        trial,
+                                        it.resource(),
+                                        it.resource(),
+                                        it.because(),
+                                        List.of(),
+                                        new Goal.Promoted(it.resource())));
             for (HeldResource it : trial.stays()) {
                 var origin =
                         new Origin(
@@ -198,6 +207,7 @@ public record Audit(
                             origin.event(),
                             worst.getFirst().root(),
                             worst.getFirst().because(),
+                            List.of(worst.getFirst().because()),
                             worst.stream().flatMap(it -> it.rules().stream()).distinct().toList(),
                             List.copyOf(byHost.keySet()),
                             harms.stream().map(Harm::resource).distinct().toList(),
@@ -224,7 +234,26 @@ public record Audit(
                                     (int) goals.stream().filter(goal -> goal.isMet(plan)).count(),
                                     goals.size()));
                 }
-            return finding.with(tried);
+            return finding.with(causes(schedule, trial.host()), tried);
+        }
+
+        /// Without the event itself, and without what only follows from it.
+        private List<String> causes(Schedule schedule, NodeName host) {
+            List<Cause> all = worst.getFirst().goal().causes(schedule.explanation());
+            var left = withoutEvent(all, host);
+            return left.isEmpty() ? finding.causes() : Cause.sentences(left);
+        }
+
+        private static List<Cause> withoutEvent(List<Cause> causes, NodeName host) {
+            return causes.stream()
+                    .filter(it ->
+                            !(it.reason() instanceof Reason.NodeUnfit unfit
+                                            && unfit.node().equals(host))
+                                    && !(it.reason() instanceof Reason.WaitsForFencing)
+                                    && !(it.reason() instanceof Reason.PromotionScore score
+                                            && score.node().equals(host)))
+                    .map(it -> it.reason().from(withoutEvent(it.because(), host)))
+                    .toList();
         }
     }
 }

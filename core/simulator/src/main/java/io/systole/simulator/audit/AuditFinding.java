@@ -9,7 +9,8 @@ import java.util.List;
 ///
 /// @param root      the resource with which they begin, without an instance number
 /// @param because   the causes, for the first of the resources
-/// @param rules     the constraints through which the others follow
+/// @param causes    the same as sentences, without the event itself
+/// @param rules      the constraints through which the others follow
 /// @param hosts     the hosts whose drain or loss causes them
 /// @param resources the resources that would be interrupted
 /// @param effect    what becomes of them
@@ -18,6 +19,7 @@ public record AuditFinding(
         HostEvent event,
         String root,
         String because,
+        List<String> causes,
         List<String> rules,
         List<NodeName> hosts,
         List<String> resources,
@@ -28,6 +30,8 @@ public record AuditFinding(
         RESTART,
         /// They can't leave the host.
         STAY,
+        /// No instance is promoted afterwards.
+        UNPROMOTED,
         /// They stay stopped.
         DOWN
     }
@@ -40,14 +44,16 @@ public record AuditFinding(
                     .reversed();
 
     public AuditFinding {
+        causes = List.copyOf(causes);
         rules = List.copyOf(rules);
         hosts = List.copyOf(hosts);
         resources = List.copyOf(resources);
         remedies = List.copyOf(remedies);
     }
 
-    AuditFinding with(List<Tried> tried) {
-        return new AuditFinding(event, root, because, rules, hosts, resources, effect, tried);
+    AuditFinding with(List<String> found, List<Tried> tried) {
+        return new AuditFinding(
+                event, root, because, found, rules, hosts, resources, effect, tried);
     }
 
     /// A remedy, and its effect in a simulation.

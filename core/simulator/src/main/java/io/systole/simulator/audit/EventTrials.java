@@ -4,6 +4,7 @@ import io.systole.cib.Cib;
 import io.systole.model.InstanceName;
 import io.systole.model.NodeName;
 import io.systole.model.Policy;
+import io.systole.model.Role;
 import io.systole.scheduler.Schedule;
 import io.systole.scheduler.Scheduler;
 import io.systole.scheduler.explain.Cause;
@@ -18,12 +19,15 @@ import io.systole.scheduler.outage.Justification;
 import io.systole.scheduler.outage.ResourceImpact.Outage;
 import io.systole.simulator.Simulation;
 import io.systole.simulator.SmallerDocument;
+import io.systole.simulator.remedy.Goal;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -70,10 +74,10 @@ final class EventTrials {
                 .toList();
     }
 
-    /// The cluster nodes that are in service, or the others.
+    /// The cluster nodes and remote nodes that are in service, or the others.
     List<NodeName> hosts(Policy policy, boolean inService) {
         return Scheduler.observe(cib, present, policy).status().nodes().stream()
-                .filter(node -> node.kind() == NodeStatus.Kind.CLUSTER)
+                .filter(node -> node.kind() != NodeStatus.Kind.GUEST)
                 .filter(node -> inService == (node.state() == NodeStatus.State.ONLINE))
                 .map(NodeStatus::name)
                 .toList();
@@ -87,7 +91,7 @@ final class EventTrials {
 
     private Schedule returnAfter(Schedule drain, NodeName host) {
         return Simulation.schedule(
-                Simulation.after(drain),
+                Switchovers.after(drain),
                 List.of(HostEvent.RETURNED.to(host)),
                 drain.input().policy(),
                 present);
@@ -133,7 +137,35 @@ final class EventTrials {
                 event,
                 policy,
                 List.copyOf(outages.values()),
-                event == HostEvent.DRAINED ? remaining(schedule, impact, host) : List.of());
+                new Surprises(host, event, schedule.explanation()).among(outages.values()),
+                event == HostEvent.DRAINED ? remaining(schedule, impact, host) : List.of(),
+                unpromoted(schedule, before));
+    }
+
+    /// A promotion may come only in the transition after this one.
+    private static List<Trial.Unpromoted> unpromoted(Schedule schedule, List<Outcome> before) {
+        var lost =
+                new ArrayList<>(
+                        before.stream()
+                                .filter(it -> it.role() == Role.PROMOTED)
+                                .map(Outcome::name)
+                                .distinct()
+                                .toList());
+        if (!lost.isEmpty()) lost.removeAll(schedule.explanation().promoted());
+        if (!lost.isEmpty())
+            lost.removeAll(
+                    schedule.input()
+                            .with(Simulation.after(schedule))
+                            .schedule()
+                            .explanation()
+                            .promoted());
+        return lost.stream()
+                .map(it ->
+                        new Trial.Unpromoted(
+                                it,
+                                Cause.inBrief(
+                                        new Goal.Promoted(it).causes(schedule.explanation()))))
+                .toList();
     }
 
     /// Without fencing the plan takes what ran on a lost host for stopped, and has no step that interrupts it.
@@ -150,6 +182,7 @@ final class EventTrials {
                 Justification.FORCED,
                 because,
                 List.of(),
+                Optional.empty(),
                 List.of());
     }
 

@@ -8,33 +8,28 @@ import java.util.List;
 
 /// What one event would interrupt under one policy.
 ///
-/// @param outages all interruptions, except for those that happen without the event too
-/// @param stays   resources that would stay on a host that is drained
+/// @param outages     all interruptions, except for those that happen without the event too
+/// @param surprises   those that an administrator would not expect: on other hosts, of resources that can migrate live, or permanent ones
+/// @param stays       resources that would stay on a host that is drained
+/// @param unpromoted  promotable resources that would be left without a promoted instance
 public record Trial(
         NodeName host,
         HostEvent event,
         Policy policy,
         List<Outage> outages,
-        List<HeldResource> stays) {
+        List<Outage> surprises,
+        List<HeldResource> stays,
+        List<Unpromoted> unpromoted) {
+    public record Unpromoted(String resource, String because) {}
+
     public Trial {
         outages = List.copyOf(outages);
+        surprises = List.copyOf(surprises);
         stays = List.copyOf(stays);
+        unpromoted = List.copyOf(unpromoted);
     }
 
-    /// Interruptions that an administrator would not expect: on other hosts, of resources that can migrate
-    /// live, or permanent ones.
-    public List<Outage> surprises() {
-        return outages.stream().filter(this::isSurprise).toList();
-    }
-
-    private boolean isSurprise(Outage outage) {
-        if (!outage.from().equals(host)) return true;
-        // Losing one instance of a clone is expected: the others keep running.
-        if (outage.to().isEmpty()) return !outage.resource().contains(":");
-        return switch (event) {
-            case DRAINED -> outage.canMigrate();
-            case LOST -> false;
-            case RETURNED -> true;
-        };
+    Trial under(Policy other) {
+        return new Trial(host, event, other, outages, surprises, stays, unpromoted);
     }
 }

@@ -4,6 +4,7 @@ import static java.util.stream.Collectors.joining;
 
 import io.systole.scheduler.explain.Cause;
 import io.systole.scheduler.explain.Reason;
+import io.systole.scheduler.outage.Fix;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -31,13 +32,26 @@ public record Advice(
     /// @param remaining what still stands in the way after it
     public record Shortfall(Way way, List<Cause> remaining) {}
 
+    /// One of the ways, with a warning if an obvious part of it does harm on its own.
+    Fix fix(Way way) {
+        Fix plain = way.fix();
+        return new Fix(
+                plain.action(),
+                plain.result()
+                        + traps.stream()
+                                .filter(trap -> way.remedies().containsAll(trap.remedies()))
+                                .map(trap -> ". " + warning(trap))
+                                .collect(joining()),
+                plain.steps());
+    }
+
     /// What does not help.
     public List<String> warnings() {
         var warnings = new ArrayList<String>();
         for (Way trap : traps) warnings.add(warning(trap));
         nearest.ifPresent(it ->
                 warnings.add(
-                        "Nothing that was tried helps. If you %s, this remains: %s"
+                        "No fix was found. If you %s, this remains: %s"
                                 .formatted(
                                         it.way().deed(),
                                         Cause.sentences(it.remaining()).stream()
@@ -55,12 +69,12 @@ public record Advice(
     }
 
     static String warning(Way trap) {
-        return "It is not enough to %s (tried: %s)".formatted(trap.deed(), trap.effect());
+        return "It is not enough to %s: %s".formatted(trap.deed(), trap.effect());
     }
 
     /// A way as a sentence of its own.
     public static String sentence(Way way) {
-        String text = way.sentence();
+        String text = way.fix().sentence();
         return Character.toUpperCase(text.charAt(0)) + text.substring(1) + ".";
     }
 }

@@ -1,8 +1,7 @@
 package io.systole.simulator.remedy;
 
-import static java.util.stream.Collectors.joining;
-
 import io.systole.model.NodeName;
+import io.systole.model.Policy;
 import io.systole.model.Role;
 import io.systole.scheduler.Schedule;
 import io.systole.scheduler.explain.Cause;
@@ -13,6 +12,7 @@ import io.systole.scheduler.explain.Reason;
 import io.systole.scheduler.explain.ResourceChange;
 import io.systole.scheduler.explain.Why;
 import io.systole.scheduler.explain.WhyNot;
+import io.systole.scheduler.outage.Fix;
 import io.systole.scheduler.outage.HeldResource;
 import io.systole.scheduler.outage.ImpactReport;
 import io.systole.scheduler.outage.ResourceImpact.Outage;
@@ -108,7 +108,7 @@ public final class Advisor {
                 impact.impacts().stream()
                         .map(it ->
                                 it instanceof Outage outage
-                                        ? outage.avoidableBy(advisor.sentences(outage.resource()))
+                                        ? outage.avoidableBy(advisor.fixes(outage.resource()))
                                         : it)
                         .toList(),
                 stays,
@@ -129,7 +129,7 @@ public final class Advisor {
                                 it.resource(),
                                 it.node(),
                                 it.because(),
-                                sentences(it.resource()),
+                                fixes(it.resource()),
                                 kind(it)))
                 .toList();
     }
@@ -143,7 +143,7 @@ public final class Advisor {
         return kinds.size() > 1 ? String.join(" ", kinds) : held.kind();
     }
 
-    private List<String> sentences(String resource) {
+    private List<Fix> fixes(String resource) {
         if (left() <= 0) return List.of();
         Advice advice =
                 plan.why(resource).stream()
@@ -151,14 +151,7 @@ public final class Advisor {
                         .flatMap(this::goal)
                         .map(goal -> advise(goal, occupied))
                         .orElse(Advice.NONE);
-        return advice.ways().stream()
-                .map(way ->
-                        way.sentence()
-                                + advice.traps().stream()
-                                        .filter(trap -> way.remedies().containsAll(trap.remedies()))
-                                        .map(trap -> ". " + Advice.warning(trap))
-                                        .collect(joining()))
-                .toList();
+        return advice.ways().stream().map(advice::fix).toList();
     }
 
     public Advice advise(Goal goal) {
@@ -169,11 +162,15 @@ public final class Advisor {
     /// @param given nodes whose drain or loss is the premise of the question: to undo that is no answer
     public Advice advise(Goal goal, Set<NodeName> given) {
         if (goal.isMet(plan)) return Advice.NONE;
+        boolean isDown =
+                given.isEmpty() && (goal instanceof Goal.Runs || goal instanceof Goal.Promoted);
+        var gate = new RemedyGate(configured, plan.constraintEffects(), isDown);
         return new WaySearch(
                         schedule,
                         trials,
                         goal,
                         tried -> new RemedyFinder(configured, tried, goal, given),
+                        gate,
                         Math.min(budget, left()))
                 .run();
     }
@@ -210,7 +207,10 @@ public final class Advisor {
         boolean isDown =
                 reasons.stream()
                         .anyMatch(reason ->
-                                reason instanceof Reason.Failure
+                                (reason instanceof Reason.Failure failure
+                                                && !(failure.isMonitorTimeout()
+                                                        && schedule.input().policy()
+                                                                == Policy.CONTINUITY))
                                         || (reason instanceof Reason.NodeUnfit node
                                                 && !node.answers()));
         return it.before().stream()

@@ -6,16 +6,41 @@ import io.systole.model.Score;
 import io.systole.simulator.Modification;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 
 /// What a remedy changes in a copy of the cluster. [ChangedDocument] applies it.
 public sealed interface Change {
+    /// The configured constraint that it deletes or changes.
+    default Optional<String> constraint() {
+        return switch (this) {
+            case WithoutConstraint it -> Optional.of(it.id());
+            case OptionalOrder it -> Optional.of(it.id());
+            case FiniteScore it -> Optional.of(it.id());
+            case Meta _,
+                    ResourceDefault _,
+                    Option _,
+                    Location _,
+                    Move _,
+                    CleanUp _,
+                    Attribute _,
+                    Capacity _,
+                    FenceDevice _,
+                    Events _,
+                    Later _,
+                    Continuity _ ->
+                    Optional.empty();
+        };
+    }
+
     record Meta(String resource, String name, String value) implements Change {}
 
     record ResourceDefault(String name, String value) implements Change {}
 
     record Option(String name, String value) implements Change {}
 
-    record WithoutConstraints(List<String> ids) implements Change {}
+    record WithoutConstraint(String id) implements Change {}
+
+    record FiniteScore(String id, Score score) implements Change {}
 
     record OptionalOrder(String id) implements Change {}
 

@@ -4,11 +4,14 @@ import io.systole.cib.config.RequestedLocation;
 import io.systole.cib.document.Edit;
 import io.systole.cib.document.Element;
 import io.systole.cib.status.HistoryEntry;
+import io.systole.cib.status.TransitionKey;
 import io.systole.model.ExitCode;
 import io.systole.model.NodeName;
 import io.systole.model.Role;
 import io.systole.model.Score;
 import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
@@ -31,11 +34,17 @@ final class ChangedDocument {
                             root,
                             "crm_config",
                             it -> pair(it, "cluster_property_set", name, value));
-            case Change.WithoutConstraints(var ids) ->
+            case Change.WithoutConstraint(var id) ->
                     section(
                             root,
                             "constraints",
-                            all -> Edit.without(all, it -> ids.contains(it.id())));
+                            all -> Edit.without(all, it -> it.id().equals(id)));
+            case Change.FiniteScore(var id, var score) ->
+                    within(
+                            root,
+                            "constraints",
+                            it -> it.id().equals(id),
+                            it -> it.with("score", score.toString()));
             case Change.OptionalOrder(var id) ->
                     within(
                             root,
@@ -110,6 +119,26 @@ final class ChangedDocument {
     }
 
     private static Element cleaned(Element element, String resource) {
+        if (element.is("lrm_resource")
+                && isOf(element.id(), resource)
+                && hasFailedMigration(element))
+            return element.withChildren(
+                    List.of(
+                            Element.of(
+                                            "lrm_rsc_op",
+                                            "id",
+                                            element.id() + "_last_0",
+                                            "operation",
+                                            "monitor",
+                                            "interval",
+                                            "0")
+                                    .with("call-id", "1")
+                                    .with("rc-code", "0")
+                                    .with("op-status", "0")
+                                    .with(
+                                            "transition-key",
+                                            new TransitionKey(1, 1, ExitCode.OK, "trial")
+                                                    .toString())));
         if (element.is("lrm_resource"))
             return isOf(element.id(), resource)
                     ? Edit.without(element, it -> new HistoryEntry(it.attributes()).isLastFailure())
@@ -124,15 +153,27 @@ final class ChangedDocument {
     private static boolean isForgotten(Element element, String resource) {
         if (element.is("lrm_resource"))
             return isOf(element.id(), resource)
-                    && element.children().stream()
-                            .map(it -> new HistoryEntry(it.attributes()))
-                            .max(Comparator.comparingLong(HistoryEntry::callId))
+                    && !hasFailedMigration(element)
+                    && latest(element)
                             .filter(it ->
                                     it.exitCode() == ExitCode.OK
                                             || it.exitCode() == ExitCode.PROMOTED)
                             .isEmpty();
         String name = element.attribute("name", "");
         return isOf(name, "fail-count-" + resource) || isOf(name, "last-failure-" + resource);
+    }
+
+    /// Then the guest is taken to be there, and the probe after the clean-up finds it.
+    private static boolean hasFailedMigration(Element history) {
+        return latest(history)
+                .filter(it -> it.task().isMigration() && !it.isPending() && !it.succeeded())
+                .isPresent();
+    }
+
+    private static Optional<HistoryEntry> latest(Element history) {
+        return history.children().stream()
+                .map(it -> new HistoryEntry(it.attributes()))
+                .max(Comparator.comparingLong(HistoryEntry::callId));
     }
 
     private static boolean isOf(String name, String resource) {

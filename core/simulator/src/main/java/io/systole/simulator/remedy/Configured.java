@@ -2,6 +2,7 @@ package io.systole.simulator.remedy;
 
 import io.systole.cib.Cib;
 import io.systole.cib.config.ConstraintDefinition;
+import io.systole.cib.config.RemoteNodes;
 import io.systole.cib.config.RequestedLocation;
 import io.systole.cib.document.Element;
 import io.systole.model.AgentName;
@@ -65,8 +66,25 @@ final class Configured {
                 .isPresent();
     }
 
-    boolean isMachine(String name) {
-        return resource(name).filter(it -> agent(it).isMachine()).isPresent();
+    boolean isVm(String name) {
+        return resource(name)
+                .filter(it ->
+                        agent(it)
+                                .isVm(
+                                        value(Optional.of(it), "meta_attributes", "allow-migrate")
+                                                .filter(LenientParser::isTrue)
+                                                .isPresent()))
+                .isPresent();
+    }
+
+    /// Whether all of the resource consists of agents that set health attributes.
+    boolean reportsHealth(String name) {
+        return resource(name)
+                .filter(it ->
+                        it.everything()
+                                .filter(part -> part.is("primitive"))
+                                .allMatch(part -> agent(part).reportsHealth()))
+                .isPresent();
     }
 
     private AgentName agent(Element resource) {
@@ -97,8 +115,12 @@ final class Configured {
         return ids;
     }
 
-    /// Members of the cluster, without remote nodes.
+    /// Cluster nodes and remote nodes.
     List<NodeName> hosts() {
+        return Stream.concat(clusterNodes().stream(), RemoteNodes.in(cib.root()).stream()).toList();
+    }
+
+    List<NodeName> clusterNodes() {
         return section("nodes")
                 .filter(it -> !it.attribute("type", "").equals("remote"))
                 .map(it -> new NodeName(it.attribute("uname", it.id())))

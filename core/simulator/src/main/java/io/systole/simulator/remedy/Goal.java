@@ -47,13 +47,13 @@ public sealed interface Goal {
     /// How advice begins.
     default String purpose() {
         return switch (this) {
-            case Runs _, RunsUnfenced _ -> "To have it run";
-            case RunsOn it -> "To have it on " + it.node();
-            case Promoted _ -> "To have it promoted";
+            case Runs _, RunsUnfenced _ -> "To run it";
+            case RunsOn it -> "To run it on " + it.node();
+            case Promoted _ -> "To promote it";
             case Spared _, All _ -> "To avoid it";
-            case AsPreferred _ -> "To settle it";
-            case Leaves _ -> "To let it go";
-            case Stopped _ -> "To be rid of it";
+            case AsPreferred _ -> "To resolve it";
+            case Leaves _ -> "To move it";
+            case Stopped _ -> "To stop it";
         };
     }
 

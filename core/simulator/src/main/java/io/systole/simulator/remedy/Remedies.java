@@ -5,11 +5,13 @@ import static java.util.stream.Collectors.joining;
 import io.systole.cib.config.RequestedLocation;
 import io.systole.cib.document.Edit;
 import io.systole.cib.document.Element;
+import io.systole.model.Commands;
 import io.systole.model.LenientParser;
 import io.systole.model.NodeName;
 import io.systole.model.Role;
 import io.systole.model.Score;
 import io.systole.model.XmlText;
+import io.systole.scheduler.explain.Reason;
 import io.systole.simulator.Modification;
 import io.systole.simulator.remedy.Remedy.Harm;
 import java.time.Instant;
@@ -45,19 +47,27 @@ final class Remedies {
                     default -> "";
                 };
         return configured.resource(resource).stream()
-                .flatMap(it ->
-                        of(
-                                "set %s=%s on %s".formatted(name, value, it.id()),
-                                harm,
-                                new Commands(
-                                                configured.isOperable(it.id()) ? own : "",
-                                                it.is("bundle")
-                                                        ? "pcs resource bundle update {0} meta {1}={2}"
-                                                        : "pcs resource meta {0} {1}={2}",
-                                                "crm resource meta {0} set {1} {2}",
-                                                "crm_resource --resource {0} --meta --set-parameter {1} --parameter-value {2}")
-                                        .with(it.id(), name, value),
-                                new Change.Meta(it.id(), name, value)));
+                .flatMap(it -> {
+                    Commands usual = Commands.metaAttribute(it.id(), name, value);
+                    Commands special =
+                            new Commands(
+                                            configured.isOperable(it.id()) ? own : "",
+                                            it.is("bundle")
+                                                    ? "pcs resource bundle update {0} meta {1}={2}"
+                                                    : "",
+                                            "",
+                                            "")
+                                    .with(it.id(), name, value);
+                    return of(
+                            "set %s=%s on %s".formatted(name, value, it.id()),
+                            harm,
+                            new Commands(
+                                    special.systole(),
+                                    it.is("bundle") ? special.pcs() : usual.pcs(),
+                                    usual.crmsh(),
+                                    usual.pacemaker()),
+                            new Change.Meta(it.id(), name, value));
+                });
     }
 
     static Stream<Remedy> resourceDefault(String name, String value) {
@@ -77,19 +87,14 @@ final class Remedies {
         return of(
                 "set the cluster option %s=%s".formatted(name, value),
                 harm,
-                new Commands(
-                                "",
-                                "pcs property set {0}={1}",
-                                "crm configure property {0}={1}",
-                                "crm_attribute --name {0} --update {1}")
-                        .with(name, value),
+                Commands.clusterOption(name, value),
                 new Change.Option(name, value));
     }
 
     static Stream<Remedy> continuity() {
         return of(
-                "let Systole schedule, by the policy continuity",
-                Harm.SETTING,
+                "switch to the policy continuity",
+                Harm.POLICY,
                 new Commands("systole scheduler policy continuity", "", "", ""),
                 new Change.Continuity());
     }
@@ -108,11 +113,11 @@ final class Remedies {
                                                 "crm configure delete {0}",
                                                 "cibadmin --delete --xml-text {1}")
                                         .with(id, xml(it, "")),
-                                new Change.WithoutConstraints(List.of(id))));
+                                new Change.WithoutConstraint(id)));
     }
 
     /// An ordering with a score can't have a kind as well.
-    Stream<Remedy> optional(String id) {
+    Stream<Remedy> optional(String id, Harm harm) {
         return configured
                 .constraint(id)
                 .filter(it -> it.is("rsc_order") && it.attribute("score").isEmpty())
@@ -120,10 +125,30 @@ final class Remedies {
                 .flatMap(it ->
                         of(
                                 "make the ordering '" + id + "' optional",
-                                Harm.LAST_RESORT,
+                                harm,
                                 new Commands("", "", "", "cibadmin --modify --xml-text {0}")
                                         .with(xml(it, " kind=\"Optional\"")),
                                 new Change.OptionalOrder(id)));
+    }
+
+    /// Only for a constraint whose own score is infinite.
+    Stream<Remedy> finite(String id, int points) {
+        Score score = Score.of(points);
+        return configured
+                .constraint(id)
+                .filter(it ->
+                        it.attribute("score")
+                                .flatMap(Score::parse)
+                                .filter(Score::isMandatory)
+                                .isPresent())
+                .stream()
+                .flatMap(it ->
+                        of(
+                                "give the constraint '%s' the finite score %s".formatted(id, score),
+                                Harm.RELAXATION,
+                                Commands.of("cibadmin --modify --xml-text {0}")
+                                        .with(xml(it, " score=\"%s\"".formatted(score))),
+                                new Change.FiniteScore(id, score)));
     }
 
     private static String xml(Element constraint, String more) {
@@ -131,13 +156,19 @@ final class Remedies {
                 .formatted(constraint.name(), XmlText.escaped(constraint.id()), more);
     }
 
-    Stream<Remedy> unpin(String resource) {
+    /// The tools' `clear` removes all pins and bans of a resource, so it is offered only if there is no other.
+    Stream<Remedy> unpin(String resource, RequestedLocation request) {
+        if (!configured.requests(resource).equals(List.of(request.id())))
+            return delete(request.id(), Harm.NONE);
         String own =
                 configured.movable(resource).equals(Optional.of(resource))
                         ? "systole unpin {0}"
                         : "";
         return of(
-                "end the pins and bans of " + resource,
+                "remove the %s of %s"
+                        .formatted(
+                                request.kind() == RequestedLocation.Kind.PIN ? "pin" : "ban",
+                                resource),
                 Harm.NONE,
                 new Commands(
                                 own,
@@ -145,7 +176,7 @@ final class Remedies {
                                 "crm resource clear {0}",
                                 "crm_resource --resource {0} --clear")
                         .with(resource),
-                new Change.WithoutConstraints(configured.requests(resource)));
+                new Change.WithoutConstraint(request.id()));
     }
 
     Stream<Remedy> move(String resource, NodeName node, boolean isLive) {
@@ -280,7 +311,7 @@ final class Remedies {
 
     /// @param isQuorum whether these are all hosts that are missing
     Stream<Remedy> start(List<NodeName> hosts, boolean isQuorum) {
-        if (!configured.hosts().containsAll(hosts)) return Stream.empty();
+        if (!configured.clusterNodes().containsAll(hosts)) return Stream.empty();
         var events = new ArrayList<Modification>();
         for (NodeName host : hosts) {
             events.add(new Modification.NodeDown(host.value()));
@@ -299,7 +330,7 @@ final class Remedies {
 
     static Stream<Remedy> confirmOff(NodeName host) {
         return of(
-                "see for yourself that " + host + " is off, and only then tell the cluster so",
+                "verify that " + host + " is powered off, and only then confirm it to the cluster",
                 Harm.RISK,
                 new Commands("systole fence confirm {0}", "", "", "").with(host),
                 new Change.Events(List.of(new Modification.NodeDown(host.value()))));
@@ -312,34 +343,25 @@ final class Remedies {
                         "raise the capacity of %s to %s=%d".formatted(node, name, amount),
                         Harm.CONCESSION,
                         "if it has that much",
-                        new Commands(
-                                        "",
-                                        "pcs node utilization {0} {1}={2}",
-                                        "crm node utilization {0} set {1} {2}",
-                                        "crm_attribute --node {0} --utilization --name {1} --update {2}")
-                                .with(node, name, amount),
+                        Commands.capacity(node, name, amount),
                         new Change.Capacity(node, name, amount)));
     }
 
-    /// Transient attributes belong to the agents that write them.
-    Stream<Remedy> attribute(NodeName node, String name, String value) {
-        var change = new Change.Attribute(node, name, value);
-        if (configured.hosts().stream()
-                .allMatch(host -> configured.attribute(host, name).isEmpty()))
-            return byHand(
-                    "see to what sets %s on %s, so that it becomes %s".formatted(name, node, value),
-                    Harm.NONE,
-                    change);
-        return of(
-                "set the attribute %s of %s to %s".formatted(name, node, value),
-                Harm.SETTING,
-                new Commands(
-                                "",
-                                "pcs node attribute {0} {1}={2}",
-                                "crm node attribute {0} set {1} {2}",
-                                "crm_attribute --node {0} --name {1} --update {2}")
-                        .with(node, name, value),
-                change);
+    /// An attribute belongs to the program that writes it, so there is no command to overwrite it.
+    static Stream<Remedy> repairBehind(Reason.Attribute attribute, String value) {
+        var change = new Change.Attribute(attribute.node(), attribute.name(), value);
+        String repair =
+                switch (attribute.writer()) {
+                    case FENCE_HANDLER ->
+                            "restore the replication to %s and wait for the resync, after which the handler resets %s";
+                    case NETWORK_AGENT ->
+                            "restore the network connection of %s, or the agent that sets %s";
+                    case HEALTH_AGENT, AGENT -> "repair the fault on %s that %s reports";
+                    case UNKNOWN -> "";
+                };
+        return repair.isEmpty()
+                ? Stream.empty()
+                : byHand(repair.formatted(attribute.node(), attribute.name()), Harm.NONE, change);
     }
 
     static Stream<Remedy> waitUntil(Optional<Instant> time) {

@@ -1,5 +1,8 @@
 package io.systole.simulator.remedy;
 
+import io.systole.model.Commands;
+import java.util.List;
+
 /// One thing that a person may do, and what it changes in the document.
 ///
 /// @param deed in the imperative: `set interleave=true on storage`
@@ -9,8 +12,12 @@ public record Remedy(String deed, Harm harm, String condition, Commands commands
     public enum Harm {
         /// Ends a passing state, or repairs something.
         NONE,
-        /// Changes a setting for good.
+        /// Changes a setting permanently.
         SETTING,
+        /// Makes a constraint optional, or its score finite.
+        RELAXATION,
+        /// Changes the scheduling policy of the whole cluster.
+        POLICY,
         /// Gives up something that somebody has configured on purpose, or needs new hardware.
         CONCESSION,
         /// May cost data.
@@ -32,5 +39,19 @@ public record Remedy(String deed, Harm harm, String condition, Commands commands
         return change instanceof Change.Meta it
                 && it.name().equals("on-drain")
                 && it.value().equals("stay");
+    }
+
+    /// Whether it ends a fault or waits for something, and changes no configuration.
+    boolean isRepair() {
+        return commands.equals(Commands.NONE);
+    }
+
+    /// Equal for remedies that count as one step: the same setting for several resources, or several orderings made optional.
+    Object step() {
+        return switch (change) {
+            case Change.Meta it -> List.of(it.name(), it.value());
+            case Change.OptionalOrder _ -> List.of(Change.OptionalOrder.class, harm);
+            case Change other -> other;
+        };
     }
 }

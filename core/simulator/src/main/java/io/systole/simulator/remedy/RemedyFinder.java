@@ -21,6 +21,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -28,6 +29,12 @@ import java.util.stream.Stream;
 /// Proposes remedies for causes. It may propose what does not help, for each one is tried.
 final class RemedyFinder {
     private static final int MOST_ALIKE = 2;
+
+    /// Outweighs the usual stickiness, so that two resources separate again when they can.
+    private static final int PREFER_APART = -5000;
+
+    /// Is outweighed by the usual stickiness.
+    private static final int MILD_PREFERENCE = 50;
 
     private final Configured configured;
     private final Remedies remedies;
@@ -48,35 +55,77 @@ final class RemedyFinder {
 
     List<Remedy> of(List<Cause> causes) {
         boolean mayChangePolicy = policy == Policy.PACEMAKER && goal.isToSpare();
-        return Stream.concat(
+        return Stream.of(
                         causes.stream().flatMap(Cause::all).flatMap(this::of),
+                        stayInsteadOfStopping(),
                         when(mayChangePolicy, Remedies.continuity()))
+                .flatMap(Function.identity())
                 .distinct()
                 .toList();
+    }
+
+    /// What may work in place of the deletion of a constraint.
+    Optional<Remedy> milder(Remedy remedy) {
+        if (!(remedy.change() instanceof Change.WithoutConstraint(var id))) return Optional.empty();
+        return configured.constraint(id).stream()
+                .flatMap(it -> {
+                    boolean isNegative = it.attribute("score", "").startsWith("-");
+                    if (it.is("rsc_colocation"))
+                        return when(isNegative, remedies.finite(id, PREFER_APART));
+                    return it.is("rsc_location")
+                            ? when(
+                                    !isNegative && remedy.harm() != Harm.NONE,
+                                    remedies.finite(id, MILD_PREFERENCE))
+                            : remedies.optional(id, remedy.harm());
+                })
+                .findFirst()
+                .map(it -> it.provided(remedy.condition()));
+    }
+
+    /// For a resource that a drain stops because no other host may run it.
+    private Stream<Remedy> stayInsteadOfStopping() {
+        return goal.outcomes(plan).stream()
+                .filter(it ->
+                        policy == Policy.CONTINUITY
+                                && it.resource().equals(it.name())
+                                && it.after().isEmpty()
+                                && it.before().stream().anyMatch(plan::isDrained))
+                .flatMap(it ->
+                        provided(
+                                "if it must keep running",
+                                remedies.meta(it.name(), "on-drain", "stay", Harm.SETTING)));
     }
 
     private Stream<Remedy> of(Cause cause) {
         return switch (cause.reason()) {
             case Reason.NodeUnfit it -> ofNode(it);
-            case Reason.Banned it -> delete(it.by(), cause);
+            case Reason.Banned it -> Stream.concat(delete(it.by(), cause), healthAgent(it));
             case Reason.PromotionLocation it -> delete(it.by(), cause);
             case Reason.NotNamed(var name, var node) ->
                     remedies.location(name, node, Score.ZERO, Role.STARTED);
             case Reason.TooManyFailures it ->
                     when(cause.because().isEmpty(), repair(it.resource(), it.node(), Task.MONITOR));
-            case Reason.Failure it ->
-                    when(
-                            !it.operation().isMigration() || policy == Policy.PACEMAKER,
-                            repair(it.resource(), it.node(), it.operation()));
-            case Reason.NoRoom it -> it.shortages().stream().flatMap(lack -> room(it.node(), lack));
-            case Reason.PartnerElsewhere it -> untie(it.bond(), it.resource(), it.partner());
-            case Reason.PartnerBarred it -> untie(it.bond(), it.partner(), it.resource());
+            case Reason.Failure it -> ofFailure(it);
+            case Reason.BlockedByMigration it ->
+                    remedies.cleanUp(
+                            it.resource(),
+                            it.node(),
+                            "check on both hosts that %s runs only on %s, and repair what made the migration fail"
+                                    .formatted(it.resource(), it.node()));
+            case Reason.NoRoom it ->
+                    Stream.concat(
+                            it.shortages().stream().flatMap(lack -> room(it.node(), lack)),
+                            when(
+                                    !it.shortages().isEmpty(),
+                                    Remedies.option(
+                                            "placement-strategy", "balanced", Harm.SETTING)));
+
             case Reason.PartnerThere it ->
                     Stream.concat(
                             away(it.partner(), it.node()),
                             provided(
-                                    "if the two may share a host",
-                                    remedies.delete(it.bond().id(), Harm.CONCESSION)));
+                                    "if the two may share a host when there is no other",
+                                    remedies.finite(it.bond().id(), PREFER_APART)));
             case Reason.AllInstancesPlaced(var name, var most) ->
                     configured.top(name).stream()
                             .flatMap(top ->
@@ -92,7 +141,7 @@ final class RemedyFinder {
                     remedies.meta(it.resource(), "interleave", "true", Harm.NONE);
             case Reason.DefinitionChanged(var name) ->
                     when(
-                            policy == Policy.CONTINUITY && configured.isMachine(name),
+                            policy == Policy.CONTINUITY && configured.isVm(name),
                             provided(
                                     "if the change can wait for its next start",
                                     remedies.meta(name, "on-change", "keep", Harm.SETTING)));
@@ -156,7 +205,7 @@ final class RemedyFinder {
                     when(
                             it.score().map(Score::isNegative).orElse(true),
                             Remedies.byHand(
-                                    "see that the agent of %s sets a promotion score on %s (its log tells what it waits for)"
+                                    "find out why the agent of %s does not allow a promotion on %s (see its log; often the replication is broken), and repair that"
                                             .formatted(it.resource(), it.node()),
                                     Harm.NONE,
                                     new Change.Attribute(it.node(), it.name(), "1")));
@@ -177,7 +226,7 @@ final class RemedyFinder {
             case Reason.Requested it ->
                     when(
                             it.request().kind() != RequestedLocation.Kind.MOVE,
-                            remedies.unpin(it.resource()));
+                            remedies.unpin(it.resource(), it.request()));
             case Reason.DrbdFence(var id, var node) ->
                     provided(
                             "only if the newer data is lost for good and you accept that on "
@@ -186,9 +235,13 @@ final class RemedyFinder {
             case Reason.Rule it -> Remedies.waitUntil(it.until());
             case Reason.Attribute it ->
                     it.otherValues().stream()
+                            .filter(_ -> cause.because().isEmpty())
                             .limit(MOST_ALIKE + 1)
-                            .flatMap(value -> remedies.attribute(it.node(), it.name(), value));
+                            .flatMap(value -> Remedies.repairBehind(it, value));
             case Reason.NoNodeForIt _,
+                    Reason.Confined _,
+                    Reason.PartnerElsewhere _,
+                    Reason.PartnerBarred _,
                     Reason.InVain _,
                     Reason.RoomTaken _,
                     Reason.UnknownNode _,
@@ -237,7 +290,7 @@ final class RemedyFinder {
         return switch (unfit.state()) {
             case UNCLEAN ->
                     when(
-                            !unfit.answers() && configured.hosts().contains(node),
+                            !unfit.answers() && configured.clusterNodes().contains(node),
                             Remedies.confirmOff(node));
             case OFFLINE, JOINING, SHUTTING_DOWN -> remedies.start(List.of(node), false);
             case STANDBY -> remedies.end("standby", node);
@@ -246,9 +299,36 @@ final class RemedyFinder {
         };
     }
 
+    /// Only the agent can tell that its node is healthy again, and it can't while it is banned from there.
+    private Stream<Remedy> healthAgent(Reason.Banned ban) {
+        return configured.top(ban.resource()).stream()
+                .filter(it -> ban.by().isHealth() && configured.reportsHealth(it.id()))
+                .flatMap(it -> remedies.meta(it.id(), "allow-unhealthy-nodes", "true", Harm.NONE));
+    }
+
+    private Stream<Remedy> ofFailure(Reason.Failure failure) {
+        var remote = new NodeName(failure.resource());
+        if (configured.hosts().contains(remote) && !configured.clusterNodes().contains(remote))
+            return when(
+                    !given.contains(remote),
+                    remedies.cleanUp(
+                            failure.resource(),
+                            failure.node(),
+                            "make %s reachable from %s again".formatted(remote, failure.node())));
+        if (failure.isMonitorTimeout() && goal.isToSpare())
+            return provided(
+                    "if the monitor is only slow at times",
+                    remedies.meta(failure.resource(), "monitor-retries", "3", Harm.SETTING));
+        return when(
+                !failure.operation().isMigration() || policy == Policy.PACEMAKER,
+                repair(failure.resource(), failure.node(), failure.operation()));
+    }
+
     private Stream<Remedy> repair(String resource, NodeName node, TaskName failed) {
         String more =
-                failed.equals(Task.STOP) ? " and see that " + resource + " is really stopped" : "";
+                failed.equals(Task.STOP)
+                        ? " and make sure that " + resource + " is really stopped"
+                        : "";
         return remedies.cleanUp(resource, node, "repair what failed on " + node + more);
     }
 
@@ -283,12 +363,15 @@ final class RemedyFinder {
                                 it instanceof Reason.DrbdFence
                                         || (it instanceof Reason.Requested made
                                                 && made.request().id().equals(part.by())));
-        Harm harm = part.kind() == ScorePart.Kind.LOCATION ? Harm.CONCESSION : Harm.LAST_RESORT;
+
+        var milder = when(part.points().isInfinity(), remedies.finite(part.by(), MILD_PREFERENCE));
         return when(
-                part.isConstraint() && !hasOwn,
-                provided(
-                        "if that constraint is no longer needed",
-                        remedies.delete(part.by(), harm)));
+                part.kind() == ScorePart.Kind.LOCATION && part.isConstraint() && !hasOwn,
+                Stream.concat(
+                        milder,
+                        provided(
+                                "if that constraint is no longer needed",
+                                remedies.delete(part.by(), Harm.CONCESSION))));
     }
 
     private Stream<Remedy> preferences(List<ScorePart> parts, Cause cause) {
@@ -300,7 +383,9 @@ final class RemedyFinder {
     private Stream<Remedy> untie(ResourceLink bond, String resource, String partner) {
         return provided(
                 "only if %s does not need %s".formatted(resource, partner),
-                remedies.delete(bond.id(), Harm.LAST_RESORT));
+                Stream.concat(
+                        remedies.optional(bond.id(), Harm.RISK),
+                        remedies.delete(bond.id(), Harm.LAST_RESORT)));
     }
 
     private Stream<Remedy> ofOrder(Reason.Follows follows) {
@@ -317,12 +402,18 @@ final class RemedyFinder {
                                     policy == Policy.CONTINUITY && other.well(),
                                     remedies.meta(then, "on-move", "keep", Harm.SETTING));
                     return provided(
-                            "if %s can do without %s%s"
+                            "if %s can run without %s%s"
                                     .formatted(
                                             then,
                                             order.attribute("first", other.name()),
                                             other.well() ? " for a while" : ""),
-                            Stream.concat(keep, remedies.optional(order.id())));
+                            Stream.concat(
+                                    keep,
+                                    remedies.optional(
+                                            order.id(),
+                                            other.well() && other.resource().equals(other.name())
+                                                    ? Harm.RELAXATION
+                                                    : Harm.LAST_RESORT)));
                 });
     }
 
@@ -333,7 +424,7 @@ final class RemedyFinder {
                         remedies.meta(resource, "allow-migrate", "true", Harm.SETTING));
         var stay = remedies.meta(resource, "on-drain", "stay", Harm.RISK);
         return Stream.concat(
-                when(configured.isMachine(resource), live),
+                when(configured.isVm(resource), live),
                 when(policy == Policy.CONTINUITY && goal.isToSpare(), stay));
     }
 

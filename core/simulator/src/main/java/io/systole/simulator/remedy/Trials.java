@@ -76,13 +76,13 @@ final class Trials {
         if (moves.isEmpty()) return continued(schedule);
         if (!moves.stream().allMatch(move -> arrives(move, schedule)))
             return new Attempt(schedule, false, List.of());
-        var rules =
-                new Change.WithoutConstraints(
-                        moves.stream()
-                                .map(it -> RequestedLocation.PREFER + it.resource())
-                                .toList());
-        Schedule next =
-                plan(changed(schedule.input().with(Simulation.after(schedule)), List.of(rules)));
+        List<Change> rules =
+                moves.stream()
+                        .<Change>map(it ->
+                                new Change.WithoutConstraint(
+                                        RequestedLocation.PREFER + it.resource()))
+                        .toList();
+        Schedule next = plan(changed(schedule.input().with(Simulation.after(schedule)), rules));
         return new Attempt(
                 schedule, moves.stream().allMatch(move -> arrives(move, next)), List.of());
     }

@@ -1,12 +1,15 @@
 package io.systole.simulator.remedy;
 
-import static java.util.stream.Collectors.joining;
-
+import io.systole.model.Commands;
+import io.systole.model.NameList;
 import io.systole.scheduler.Schedule;
 import io.systole.scheduler.explain.Outcome;
+import io.systole.scheduler.outage.Fix;
 import io.systole.scheduler.outage.HeldResource;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -36,24 +39,65 @@ public record Way(
         return remedies.stream().map(Remedy::harm).max(Comparator.naturalOrder()).orElseThrow();
     }
 
-    /// What to do, in the imperative.
+    /// What to do, in the imperative. The same change of several resources or orderings is named once.
     public String deed() {
-        return some(remedies.stream().map(Remedy::deed), ", and ");
+        var alike = new LinkedHashMap<Object, List<Remedy>>();
+        for (Remedy remedy : remedies)
+            alike.computeIfAbsent(remedy.step(), _ -> new ArrayList<>()).add(remedy);
+        return some(alike.values().stream().map(Way::deed), ", and ");
+    }
+
+    private static String deed(List<Remedy> alike) {
+        Remedy first = alike.getFirst();
+        if (alike.size() == 1) return first.deed();
+        if (!(first.change() instanceof Change.Meta meta))
+            return "make the orderings %s optional"
+                    .formatted(
+                            NameList.and(
+                                    alike.stream()
+                                            .flatMap(it -> it.change().constraint().stream())
+                                            .map("'%s'"::formatted)
+                                            .toList()));
+        return "set %s=%s on %s"
+                .formatted(
+                        meta.name(),
+                        meta.value(),
+                        NameList.and(
+                                alike.stream()
+                                        .map(it -> ((Change.Meta) it.change()).resource())
+                                        .toList()));
     }
 
     /// When it is a good idea; empty if always.
     public String condition() {
-        return some(remedies.stream().map(Remedy::condition).filter(it -> !it.isEmpty()), " and ");
+        var conditions = new LinkedHashMap<Object, List<String>>();
+        for (Remedy remedy : remedies)
+            if (!remedy.condition().isEmpty())
+                conditions
+                        .computeIfAbsent(remedy.step(), _ -> new ArrayList<>())
+                        .add(remedy.condition());
+        return some(
+                conditions.values().stream()
+                        .map(it ->
+                                it.getFirst()
+                                        + (it.stream().distinct().count() > 1
+                                                ? ", and likewise the others"
+                                                : "")),
+                " and ");
     }
 
-    /// Lines for the shell, each of which does all that a command can do of it.
+    /// Alternative lines for the shell, each of which does all that a command can do of it.
     public List<String> commands() {
-        return Commands.lines(remedies.stream().map(Remedy::commands).toList());
+        return Commands.alternatives(steps());
     }
 
     /// One such line that needs neither pcs nor crmsh; empty if all is to be done by hand.
     public String command() {
-        return Commands.line(remedies.stream().map(Remedy::commands).toList(), Commands::anywhere);
+        return Commands.portable(steps());
+    }
+
+    private List<Commands> steps() {
+        return remedies.stream().map(Remedy::commands).toList();
     }
 
     /// `erp starts on n2; also wiki restarts on n1`
@@ -70,27 +114,16 @@ public record Way(
         return text;
     }
 
-    /// All but the commands.
-    public String summary() {
+    public Fix fix() {
         boolean isByHand =
                 remedies.stream()
                         .anyMatch(it ->
-                                it.commands().equals(Commands.NONE)
+                                (it.isRepair() && !(it.change() instanceof Change.Later))
                                         || it.change() instanceof Change.CleanUp);
-        return "%s%s (%s: %s)"
-                .formatted(
-                        deed(),
-                        condition().isEmpty() ? "" : ", " + condition(),
-                        isByHand ? "tried as if you had" : "tried",
-                        effect());
-    }
-
-    /// All in one line.
-    public String sentence() {
-        return summary()
-                + (commands().isEmpty()
-                        ? ""
-                        : commands().stream().collect(joining("`, or `", ": `", "`")));
+        return new Fix(
+                deed() + (condition().isEmpty() ? "" : ", " + condition()),
+                (isByHand ? "simulated, assuming the repair works: " : "simulated: ") + effect(),
+                steps());
     }
 
     private static String clauses(List<Outcome> outcomes) {

@@ -40,6 +40,8 @@ final class WaySearch {
     private final Trials trials;
     private final Goal goal;
     private final Function<Schedule, RemedyFinder> finder;
+    private final RemedyGate gate;
+    private final int budget;
     private final int lastPlan;
     private final int wanted;
     private final List<Candidate> open = new ArrayList<>();
@@ -54,7 +56,10 @@ final class WaySearch {
             Trials trials,
             Goal goal,
             Function<Schedule, RemedyFinder> finder,
+            RemedyGate gate,
             int budget) {
+        this.gate = gate;
+        this.budget = budget;
         this.schedule = schedule;
         this.trials = trials;
         this.goal = goal;
@@ -103,7 +108,7 @@ final class WaySearch {
             case Change.Attribute it -> List.of(it.node(), it.name());
             case Change.Move it -> it.resource();
             case Change.Location it -> it.id();
-            case Change other -> other;
+            case Change other -> other.constraint().<Object>map(List::of).orElse(other);
         };
     }
 
@@ -112,9 +117,11 @@ final class WaySearch {
         Explanation plan = attempt.schedule().explanation();
         Way way = way(candidate.remedies());
         if (succeeds(way)) {
-            ways.add(shortest(way));
+            Way shortest = mildest(shortest(way));
+            if (!isCovered(shortest.remedies())) ways.add(shortest);
             return;
         }
+        if (!isAcceptable(way)) return;
         var remaining = new ArrayList<Cause>();
         if (!goal.isMet(plan)) remaining.addAll(goal.causes(plan));
         else if (!attempt.lasts()) return;
@@ -146,19 +153,44 @@ final class WaySearch {
         boolean mayHold = way.remedies().stream().allMatch(Remedy::holds);
         return attempt.lasts()
                 && goal.isMet(attempt.schedule().explanation())
-                && (way.held().isEmpty() || mayHold);
+                && (way.held().isEmpty() || mayHold)
+                && isAcceptable(way);
     }
 
-    /// Without the remedies that it turns out not to need.
+    private boolean isAcceptable(Way way) {
+        return gate.objection(
+                        way.remedies(),
+                        trials.of(way.remedies()).schedule().explanation().constraintEffects())
+                .isEmpty();
+    }
+
+    /// Without the remedies that it turns out not to need. This is not skipped when the budget is used up; but where leaving
+    /// out each remedy would cost more than the whole search, the same setting for several resources is left out as one.
     private Way shortest(Way way) {
-        Way best = way;
-        for (Remedy spare : way.remedies()) {
-            int size = best.remedies().size();
-            if (size == 1 || size > MOST_STEPS || trials.plans() >= lastPlan) break;
-            Way shorter = way(best.remedies().stream().filter(it -> !it.equals(spare)).toList());
-            if (succeeds(shorter)) best = shorter;
+        Function<Remedy, Object> part = way.remedies().size() <= budget ? it -> it : Remedy::step;
+        for (Object spare : way.remedies().stream().map(part).distinct().toList().reversed()) {
+            List<Remedy> others =
+                    way.remedies().stream().filter(it -> !part.apply(it).equals(spare)).toList();
+            if (!others.isEmpty() && succeeds(way(others))) return shortest(way(others));
         }
-        return best;
+        return way;
+    }
+
+    /// With a finite score or an optional ordering for each deletion where that is enough.
+    private Way mildest(Way way) {
+        for (Remedy harsh : way.remedies()) {
+            Optional<Way> milder =
+                    finder.apply(schedule)
+                            .milder(harsh)
+                            .map(it ->
+                                    way(
+                                            way.remedies().stream()
+                                                    .map(old -> old.equals(harsh) ? it : old)
+                                                    .toList()))
+                            .filter(this::succeeds);
+            if (milder.isPresent()) return mildest(shortest(milder.get()));
+        }
+        return way;
     }
 
     /// The same setting for several resources is one step.
@@ -168,12 +200,7 @@ final class WaySearch {
         var alike = new HashMap<Object, Integer>();
         for (Remedy remedy : remedies) {
             if (taken.contains(subject(remedy)) || (remedy.holds() && base.steps() > 0)) continue;
-            Object step =
-                    switch (remedy.change()) {
-                        case Change.Meta it -> List.of(it.name(), it.value());
-                        case Change.OptionalOrder _ -> Change.OptionalOrder.class;
-                        case Change other -> other;
-                    };
+            Object step = remedy.step();
             if (step instanceof Change
                     && alike.merge(List.of(step.getClass(), remedy.harm()), 1, Integer::sum)
                             > MOST_ALIKE) continue;
@@ -190,8 +217,8 @@ final class WaySearch {
                     base.cost()
                             + switch (step.getFirst().harm()) {
                                 case NONE -> 2;
-                                case SETTING -> 3;
-                                case CONCESSION -> 4;
+                                case SETTING, RELAXATION -> 3;
+                                case POLICY, CONCESSION -> 4;
                                 case RISK, LAST_RESORT -> 5;
                             };
             if (seen.add(new HashSet<>(all)))

@@ -14,6 +14,7 @@ import io.systole.scheduler.outage.ResourceImpact.Outage;
 import io.systole.simulator.RunOutcome;
 import io.systole.simulator.Simulation;
 import io.systole.simulator.SimulationRequest;
+import io.systole.simulator.remedy.Remedy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -55,8 +56,11 @@ class AuditTest {
         assertEquals(List.of(new NodeName("alpha")), worst.hosts());
         assertEquals(List.of("shop", "wiki"), worst.resources());
         assertEquals(
+                List.of(Remedy.Harm.RELAXATION, Remedy.Harm.POLICY),
+                worst.remedies().stream().map(it -> it.remedy().harm()).toList());
+        assertEquals(
                 "systole scheduler policy continuity && pcs resource meta shop on-move=keep && pcs resource meta wiki on-move=keep",
-                worst.remedies().getFirst().remedy().commands().get(1));
+                worst.remedies().getLast().remedy().commands().get(1));
     }
 
     /// Simulates each event and compares the resources that are stopped. Clone instances don't count, because

@@ -82,7 +82,8 @@ final class OpenApi {
         var responses = new LinkedHashMap<String, Object>();
         switch (route.gives()) {
             case Content.Nothing() ->
-                    responses.put("2XX", Map.of("description", "Accepted. Location tells more"));
+                    responses.put(
+                            "2XX", Map.of("description", "Accepted. See the Location header"));
             case Content.Data(var type) ->
                     responses.put("200", response("application/json", schemas.given(type)));
             case Content.Text(var type) ->

@@ -101,8 +101,8 @@ public final class Questions implements AutoCloseable {
     private static Refusal busy() {
         return Refusal.of(
                 503,
-                "Too many questions",
-                "The scheduler has too many questions to answer.",
+                "Too many requests",
+                "Too many simulations are queued.",
                 "Try again in a few seconds.");
     }
 

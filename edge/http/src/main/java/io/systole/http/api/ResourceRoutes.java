@@ -71,7 +71,7 @@ final class ResourceRoutes {
                 Route.change(
                                 Verb.POST,
                                 RESOURCE + "{id}/cleanup",
-                                "Forget the failures of a resource, and look at it anew",
+                                "Clear the failures of a resource, and probe it again",
                                 routes::cleanUp)
                         .with(ACCEPT),
                 Route.change(

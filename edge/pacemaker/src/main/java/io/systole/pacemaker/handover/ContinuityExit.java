@@ -27,7 +27,7 @@ record ContinuityExit(
             return Optional.empty();
         for (Difference difference : afterContinuity().differences()) {
             if (!difference.concernsResource()) continue;
-            progress.accept("Having %s looked at anew.".formatted(difference.subject()));
+            progress.accept("Probing %s again.".formatted(difference.subject()));
             cluster.refresh(difference.subject());
         }
         // Until its probes are back, a resource seems stopped, and all would start it.
@@ -45,7 +45,7 @@ record ContinuityExit(
                 new Refused(
                         forecast.needsConsent()
                                 ? forecast.text()
-                                : "The cluster has not come to rest.",
+                                : "The cluster has not become idle.",
                         "End the cause first (a host on standby, for example), or accept it: `systole scheduler policy pacemaker --yes`."));
     }
 

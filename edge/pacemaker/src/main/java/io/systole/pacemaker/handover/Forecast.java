@@ -31,7 +31,7 @@ sealed interface Forecast {
             case Compared(var before, var after, var comparison) ->
                     ComparisonText.tell(comparison, before.name(), after.name());
             case NoPlan(var after, var problem) ->
-                    "What would happen is not known, for %s can't plan for this cluster: %s"
+                    "What would happen is not known, because %s can't plan for this cluster: %s"
                             .formatted(after.name(), problem);
         };
     }

@@ -74,12 +74,12 @@ public final class Forecaster {
                             .orElseThrow(() ->
                                     new ToolException(
                                             Reason.FAILED,
-                                            "`crm_simulate --live-check --run` tells why."));
+                                            "`crm_simulate --live-check --run` explains why."));
         };
     }
 
     private Plan systolePlan(Element document, Instant now, Policy policy) throws ToolException {
-        var refusals = CibReader.refusals(document, "the cluster's document");
+        var refusals = CibReader.refusals(document, "the CIB");
         if (!refusals.isEmpty())
             throw new ToolException(Reason.INVALID, refusals.getFirst().what());
         var version = cluster.installedVersion().orElseGet(() -> CibReader.pacemakerOf(document));

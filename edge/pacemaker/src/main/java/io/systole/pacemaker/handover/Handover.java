@@ -211,7 +211,7 @@ public final class Handover {
         if (objection.isPresent()) return objection.get();
         return local.restart()
                 .map(Handover::postponed)
-                .orElse(new Done("Systole was started anew on %s.".formatted(here)));
+                .orElse(new Done("Systole was restarted on %s.".formatted(here)));
     }
 
     /// Does what an interrupted exchange has left undone.
@@ -219,7 +219,7 @@ public final class Handover {
         if (status().exchange().isEmpty()) return new Done("No exchange is unfinished.");
         local.finish();
         return new Done(
-                "The exchange is finished. `systole scheduler status` tells which scheduler each host has now.");
+                "The exchange is finished. `systole scheduler status` shows which scheduler each host has now.");
     }
 
     /// By which policy Systole decides, in the whole cluster. With consent also if a host is offline.

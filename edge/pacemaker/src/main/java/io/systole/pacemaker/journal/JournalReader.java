@@ -145,7 +145,7 @@ public final class JournalReader implements PastDocuments {
                 update.ifPresent(it -> reader.accept(new Entry(frame.at(), it)));
             }
         } catch (DataFormatException broken) {
-            throw new IOException(file + " can't be unpacked", broken);
+            throw new IOException(file + " can't be decompressed", broken);
         }
     }
 

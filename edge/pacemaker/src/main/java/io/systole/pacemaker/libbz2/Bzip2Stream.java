@@ -148,7 +148,7 @@ final class Bzip2Stream implements AutoCloseable {
                 switch (result) {
                     case -3 -> "there is no memory for bzip2";
                     case -4 -> "it is damaged";
-                    case -5 -> "it is not packed by bzip2";
+                    case -5 -> "it is not compressed with bzip2";
                     default -> "error " + result + " of libbz2";
                 });
     }

@@ -45,7 +45,7 @@ final class LatestDocument {
             if (await(_ -> true, usual).isPresent()) return;
             if (watch.manager() != CibWatch.Manager.PRESENT) break;
         }
-        String trouble = watch.trouble().orElse("it gives no document");
+        String trouble = watch.trouble().orElse("it returns no CIB");
         throw switch (watch.manager()) {
             case PRESENT ->
                     new ToolException(
@@ -54,7 +54,7 @@ final class LatestDocument {
             case UNREADABLE ->
                     new ToolException(
                             ToolException.Reason.FAILED,
-                            "Pacemaker runs on this host, but Systole can't read its document (crm_mon shows the cluster): "
+                            "Pacemaker runs on this host, but Systole can't read its CIB (crm_mon shows the cluster): "
                                     + trouble);
             case ABSENT ->
                     new ToolException(

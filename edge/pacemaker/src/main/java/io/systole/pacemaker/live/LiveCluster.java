@@ -201,7 +201,7 @@ public final class LiveCluster implements Cluster, AutoCloseable {
 
     @Override
     public Optional<Votes> votes() {
-        return CorosyncVotes.ask(Programs.ofThisHost(), CibDocument.hosts(document()));
+        return CorosyncVotes.ask(Programs.ofThisHost(), CibDocument.clusterNodes(document()));
     }
 
     @Override

@@ -127,7 +127,7 @@ public final class CheckRunner {
         return new Subjects(
                 guests,
                 Preflight.checkable(guests, now, host),
-                now.hosts().stream()
+                now.clusterNodes().stream()
                         .filter(it -> !it.equals(host) && CibDocument.isOnline(now.document(), it))
                         .toList());
     }

@@ -6,6 +6,7 @@ import io.systole.control.HostChecks;
 import io.systole.control.migration.CheckResult;
 import io.systole.control.migration.Preflight;
 import io.systole.model.NodeName;
+import io.systole.pacemaker.handover.Handover;
 import io.systole.pacemaker.tools.PacemakerTools;
 import io.systole.pacemaker.tools.ToolException;
 import java.time.Duration;
@@ -43,7 +44,18 @@ public final class ReportedChecks {
                     if (!isOverdue(report) && !report.results().isEmpty())
                         results.put(host, report.results());
                 });
-        return new HostChecks(Preflight.problems(results, document), boots);
+        return new HostChecks(Preflight.problems(results, document), boots, schedulers(document));
+    }
+
+    private List<NodeName> schedulers(Element document) {
+        try {
+            Map<String, String> versions = tools.attribute(Handover.ATTRIBUTE);
+            return CibDocument.clusterNodes(document).keySet().stream()
+                    .filter(it -> !versions.getOrDefault(it.value(), "").isEmpty())
+                    .toList();
+        } catch (ToolException unknown) {
+            return List.of();
+        }
     }
 
     /// The counter falls when a host leaves, so an old request proves nothing.
@@ -73,7 +85,7 @@ public final class ReportedChecks {
         var reports = new LinkedHashMap<NodeName, CheckReport>();
         try {
             Map<String, String> texts = tools.attribute(CheckReport.ATTRIBUTE);
-            for (NodeName host : CibDocument.hosts(document).keySet())
+            for (NodeName host : CibDocument.clusterNodes(document).keySet())
                 CheckReport.parse(texts.getOrDefault(host.value(), ""))
                         .filter(it ->
                                 CibDocument.isOnline(document, host)

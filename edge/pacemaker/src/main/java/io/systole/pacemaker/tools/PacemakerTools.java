@@ -277,9 +277,7 @@ public final class PacemakerTools {
                     throw new ToolException(
                             Reason.NOT_ALLOWED,
                             "Only root and members of the group haclient may do this, as far as the ACLs of the cluster let them.");
-            case OLD ->
-                    throw new ToolException(
-                            Reason.OUTDATED, "The cluster's document has changed meanwhile.");
+            case OLD -> throw new ToolException(Reason.OUTDATED, "The CIB has changed meanwhile.");
             case INVALID_CONFIGURATION ->
                     throw new ToolException(
                             Reason.INVALID,
@@ -287,7 +285,7 @@ public final class PacemakerTools {
             case TIMEOUT ->
                     throw new ToolException(
                             Reason.TIMEOUT,
-                            "The cluster did not answer `%s` in time. Is there a coordinator (crm_mon)?"
+                            "The cluster did not answer `%s` in time. Is there a DC (crm_mon)?"
                                     .formatted(command[0]));
             default ->
                     throw new ToolException(

@@ -54,7 +54,7 @@ final class CibConnection implements AutoCloseable {
                 .flatMap(data -> data.child("cib"))
                 .orElseThrow(() ->
                         new MalformedMessageException(
-                                "the CIB manager gave no document (code %s)"
+                                "the CIB manager returned no CIB (code %s)"
                                         .formatted(answer.attribute("cib_rc", "unknown"))));
     }
 

@@ -40,7 +40,8 @@ public final class MessageText {
             var _ = in.readNBytes(text, 0, length);
             return text;
         } catch (IOException broken) {
-            throw new MalformedMessageException("a text can't be unpacked: " + broken.getMessage());
+            throw new MalformedMessageException(
+                    "a text can't be decompressed: " + broken.getMessage());
         }
     }
 

@@ -95,7 +95,7 @@ public record Question(
     private static Reading read(Element root) {
         if (!isForUs(root)) return new Reading.Unrelated();
         Optional<Element> document = root.child("crm_xml").flatMap(data -> data.child("cib"));
-        if (document.isEmpty()) return new Reading.Unreadable("there is no document in it");
+        if (document.isEmpty()) return new Reading.Unreadable("it contains no CIB");
         return new Reading.Asked(of(root, document.get()));
     }
 

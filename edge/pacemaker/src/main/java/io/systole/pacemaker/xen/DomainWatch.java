@@ -69,7 +69,7 @@ public final class DomainWatch {
                     "Xen's domains can't be listed (%s), so leftovers of failed migrations are not seen on this host. If it runs Xen, check `xl list` and `systemctl status systole-xen.socket`."
                             .formatted(blind.getMessage()));
         } catch (ToolException unheard) {
-            news.add("The other hosts can't be told of Xen's domains: " + unheard.getMessage());
+            news.add("Xen's domains can't be reported to the other hosts: " + unheard.getMessage());
         }
         news.stream().filter(it -> !logged.contains(it)).distinct().forEach(log);
         logged = news;

@@ -165,9 +165,9 @@ class DomainWatchTest {
     @Test
     void theLeftoverOfAGuestThatStandsStillStaysUntilItRuns() {
         xen1.domains = row("www", 3, "---ss-");
-        assertKept("web is suspended on xen1", "Keep it while web stands still");
+        assertKept("web is suspended on xen1", "Keep it while web is paused");
         xen1.domains = row("www", 3, "--p---");
-        assertKept("Keep it while web stands still");
+        assertKept("Keep it while web is paused");
         xen1.domains = row("www", 3, "------");
         assertRemoved();
     }

@@ -3,7 +3,6 @@ package io.systole.hosts.operator;
 import io.systole.cli.Practice;
 import io.systole.hosts.machine.Command;
 import io.systole.hosts.machine.Host;
-
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -87,7 +87,7 @@ record PacemakerComparison(
                 && facts.primitives().stream()
                         .anyMatch(it ->
                                 changes.includes(it, Task.MIGRATE_FROM, home)
-                                        || (it.agent().isMachine()
+                                        || (it.isVm()
                                                 && facts.of(it).failed()
                                                 && changes.includes(it, Task.START, home)));
     }

@@ -1,0 +1,136 @@
+package io.systole.cli.dev;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.systole.cli.Output;
+import io.systole.cli.command.CommandLines;
+import java.io.ByteArrayInputStream;
+import java.io.InputStream;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import picocli.CommandLine;
+
+/// Clusters that people reported, run on simulated hosts.
+class ReportedClustersTest {
+    private static final Path REPORTS =
+            Path.of(System.getProperty("systole.home", "../.."))
+                    .resolve("app/cli/src/test/resources/reported");
+
+    private final StringWriter out = new StringWriter();
+
+    private int dev(String file, String... lines) {
+        InputStream before = System.in;
+        System.setIn(
+                new ByteArrayInputStream(
+                        (String.join("\n", lines) + "\n").getBytes(StandardCharsets.UTF_8)));
+        try {
+            return CommandLines.configure(new CommandLine(new Dev().command()))
+                    .setOut(new PrintWriter(out))
+                    .setErr(new PrintWriter(out))
+                    .execute(
+                            "--cib",
+                            REPORTS.resolve(file + ".xml").toString(),
+                            "--interactive",
+                            "--plain",
+                            "--speed",
+                            "max");
+        } finally {
+            System.setIn(before);
+        }
+    }
+
+    private void assertShown(String... parts) {
+        for (String part : parts)
+            assertTrue(Output.shows(out.toString(), part), () -> part + " is not in:\n" + out);
+    }
+
+    @Test
+    void aBlockedVmIsShownWhereItRunsUntilItIsCleanedUp() {
+        dev(
+                "third-party-vms",
+                "fail-migration books sub2",
+                "drain sub1",
+                "status",
+                "cleanup books",
+                "truth");
+        assertShown(
+                "books is blocked: its migration has failed",
+                "probably runs on sub1, not on sub2",
+                "systole cleanup books",
+                "books has arrived on sub2",
+                "0 stops");
+    }
+
+    @Test
+    void aSecondaryThatCannotTakeOverIsARisk() {
+        dev("secondary-cannot-take-over", "status", "doctor");
+        assertShown(
+                "At risk: if db1 were lost, no instance of hdb could be promoted",
+                "Danger: If db1 is drained or fails");
+    }
+
+    @Test
+    void anUnhealthyHostStaysUnhealthy() {
+        dev("health-agent-locked-out", "why-not web n1");
+        assertShown("#health-storage of n1 is red");
+    }
+
+    @Test
+    void aRemoteNodeIsDrainedAndRefilledLive() {
+        assertEquals(
+                0,
+                dev("healthy-remote-hosts", "drain cmp1", "status", "undrain cmp1"),
+                out::toString);
+        assertShown(
+                "tenant has arrived on cmp2",
+                "cmp1 empty · may be shut down",
+                "tenant has arrived on cmp1",
+                "0 stops");
+    }
+
+    @Test
+    void aVmThatOnlyOneRemoteNodeMayRunIsARisk() {
+        dev("remote-hosts", "status", "drain cmp1", "kill cmp1", "status");
+        assertShown(
+                "if cmp1 were lost, gpu would stay down",
+                "cmp1 can NOT be emptied: gpu stays there. To move the other VMs anyway",
+                "cmp1 down · was fenced",
+                "tenant cmp2 running");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "healthy-database",
+                "healthy-nfs-on-drbd",
+                "bundle-replicas",
+                "healthy-remote-hosts"
+            })
+    void aHealthyClusterIsProtected(String file) {
+        dev(file, "doctor");
+        assertShown("Protected:", "No problems found");
+    }
+
+    @Test
+    void anIdThatIsUsedTwiceIsRefused() {
+        assertEquals(78, dev("id-used-twice", "status"));
+        assertShown("primitive 'ip': the id is used twice");
+    }
+
+    @Test
+    void utilizationWithoutAStrategyIsNamedWithAllThatIsMissing() {
+        dev("utilization-without-strategy", "doctor --tool pcs");
+        assertShown(
+                "Utilization is configured, but has no effect without placement-strategy",
+                "pcs node utilization n1 hv_memory=MEGABYTES");
+        // The VMs would all be stopped, because no host offers hv_memory.
+        assertFalse(out.toString().contains("pcs property set placement-strategy"), out::toString);
+    }
+}

@@ -1,0 +1,36 @@
+package io.systole.control.status;
+
+import io.systole.control.CibDocument;
+import io.systole.control.Snapshot;
+import io.systole.model.NameList;
+import io.systole.model.NodeName;
+import io.systole.model.Policy;
+import java.util.List;
+import java.util.Optional;
+
+/// A host with Pacemaker's own scheduler in a cluster with the policy `continuity`, such as one that was just added.
+final class MixedSchedulers {
+    private MixedSchedulers() {}
+
+    static Optional<Protection> of(Snapshot cluster) {
+        if (cluster.policy() != Policy.CONTINUITY) return Optional.empty();
+        List<NodeName> joined =
+                cluster.clusterNodes().stream()
+                        .filter(it -> CibDocument.hasJoined(cluster.document(), it))
+                        .toList();
+        List<NodeName> stock =
+                joined.stream()
+                        .filter(it -> !cluster.reports().checks().schedulers().contains(it))
+                        .toList();
+        // Without any report this is a saved or simulated cluster.
+        if (stock.isEmpty() || stock.size() == joined.size()) return Optional.empty();
+        String command = "ssh %s systole scheduler use systole".formatted(stock.getFirst());
+        return Optional.of(
+                Protection.of(
+                                Protection.Level.AT_RISK,
+                                "Pacemaker's own scheduler runs on %s, and would ignore the policy continuity as DC"
+                                        .formatted(NameList.and(stock)),
+                                "Install Systole there, then: " + command)
+                        .by(command));
+    }
+}

@@ -1,0 +1,110 @@
+package io.systole.control.text;
+
+import static java.util.stream.Collectors.joining;
+
+import io.systole.model.InstanceName;
+import io.systole.model.NameList;
+import io.systole.simulator.audit.AuditFinding;
+import io.systole.simulator.audit.HostEvent;
+import io.systole.simulator.remedy.Remedy;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+
+/// Findings of an audit that have one cause, such as those of a drain and a failure of the same host.
+///
+/// @param findings the worst first
+public record AuditProblem(List<AuditFinding> findings) {
+    private static final int MOST_CAUSES = 5;
+
+    /// The worst first.
+    public static List<AuditProblem> of(List<AuditFinding> findings) {
+        var alike = new LinkedHashMap<Object, List<AuditFinding>>();
+        for (AuditFinding it : findings) {
+            Object cause =
+                    it.remedies().stream()
+                            .findFirst()
+                            .<Object>map(tried -> tried.remedy().deed())
+                            .orElse(List.of(it.root(), it.resources()));
+            // A new policy is the fix of many causes.
+            boolean isOwn =
+                    it.remedies().stream()
+                            .limit(1)
+                            .anyMatch(tried -> tried.remedy().harm() == Remedy.Harm.POLICY);
+            alike.computeIfAbsent(
+                            List.of(it.effect(), cause, isOwn ? it.root() : ""),
+                            _ -> new ArrayList<>())
+                    .add(it);
+        }
+        return alike.values().stream().map(AuditProblem::new).toList();
+    }
+
+    /// `If xen1 is drained or fails, web restarts.`
+    public String what() {
+        var events = new LinkedHashMap<String, List<String>>();
+        for (HostEvent event : HostEvent.values()) {
+            var hosts =
+                    findings.stream()
+                            .filter(it -> it.event() == event)
+                            .flatMap(it -> it.hosts().stream())
+                            .distinct()
+                            .toList();
+            if (!hosts.isEmpty())
+                events.computeIfAbsent(NameList.or(hosts), _ -> new ArrayList<>()).add(verb(event));
+        }
+        String condition =
+                events.entrySet().stream()
+                        .map(it -> it.getKey() + " " + NameList.or(it.getValue()))
+                        .collect(joining(", or ", "If ", ", "));
+        var names =
+                findings.stream()
+                        .flatMap(it -> it.resources().stream())
+                        .map(InstanceName::base)
+                        .distinct()
+                        .toList();
+        String subject = NameList.and(names);
+        boolean isOne = names.size() == 1;
+        return switch (findings.getFirst().effect()) {
+            case DOWN -> condition + subject + (isOne ? " stays down." : " stay down.");
+            case UNPROMOTED ->
+                    condition
+                            + subject
+                            + (isOne ? " has" : " have")
+                            + " no promoted instance (no primary).";
+            case RESTART ->
+                    condition
+                            + subject
+                            + (isOne ? " restarts" : " restart")
+                            + (findings.stream().allMatch(it -> it.event() == HostEvent.LOST)
+                                    ? " on healthy hosts."
+                                    : ".");
+            case STAY ->
+                    "%s can NOT be emptied: %s %s there."
+                            .formatted(
+                                    String.join(", ", events.keySet()),
+                                    subject,
+                                    isOne ? "stays" : "stay");
+        };
+    }
+
+    private static String verb(HostEvent event) {
+        return switch (event) {
+            case DRAINED -> "is drained";
+            case LOST -> "fails";
+            case RETURNED -> "returns";
+        };
+    }
+
+    /// Without a full stop.
+    public String cause() {
+        List<String> causes = findings.getFirst().causes();
+        return causes.stream()
+                .limit(MOST_CAUSES)
+                .collect(joining("; ", "", causes.size() > MOST_CAUSES ? "; and more" : ""));
+    }
+
+    /// The mildest first.
+    public List<AuditFinding.Tried> fixes() {
+        return findings.getFirst().remedies();
+    }
+}

@@ -1,0 +1,69 @@
+package io.systole.control.text;
+
+import io.systole.model.Commands;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/// Collects paragraphs, and wraps them to a [Display]. Commands are never wrapped, so that they can be copied.
+public final class WrappedText {
+    /// A word. A command in backticks counts as one, and so does a date with its time.
+    private static final Pattern WORD =
+            Pattern.compile("(?:`[^`]*`|(?<=\\d{4}-\\d\\d-\\d\\d) (?=\\d\\d:)|\\S)+");
+
+    private final Display display;
+    private final StringBuilder text = new StringBuilder();
+
+    public WrappedText(Display display) {
+        this.display = display;
+    }
+
+    /// Further lines are indented by two.
+    public WrappedText paragraph(String paragraph) {
+        return paragraph("", paragraph);
+    }
+
+    /// Further lines are indented by two more than the indent.
+    public WrappedText paragraph(String indent, String paragraph) {
+        return wrap(indent, paragraph, indent + "  ");
+    }
+
+    /// Further lines begin below the text after the label.
+    public WrappedText labelled(String label, String paragraph) {
+        return wrap(label, paragraph, " ".repeat(label.length()));
+    }
+
+    private WrappedText wrap(String first, String paragraph, String further) {
+        var line = new StringBuilder(first);
+        int empty = first.length();
+        for (Matcher word = WORD.matcher(display.localized(paragraph)); word.find(); ) {
+            if (line.length() > empty
+                    && line.length() + 1 + word.group().length() > display.width()) {
+                verbatim(line + "\n");
+                line = new StringBuilder(further);
+                empty = further.length();
+            }
+            line.append(line.length() > empty ? " " : "").append(word.group());
+        }
+        return verbatim(line + "\n");
+    }
+
+    public WrappedText commands(String indent, List<Commands> steps) {
+        display.commands(steps).forEach(it -> verbatim(indent + it + "\n"));
+        return this;
+    }
+
+    public WrappedText verbatim(String lines) {
+        text.append(lines);
+        return this;
+    }
+
+    public boolean isEmpty() {
+        return text.isEmpty();
+    }
+
+    @Override
+    public String toString() {
+        return text.toString();
+    }
+}

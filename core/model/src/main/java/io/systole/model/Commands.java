@@ -1,0 +1,110 @@
+package io.systole.model;
+
+import static java.util.stream.Collectors.joining;
+
+import java.util.List;
+import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/// One change as each tool makes it, ready for the shell. A command is empty where the tool has none.
+public record Commands(String systole, String pcs, String crmsh, String pacemaker) {
+    public static final Commands NONE = new Commands("", "", "", "");
+    private static final Pattern PLAIN = Pattern.compile("[\\w@%+=:,./-]+");
+    private static final Pattern PLACE = Pattern.compile("\\{(\\d)}");
+
+    public static Commands metaAttribute(String resource, String name, String value) {
+        return new Commands(
+                        "",
+                        "pcs resource meta {0} {1}={2}",
+                        "crm resource meta {0} set {1} {2}",
+                        "crm_resource --resource {0} --meta --set-parameter {1} --parameter-value {2}")
+                .with(resource, name, value);
+    }
+
+    public static Commands clusterOption(String name, String value) {
+        return new Commands(
+                        "",
+                        "pcs property set {0}={1}",
+                        "crm configure property {0}={1}",
+                        "crm_attribute --type crm_config --name {0} --update {1}")
+                .with(name, value);
+    }
+
+    public static Commands capacity(NodeName node, String name, Object amount) {
+        return new Commands(
+                        "",
+                        "pcs node utilization {0} {1}={2}",
+                        "crm node utilization {0} set {1} {2}",
+                        "crm_attribute --node {0} --utilization --name {1} --update {2}")
+                .with(node, name, amount);
+    }
+
+    /// A command line that is the same whichever tool is installed.
+    public static Commands of(String line) {
+        return new Commands("", "", "", line);
+    }
+
+    /// Puts the values in place of `{0}`, `{1}` …, and quotes each word that needs it.
+    public Commands with(Object... values) {
+        // crmsh splits its arguments once more, and stumbles over the quotes in them.
+        String crm = fill(crmsh, values);
+        return new Commands(
+                fill(systole, values),
+                fill(pcs, values),
+                crm.contains("\\") || crm.contains("\"") ? "" : crm,
+                fill(pacemaker, values));
+    }
+
+    private static String fill(String template, Object[] values) {
+        if (template.isEmpty()) return "";
+        return Stream.of(template.split(" "))
+                .map(word ->
+                        PLACE.matcher(word)
+                                .replaceAll(place ->
+                                        Matcher.quoteReplacement(
+                                                values[Integer.parseInt(place.group(1))]
+                                                        .toString())))
+                .map(word ->
+                        PLAIN.matcher(word).matches()
+                                ? word
+                                : "'" + word.replace("'", "'\\''") + "'")
+                .collect(joining(" "));
+    }
+
+    /// The tool's command, or else one that needs neither pcs nor crmsh.
+    public String in(Tool tool) {
+        String own =
+                switch (tool) {
+                    case PCS -> pcs;
+                    case CRMSH -> crmsh;
+                    case PACEMAKER -> pacemaker;
+                };
+        return own.isEmpty() ? preferringSystole(Tool.PACEMAKER) : own;
+    }
+
+    /// Systole's command, or else the tool's.
+    public String preferringSystole(Tool tool) {
+        if (!systole.isEmpty()) return systole;
+        return tool == Tool.PACEMAKER ? pacemaker : in(tool);
+    }
+
+    /// Alternative lines that each make all the changes: Systole's own first, if it has a command for any of them.
+    public static List<String> alternatives(List<Commands> all) {
+        String own = all.stream().anyMatch(it -> !it.systole.isEmpty()) ? portable(all) : "";
+        return Stream.of(own, line(all, it -> it.in(Tool.PCS)), line(all, it -> it.in(Tool.CRMSH)))
+                .filter(it -> !it.isEmpty())
+                .distinct()
+                .toList();
+    }
+
+    /// One line that makes all the changes and needs neither pcs nor crmsh; empty if all is to be done by hand.
+    public static String portable(List<Commands> all) {
+        return line(all, it -> it.preferringSystole(Tool.PACEMAKER));
+    }
+
+    private static String line(List<Commands> all, Function<Commands, String> tool) {
+        return all.stream().map(tool).filter(it -> !it.isEmpty()).collect(joining(" && "));
+    }
+}

@@ -1,0 +1,27 @@
+package io.systole.model;
+
+import java.util.Collection;
+import java.util.List;
+
+/// Names in a sentence: `web, shop and db`; of many, `web, shop, db and 4 more`.
+public final class NameList {
+    private static final int MOST = 4;
+
+    private NameList() {}
+
+    public static String and(Collection<?> things) {
+        return of(things, "and");
+    }
+
+    public static String or(Collection<?> things) {
+        return of(things, "or");
+    }
+
+    private static String of(Collection<?> things, String conjunction) {
+        List<String> names = things.stream().map(Object::toString).toList();
+        if (names.size() < 2) return String.join("", names);
+        int listed = Math.min(names.size(), MOST) - 1;
+        String last = names.size() > MOST ? (names.size() - listed) + " more" : names.getLast();
+        return String.join(", ", names.subList(0, listed)) + " " + conjunction + " " + last;
+    }
+}

@@ -1,0 +1,9 @@
+package io.systole.model;
+
+/// A tool that changes a cluster's configuration.
+public enum Tool {
+    PCS,
+    CRMSH,
+    /// `crm_resource`, `crm_attribute` and `cibadmin`, which every cluster has.
+    PACEMAKER
+}

@@ -1,0 +1,122 @@
+package io.systole.scheduler.explain;
+
+import io.systole.model.Role;
+import io.systole.scheduler.constraint.Colocation;
+import io.systole.scheduler.constraint.Location;
+import io.systole.scheduler.inventory.Node;
+import io.systole.scheduler.inventory.Primitive;
+import io.systole.scheduler.inventory.Resource;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Finds the [ConstraintEffects] of a plan.
+record ConstraintEffectReader(DecidedPlan decided) {
+    private enum Time {
+        BEFORE,
+        AFTER
+    }
+
+    List<ConstraintEffects.Colocated> colocations() {
+        return decided.inventory.all().stream()
+                .flatMap(it -> decided.index.all().thisWith(it).stream())
+                .filter(Colocation::explicit)
+                .distinct()
+                .map(it ->
+                        new ConstraintEffects.Colocated(
+                                it.id(),
+                                it.dependent().id(),
+                                it.primary().id(),
+                                it.score(),
+                                it.dependent().primitives().stream().map(Primitive::id).toList(),
+                                state(it, Time.BEFORE),
+                                state(it, Time.AFTER)))
+                .toList();
+    }
+
+    private ConstraintEffects.State state(Colocation colocation, Time time) {
+        Set<String> own =
+                places(
+                        colocation.dependent(),
+                        colocation.dependentRole(),
+                        colocation.attribute(),
+                        time);
+        Set<String> other =
+                places(
+                        colocation.primary(),
+                        colocation.primaryRole(),
+                        colocation.attribute(),
+                        time);
+        boolean isApart = colocation.score().isNegative();
+        if (own.isEmpty() || (isApart && other.isEmpty())) return ConstraintEffects.State.IDLE;
+        return (isApart ? Collections.disjoint(own, other) : other.containsAll(own))
+                ? ConstraintEffects.State.MET
+                : ConstraintEffects.State.BROKEN;
+    }
+
+    private Set<String> places(Resource resource, Role role, String attribute, Time time) {
+        return hosts(resource, role, time)
+                .map(it -> it.attribute(attribute).orElse(""))
+                .collect(Collectors.toSet());
+    }
+
+    /// What runs in a bundle counts as running where its container does.
+    private Stream<Node> hosts(Resource resource, Role role, Time time) {
+        return resource.primitives().stream()
+                .filter(it -> !it.isConnection() || it == resource)
+                .filter(it -> !role.above(Role.STARTED) || role == role(it, time))
+                .flatMap(it -> nodes(it, time))
+                .flatMap(node ->
+                        node.launcher()
+                                .filter(_ -> node.isInsideBundle())
+                                .map(it -> nodes(it, time))
+                                .orElseGet(() -> Stream.of(node)));
+    }
+
+    private Role role(Primitive primitive, Time time) {
+        return time == Time.BEFORE
+                ? decided.assignment.currentRole(primitive)
+                : decided.outcome(primitive).role();
+    }
+
+    private Stream<Node> nodes(Primitive primitive, Time time) {
+        Outcome outcome = decided.outcome(primitive);
+        return (time == Time.BEFORE ? outcome.before() : outcome.after())
+                .stream().flatMap(it -> decided.inventory.node(it.value()).stream());
+    }
+
+    List<ConstraintEffects.Located> locations() {
+        var found = new ArrayList<ConstraintEffects.Located>();
+        var origins = new LocationOrigins(decided);
+        for (Location location : decided.index.all().locations()) {
+            ConstraintEffects.Source source = origins.source(location.id());
+            for (Location.Wish wish : location.wishes())
+                if (wish.score().isNegative() || source != ConstraintEffects.Source.ADMINISTRATOR)
+                    found.add(
+                            new ConstraintEffects.Located(
+                                    location.id(),
+                                    location.resource().baseId(),
+                                    wish.node().name(),
+                                    wish.score(),
+                                    source,
+                                    hosts(location.resource(), location.role(), Time.AFTER)
+                                            .anyMatch(wish.node()::equals)));
+        }
+        return List.copyOf(found);
+    }
+
+    List<String> forcedPromotions() {
+        var found = new ArrayList<String>();
+        for (Resource resource : decided.inventory.all())
+            if (resource instanceof Primitive instance
+                    && role(instance, Time.AFTER) == Role.PROMOTED)
+                nodes(instance, Time.AFTER)
+                        .map(node -> RoleCauses.score(decided, instance, node))
+                        .filter(it -> it.score().map(score -> score.points() <= 0).orElse(true))
+                        .forEach(it -> found.add(it.resource() + " on " + it.node()));
+        return List.copyOf(found);
+    }
+}

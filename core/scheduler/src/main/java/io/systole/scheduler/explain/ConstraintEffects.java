@@ -1,0 +1,53 @@
+package io.systole.scheduler.explain;
+
+import io.systole.model.NodeName;
+import io.systole.model.Score;
+import java.util.List;
+
+/// What the constraints and the agents' promotion scores achieve in one plan. A remedy must not lose any of it.
+///
+/// @param locations        only bans, and what depends on node attributes
+/// @param forcedPromotions instances that end up promoted although their agent has given them no positive score
+public record ConstraintEffects(
+        List<Colocated> colocations, List<Located> locations, List<String> forcedPromotions) {
+    public enum State {
+        MET,
+        BROKEN,
+        /// A resource whose place it would decide does not run.
+        IDLE
+    }
+
+    /// @param resources the dependent primitives
+    public record Colocated(
+            String id,
+            String dependent,
+            String primary,
+            Score score,
+            List<String> resources,
+            State before,
+            State after) {}
+
+    /// What sets the score of a location.
+    public enum Source {
+        ADMINISTRATOR,
+        /// A rule on a node attribute, which an agent or a fence handler may write.
+        ATTRIBUTE,
+        HEALTH,
+        DRBD
+    }
+
+    /// @param isUsed the resource ends up on the node, in the role that the location is for
+    public record Located(
+            String id,
+            String resource,
+            NodeName node,
+            Score score,
+            Source source,
+            boolean isUsed) {}
+
+    static ConstraintEffects of(DecidedPlan decided) {
+        var reader = new ConstraintEffectReader(decided);
+        return new ConstraintEffects(
+                reader.colocations(), reader.locations(), reader.forcedPromotions());
+    }
+}

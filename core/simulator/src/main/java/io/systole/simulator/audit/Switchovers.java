@@ -1,0 +1,84 @@
+package io.systole.simulator.audit;
+
+import io.systole.cib.Cib;
+import io.systole.cib.document.Element;
+import io.systole.cib.xml.CibReader;
+import io.systole.model.InstanceName;
+import io.systole.model.NodeName;
+import io.systole.model.Score;
+import io.systole.scheduler.Schedule;
+import io.systole.scheduler.outage.ResourceImpact.Outage;
+import io.systole.simulator.Simulation;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+
+/// After a switchover an agent gives the new primary the score of the old one. No agent runs in a simulation, so without this
+/// the role would seem to move back as soon as the old primary returns.
+final class Switchovers {
+    private Switchovers() {}
+
+    /// The CIB after the plan, with the promotion scores of both ends of each switchover exchanged.
+    static Cib after(Schedule schedule) {
+        Cib after = Simulation.after(schedule);
+        Element root = after.root();
+        for (Outage it : schedule.impact().outages())
+            if (it.promotedOn().isPresent())
+                root =
+                        exchanged(
+                                root,
+                                "master-" + InstanceName.base(it.resource()),
+                                it.from(),
+                                it.promotedOn().get());
+        return root == after.root() ? after : CibReader.understand(root, after.pacemaker());
+    }
+
+    private static Element exchanged(Element root, String name, NodeName one, NodeName other) {
+        Optional<String> first = value(root, one, name);
+        Optional<String> second = value(root, other, name);
+        // A switchover that the scores themselves ask for has no such effect.
+        boolean isHigher =
+                first.flatMap(Score::parse)
+                        .flatMap(own ->
+                                second.flatMap(Score::parse).map(it -> own.compareTo(it) > 0))
+                        .orElse(false);
+        return !isHigher
+                ? root
+                : set(set(root, one, name, second.orElseThrow()), other, name, first.orElseThrow());
+    }
+
+    /// A transient value hides a permanent one.
+    private static Optional<String> value(Element root, NodeName node, String name) {
+        return root.everything()
+                .filter(it -> isOf(it, node))
+                .flatMap(Element::everything)
+                .filter(it -> isPair(it, name))
+                .flatMap(it -> it.attribute("value").stream())
+                .reduce((_, later) -> later);
+    }
+
+    private static Element set(Element root, NodeName node, String name, String value) {
+        return changed(
+                root,
+                it -> isOf(it, node),
+                owner -> changed(owner, it -> isPair(it, name), it -> it.with("value", value)));
+    }
+
+    private static Element changed(
+            Element element, Predicate<Element> which, UnaryOperator<Element> change) {
+        return which.test(element)
+                ? change.apply(element)
+                : element.withChildren(
+                        element.children().stream().map(it -> changed(it, which, change)).toList());
+    }
+
+    private static boolean isOf(Element element, NodeName node) {
+        return (element.is("node") || element.is("node_state"))
+                && node.isSame(element.attribute("uname", element.id()));
+    }
+
+    private static boolean isPair(Element element, String name) {
+        return element.is("nvpair")
+                && InstanceName.base(element.attribute("name", "")).equals(name);
+    }
+}
