@@ -92,10 +92,27 @@ export let Protection;
  *   policy: string,
  *   protection: !Protection,
  *   hosts: !Array<!Host>,
- *   resources: !Array<!Resource>
+ *   resources: !Array<!Resource>,
+ *   loads: (!Array<!HostLoad>|undefined)
  * }}
  */
 export let State;
+
+/**
+ * Measured, in percent of the host's capacity.
+ *
+ * @typedef {{host: string, cpu: number, memory: number}}
+ */
+export let HostLoad;
+
+/** @typedef {{host: string, cpuBefore: number, cpuAfter: number, memoryBefore: number, memoryAfter: number}} */
+export let LoadChange;
+
+/** @typedef {{resource: string, companions: !Array<string>, from: !LoadChange, to: !LoadChange}} */
+export let BalanceMove;
+
+/** @typedef {{moves: !Array<!BalanceMove>, notes: !Array<string>}} */
+export let BalancePlan;
 
 /**
  * @typedef {{

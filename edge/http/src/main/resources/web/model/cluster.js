@@ -15,6 +15,7 @@ import {changed} from './changed.js';
  *   settled: boolean,
  *   policy: string,
  *   protection: !api.Protection,
+ *   loads: !Array<!api.HostLoad>,
  *   hosts: !Map<string, !api.Host>,
  *   resources: !Map<string, !api.Resource>
  * }}
@@ -36,6 +37,7 @@ export function fromState(state) {
         settled: state.settled,
         policy: state.policy,
         protection: state.protection,
+        loads: state.loads ?? [],
         hosts: new Map(state.hosts.map((host) => [host.name, host])),
         resources: new Map(state.resources.map((resource) => [resource.id, resource])),
     };
@@ -246,6 +248,16 @@ export function memoryOn(cluster, host) {
         else if (resource.host === host) used += resource.memory ?? 0;
     }
     return {used, arriving};
+}
+
+/**
+ * @param {!Cluster} cluster
+ * @param {string} host
+ * @return {string} empty if the host does not report its load
+ */
+export function measuredLoad(cluster, host) {
+    const load = cluster.loads.find((it) => it.host === host);
+    return load ? `CPU ${load.cpu} %, memory ${load.memory} %` : '';
 }
 
 /**

@@ -3,7 +3,7 @@ import * as api from '../model/api.js';
 import {change} from '../live/actions.js';
 import {ask} from '../live/answers.js';
 import {draw, page} from '../live/page.js';
-import {Cluster, machines, permission} from '../model/cluster.js';
+import {Cluster, machines, measuredLoad, permission} from '../model/cluster.js';
 import {command as commandLine} from '../model/commands.js';
 import {Needs} from '../model/needs.js';
 import {address} from '../model/route.js';
@@ -28,10 +28,12 @@ export function hostPanel(host, cluster, needs) {
     const {name, state} = host;
     const vms = machines(cluster).filter((vm) => vm.host === name);
     const why = /** @type {?api.Why} */ (ask(`why/${encodeURIComponent(name)}`).value);
+    const measured = measuredLoad(cluster, name);
     const isAway = state === 'empty' || state === 'off';
     const kind = isAway ? 'undrain' : 'drain';
     const isGone = state === 'off' && !host.drain;
     return html`${panelHeader(name)}<p class="lead">${lead(host, vms.length, cluster)}</p>${refusal()}
+        ${measured ? html`<p>Measured load: ${measured}.</p>` : nothing}
         ${state === 'lost' ? recovery(name) : isGone ? html`<p>Switch it on, and start Pacemaker there.</p>` : html`<div class="actions"><a class="button main"
             href=${address('overview', kind, name)}>${isAway ? 'Undrain' : 'Drain'} ${name}</a>${command(commandLine(kind, name))}</div>`}
         ${why && (state === 'blocked' || state === 'lost' || state === 'off') ? html`<section><h3>Why?</h3>${because(why.answer, why.because)}</section>` : nothing}

@@ -2,7 +2,7 @@ import {html, nothing, svg} from '../lib/lit-html/lit-html.js';
 import {repeat} from '../lib/lit-html/directives/repeat.js';
 import * as api from '../model/api.js';
 import {page} from '../live/page.js';
-import {Cluster, carriers, machines, permission} from '../model/cluster.js';
+import {Cluster, carriers, machines, measuredLoad, permission} from '../model/cluster.js';
 import {address} from '../model/route.js';
 import {Outlook, load, room, tilesOn} from '../model/tiles.js';
 import {gigabytes, many} from '../model/words.js';
@@ -42,6 +42,7 @@ function column(host, cluster, outlook) {
         <h2 id="host-${name}"><a href=${address('overview', 'host', name)}>${name}</a></h2>
         ${outlook.changes ? nothing : drainLink(host)}
         <p class="state ${tone}">${text}</p>
+        ${cluster.loads.length ? html`<p class="state measured">${(!outlook.changes && measuredLoad(cluster, name)) || '\u00a0'}</p>` : nothing}
         ${size ? html`<div class="memory" role="img" aria-label="${gigabytes(used)} of ${gigabytes(size)} GB memory used"
             ${vars({'--used': share(used), '--arriving': share(used + arriving)})}></div>` : nothing}
         </header>

@@ -122,8 +122,19 @@ function rail(cluster) {
             ${moving.length ? html`<ul>${moving.slice(0, 8).map(moveUnderWay)}
                 ${moving.length > 8 ? html`<li>and ${moving.length - 8} more</li>` : nothing}</ul>`
                 : html`<p class="dim">Nothing is moving.</p>`}</section>
+        ${cluster.loads.length > 1 ? busiestHost(cluster.loads) : nothing}
         <section><h2>Decided lately</h2>${latest.length ? html`<ul>${latest.map(decided)}</ul>`
             : html`<p class="dim">Nothing yet.</p>`}</section></aside>`;
+}
+
+/**
+ * @param {!Array<!api.HostLoad>} loads
+ * @return {!Object}
+ */
+function busiestHost(loads) {
+    const {host, cpu} = loads.reduce((a, b) => (b.cpu > a.cpu ? b : a));
+    return html`<section><h2>Load</h2><p>${host} is the busiest, at ${cpu} % CPU.
+        <a class="link" href=${address('overview', 'balance')}>Balance</a></p></section>`;
 }
 
 /**

@@ -2,6 +2,7 @@ import {html} from '../lib/lit-html/lit-html.js';
 import {page} from '../live/page.js';
 import {Cluster} from '../model/cluster.js';
 import {Needs} from '../model/needs.js';
+import {balancePanel} from './balance.js';
 import {drainPanel} from './drain.js';
 import {hostPanel} from './host.js';
 import {maintenancePanel} from './maintenance.js';
@@ -27,6 +28,7 @@ export function panel(cluster, needs) {
 function content(cluster, needs) {
     const {kind, id} = page.route;
     if (kind === 'maintenance') return maintenancePanel(cluster);
+    if (kind === 'balance') return balancePanel(cluster);
     const host = cluster.hosts.get(id);
     if (kind === 'vm') {
         const vm = cluster.resources.get(id);

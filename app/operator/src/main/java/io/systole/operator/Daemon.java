@@ -14,12 +14,14 @@ import io.systole.pacemaker.journal.JournalReader;
 import io.systole.pacemaker.live.LiveCluster;
 import io.systole.pacemaker.migration.CheckRunner;
 import io.systole.pacemaker.migration.DepartureReport;
+import io.systole.pacemaker.migration.LoadReporter;
 import io.systole.pacemaker.migration.LocalHypervisor;
 import io.systole.pacemaker.tools.CorosyncTimeouts;
 import io.systole.pacemaker.tools.PacemakerTools;
 import io.systole.pacemaker.tools.Programs;
 import io.systole.pacemaker.tools.ToolException;
 import io.systole.pacemaker.xen.DomainWatch;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -38,6 +40,9 @@ final class Daemon {
 
     /// Time alone may settle a cluster.
     private static final Duration LONGEST_PAUSE = Duration.ofSeconds(15);
+
+    private static final String BUG =
+            "%s on this host: %s. This is a bug in Systole, please report it. The cluster is not affected.";
 
     private final Settings settings;
     private final Consumer<String> log;
@@ -79,6 +84,7 @@ final class Daemon {
         start("migrations", () -> superviseMigrations(cluster));
         start("xen", () -> watchDomains(cluster));
         start("checks", () -> runChecks(cluster));
+        start("load", () -> measureAndBalance(cluster));
         start("memory", Daemon::giveMemoryBack);
     }
 
@@ -177,6 +183,28 @@ final class Daemon {
                 });
     }
 
+    private void measureAndBalance(LiveCluster cluster) throws InterruptedException {
+        var reporter = new LoadReporter(thisHost.awaitName(), tools);
+        var balancer = new Balancer(cluster, thisHost::isCoordinator, clock, log);
+        var trouble = new Trouble(log);
+        while (true) {
+            try {
+                if (cluster.trouble().isEmpty()) {
+                    reporter.update(snapshot(cluster));
+                    balancer.step();
+                    trouble.isOver("The load of this host is measured again.");
+                }
+            } catch (IOException | ToolException failure) {
+                trouble.is(
+                        "The load of this host is unknown, so load balancing leaves it out: "
+                                + failure.getMessage());
+            } catch (RuntimeException fault) {
+                trouble.is(BUG.formatted("The load is not measured or balanced", fault));
+            }
+            Thread.sleep(reporter.pause());
+        }
+    }
+
     /// A document on which the scheduler's code fails must not end the daemon again and again: the history would have a gap.
     private void repeat(String consequence, Duration pause, Runnable step)
             throws InterruptedException {
@@ -186,9 +214,7 @@ final class Daemon {
                 step.run();
                 trouble.isOver("Migrations are checked and supervised again.");
             } catch (RuntimeException fault) {
-                trouble.is(
-                        "%s on this host: %s. This is a bug in Systole, please report it. The cluster is not affected."
-                                .formatted(consequence, fault));
+                trouble.is(BUG.formatted(consequence, fault));
             }
             Thread.sleep(pause);
         }

@@ -10,8 +10,11 @@ import java.util.Optional;
 /// @param boots an id that changes with each boot, by host name
 /// @param schedulers the hosts whose scheduler has reported that it is Systole
 public record HostChecks(
-        List<MigrationProblem> problems, Map<String, String> boots, List<NodeName> schedulers) {
-    public static final HostChecks NONE = new HostChecks(List.of(), Map.of(), List.of());
+        List<MigrationProblem> problems,
+        Map<String, String> boots,
+        List<NodeName> schedulers,
+        List<LoadReport> loads) {
+    public static final HostChecks NONE = new HostChecks(List.of(), Map.of(), List.of(), List.of());
 
     public Optional<String> boot(NodeName host) {
         return Optional.ofNullable(boots.get(host.value()));

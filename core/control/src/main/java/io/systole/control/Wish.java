@@ -9,8 +9,10 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.TreeMap;
 
 /// A lasting wish of an operator about the place of a resource.
 ///
@@ -88,6 +90,17 @@ public record Wish(Kind kind, NodeName host, Optional<Instant> until) {
                 .filter(wish -> wish.until().filter(end -> !now.isBefore(end)).isEmpty())
                 .sorted(Comparator.comparing(Wish::kind))
                 .toList();
+    }
+
+    /// The same for all resources that have one.
+    public static Map<String, List<Wish>> all(Element document, Instant now) {
+        var wishes = new TreeMap<String, List<Wish>>();
+        for (Element constraint : TemporaryRule.constraints(document)) {
+            String resource = constraint.attribute("rsc", "");
+            if (read(constraint, resource).isPresent())
+                wishes.put(resource, of(document, resource, now));
+        }
+        return wishes;
     }
 
     /// The resources that are pinned to the host.

@@ -66,4 +66,11 @@ public final class LenientParser {
         long value = integer(text).orElse(minimum);
         return Math.clamp(value, minimum, Integer.MAX_VALUE);
     }
+
+    /// From 1 to 100, with or without `%`.
+    public static Optional<Integer> percent(String text) {
+        return Optional.of(text.strip())
+                .filter(it -> it.matches("([1-9]\\d?|100)%?"))
+                .map(it -> Integer.valueOf(it.replace("%", "")));
+    }
 }

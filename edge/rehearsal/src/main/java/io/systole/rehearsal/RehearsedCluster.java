@@ -81,6 +81,7 @@ public final class RehearsedCluster implements Cluster {
     private final List<PastFencing> fencings = new ArrayList<>();
     private final Set<NodeName> rebooting = new HashSet<>();
     private Optional<SimulatedDaemons> daemons = Optional.empty();
+    private final SimulatedLoad load = new SimulatedLoad(this);
     private boolean isFencingBroken;
     private int boots;
 
@@ -145,7 +146,10 @@ public final class RehearsedCluster implements Cluster {
     public void startDaemons() {
         var started = new SimulatedDaemons(hosts(), time, agents, this::document, this::report);
         daemons = Optional.of(started);
-        watch(_ -> started.wake());
+        watch(_ -> {
+            load.notice();
+            started.wake();
+        });
         started.wake();
     }
 
@@ -168,6 +172,10 @@ public final class RehearsedCluster implements Cluster {
 
     public RunningResources running() {
         return running;
+    }
+
+    public SimulatedLoad load() {
+        return load;
     }
 
     public ConfiguredResources resources() {
@@ -291,7 +299,8 @@ public final class RehearsedCluster implements Cluster {
 
     @Override
     public HostChecks checks() {
-        return daemons.map(it -> it.checks(resources.machines())).orElse(HostChecks.NONE);
+        return daemons.map(it -> it.checks(resources.machines(), load.reports()))
+                .orElse(HostChecks.NONE);
     }
 
     // ---- Power and membership.

@@ -2,6 +2,7 @@ package io.systole.rehearsal;
 
 import io.systole.cib.document.Element;
 import io.systole.control.HostChecks;
+import io.systole.control.LoadReport;
 import io.systole.control.Snapshot;
 import io.systole.control.migration.CheckResult;
 import io.systole.control.migration.MigrationSupervisor;
@@ -85,7 +86,7 @@ final class SimulatedDaemons {
                 .supervisor();
     }
 
-    HostChecks checks(List<String> machines) {
+    HostChecks checks(List<String> machines, List<LoadReport> loads) {
         var results = new LinkedHashMap<NodeName, List<CheckResult>>();
         var boots = new TreeMap<String, String>();
         for (Host host : hosts) {
@@ -97,6 +98,6 @@ final class SimulatedDaemons {
                             .toList();
             if (!found.isEmpty()) results.put(host.name(), found);
         }
-        return new HostChecks(Preflight.problems(results, document.get()), boots, List.of());
+        return new HostChecks(Preflight.problems(results, document.get()), boots, List.of(), loads);
     }
 }

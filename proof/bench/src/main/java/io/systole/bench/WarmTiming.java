@@ -1,5 +1,8 @@
 package io.systole.bench;
 
+import io.systole.control.ClusterView;
+import io.systole.control.Snapshot;
+import io.systole.control.balance.BalancePlan;
 import io.systole.scheduler.explain.Outcome;
 import io.systole.simulator.SimulationRequest.Depth;
 import io.systole.simulator.remedy.Advisor;
@@ -7,13 +10,15 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.Set;
 import java.util.function.IntSupplier;
 
-/// Times a complete run on a warm JVM: `WarmTiming FILE SECONDS plan|decide|simulate|why`. Prints the median in milliseconds.
+/// Times a complete run on a warm JVM: `WarmTiming FILE SECONDS plan|decide|simulate|why|balance`. Prints the median in milliseconds.
 ///
 /// - `plan` is what the command line does after its start: read the document, schedule, and print the report;
 /// - `decide` schedules a document that has been read already, as a daemon or a what-if does;
 /// - `why` decides, and explains the last VM, with the trials of its remedies;
+/// - `balance` plans the balancing of a cluster in which a quarter of the hosts are full;
 /// - `simulate` is `plan` with the plan carried out in a simulation.
 ///
 /// Half of the time is for warming up.
@@ -24,7 +29,7 @@ public final class WarmTiming {
 
     public static void main(String[] arguments) throws IOException {
         if (arguments.length != 3) {
-            System.err.println("usage: WarmTiming FILE SECONDS plan|decide|simulate|why");
+            System.err.println("usage: WarmTiming FILE SECONDS plan|decide|simulate|why|balance");
             System.exit(64);
         }
         var work = work(new BenchmarkRun(Files.readAllBytes(Path.of(arguments[0]))), arguments[2]);
@@ -57,9 +62,17 @@ public final class WarmTiming {
                             + advisor.choices(vm).getFirst().advice().ways().size();
                 };
             }
-            default ->
-                    throw new IllegalArgumentException(
-                            "neither plan, decide, simulate nor why: " + what);
+            case "balance" -> {
+                Snapshot cluster = UnevenLoad.on(run.read().root());
+                yield () ->
+                        BalancePlan.of(
+                                        ClusterView.of(cluster.with(cluster.document())),
+                                        BalancePlan.MOST_MOVES,
+                                        Set.of())
+                                .moves()
+                                .size();
+            }
+            default -> throw new IllegalArgumentException("unknown kind of run: " + what);
         };
     }
 

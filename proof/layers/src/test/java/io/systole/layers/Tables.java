@@ -112,11 +112,13 @@ final class Tables {
                             xen     | .
                             migration | .
                             history | . secret
-                            status  | . migration quorum text
+                            load    | .
+                            status  | . load migration quorum text
                             request | . migration history quorum text status
                             comparison |
                             review  | . history
-                            checkup | . quorum text status
+                            checkup | . load quorum text status
+                            balance | . load request status text
                             """),
                     Table.of(
                             "pacemaker",
@@ -128,7 +130,7 @@ final class Tables {
                             tools    |
                             handover | tools
                             watch    | libqb wire
-                            migration | tools
+                            migration | tools xen
                             xen      | tools
                             live     | libqb wire tools watch migration xen
                             journal  | watch
@@ -181,7 +183,7 @@ final class Tables {
                     transition | . xml
                     scheduler  | . migrationhistory observe check explain outage
                     simulator  | . remedy audit
-                    control    | . secret access quorum text xen migration history status request comparison review checkup
+                    control    | . secret access quorum text xen migration history status request comparison review checkup load balance
                     http       | . json client
                     pacemaker  | libqb wire archive tools handover watch migration xen live journal
                     """);

@@ -20,6 +20,7 @@ class ViewsTest extends PageTest {
                     "overview/vm/db",
                     "overview/host/kvm2",
                     "overview/maintenance",
+                    "overview/balance",
                     "dependencies",
                     "dependencies/of/db",
                     "timeline",

@@ -16,7 +16,8 @@ public final class CommandGroups {
                             "Inspect the cluster",
                             List.of("status", "why", "why-not", "doctor", "history", "config")),
                     new Group(
-                            "Maintain hosts", List.of("drain", "undrain", "maintenance", "fence")),
+                            "Maintain hosts",
+                            List.of("drain", "undrain", "balance", "maintenance", "fence")),
                     new Group(
                             "Control VMs",
                             List.of(

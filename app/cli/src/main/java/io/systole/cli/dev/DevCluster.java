@@ -8,6 +8,8 @@ import io.systole.control.ClusterView;
 import io.systole.control.FollowUp;
 import io.systole.control.HostState;
 import io.systole.control.MaintenanceRun;
+import io.systole.control.balance.AutoBalance;
+import io.systole.control.balance.BalanceMove;
 import io.systole.control.request.OperatedCluster;
 import io.systole.control.request.OperatedCluster.Event;
 import io.systole.control.request.Reasons;
@@ -83,13 +85,28 @@ final class DevCluster {
     }
 
     void runTo(Instant when) {
+        cluster.runTo(now());
+        followUp();
         while (!nextEvent().isAfter(when) && nextEvent().isAfter(now())) step();
         cluster.runTo(when);
         followUp();
     }
 
     private void followUp() {
-        while (cluster.isIdle() && (operated.followUp() || work())) {}
+        while (cluster.isIdle() && (operated.followUp() || work() || balance()))
+            cluster.runTo(now());
+    }
+
+    /// @return whether `balance=auto` has requested a move
+    private boolean balance() {
+        Optional<BalanceMove> move = dueMove();
+        if (move.isEmpty()) return false;
+        tell("Load balancing moves %s.".formatted(move.get().sentence()));
+        return change(_ -> move.get().in(operated.snapshot(), Optional.empty())).isEmpty();
+    }
+
+    private Optional<BalanceMove> dueMove() {
+        return AutoBalance.isOn(cluster.document()) ? AutoBalance.due(view()) : Optional.empty();
     }
 
     /// Reboots the host that a maintenance run has emptied.
@@ -141,6 +158,7 @@ final class DevCluster {
         return cluster.isIdle()
                 && view().isSettled()
                 && FollowUp.due(view()).isEmpty()
+                && dueMove().isEmpty()
                 && (isRemoteNodeBroken()
                         || cluster.recheck().filter(now().plus(SOON)::isAfter).isEmpty());
     }

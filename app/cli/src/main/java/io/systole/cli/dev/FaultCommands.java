@@ -31,7 +31,8 @@ final class FaultCommands {
                     "stall VM             its next migration hangs until its timeout",
                     "slow VM [SECONDS]    its next migration takes so much longer (600)",
                     "busy VM [MILLISECONDS]  its next migration ends only with a pause of this length (800)",
-                    "remove-disk VM HOST  its disk is missing there",
+                    "load VM CORES        it needs so many cores from now on (0.2 when idle)",
+                    "remove-disk VM HOST   its disk is missing there",
                     "remove-definition VM HOST  its domain definition is missing there",
                     "restore VM HOST      both are there again",
                     "half-migrate VM            its next migration fails and leaves a copy behind",
@@ -80,6 +81,7 @@ final class FaultCommands {
                             slow(words.size() > 2 ? LenientParser.atLeast(words.get(2), 1) : 600);
                     case "busy" ->
                             busy(words.size() > 2 ? LenientParser.atLeast(words.get(2), 1) : 800);
+                    case "load" -> load(name(1, "VM", cluster.resources().machines()));
                     case "remove-disk" ->
                             onHost(cluster::removeDisk, "The disk of %s is missing on %s.");
                     case "remove-definition" ->
@@ -187,6 +189,14 @@ final class FaultCommands {
                 Task.MIGRATE_TO,
                 new Fault.Busy(Duration.ofMillis(millis)),
                 "need a pause of " + millis + " ms");
+    }
+
+    private String load(String vm) {
+        if (words.size() != 3 || !words.get(2).matches("\\d{1,4}(\\.\\d+)?|\\.\\d+"))
+            throw new Failure(
+                    Failure.USAGE, "How many cores? For example: load %s 2.5".formatted(vm));
+        cluster.load().set(vm, Double.parseDouble(words.get(2)));
+        return "%s needs %s cores now.".formatted(vm, words.get(2));
     }
 
     private String onHost(BiConsumer<String, NodeName> change, String sentence) {

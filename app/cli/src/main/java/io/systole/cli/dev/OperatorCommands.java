@@ -67,10 +67,17 @@ final class OperatorCommands {
             }
         for (OptionSpec option : line.getCommandSpec().options())
             switch (option.longestName()) {
-                case "--yes", "--no-wait" -> option.setValue(true);
+                case "--yes" -> option.setValue(true);
+                // Nobody else would make the further moves.
+                case "--no-wait" -> {
+                    if (!line.getCommandName().equals("balance")) option.setValue(true);
+                }
                 // A fencing is always waited for.
                 case "--timeout" ->
-                        option.setValue(Objects.requireNonNullElse(option.getValue(), "10m"));
+                        option.setValue(
+                                Objects.requireNonNullElse(
+                                        option.getValue(),
+                                        line.getCommandName().equals("balance") ? "2h" : "10m"));
                 default -> {}
             }
         return new CommandLine.RunLast().execute(parsed);

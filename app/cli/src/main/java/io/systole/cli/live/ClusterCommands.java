@@ -8,6 +8,7 @@ import io.systole.cli.fence.FenceCommand;
 import io.systole.cli.history.ConfigCommand;
 import io.systole.cli.history.HistoryCommand;
 import io.systole.cli.maintenance.MaintenanceCommand;
+import io.systole.cli.request.BalanceCommand;
 import io.systole.cli.request.CleanupCommand;
 import io.systole.cli.request.DrainCommand;
 import io.systole.cli.request.MigrateCommand;
@@ -50,6 +51,7 @@ public final class ClusterCommands {
         commands.put("doctor", () -> new DoctorCommand(access).command());
         commands.put("drain", () -> new DrainCommand(access).command());
         commands.put("undrain", () -> new UndrainCommand(access).command());
+        commands.put("balance", () -> new BalanceCommand(access).command());
         commands.put("migrate", () -> MigrateCommand.live(access).command());
         commands.put(
                 "cancel",

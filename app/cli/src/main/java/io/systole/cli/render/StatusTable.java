@@ -3,6 +3,7 @@ package io.systole.cli.render;
 import io.systole.control.ClusterView;
 import io.systole.control.HostState;
 import io.systole.control.Wish;
+import io.systole.control.load.HostLoad;
 import io.systole.control.status.ClusterStatus;
 import io.systole.control.status.HostStatus;
 import io.systole.control.status.PlacedResource;
@@ -41,7 +42,7 @@ public final class StatusTable {
     public static String of(ClusterStatus status, ClusterView view, AnsiColors ink) {
         var machines = status.machines().stream().map(it -> MachineLine.of(it, status)).toList();
         var table = new StatusTable(view, status.hosts(), machines, ink);
-        var lines = table.linesWith(status.resources());
+        var lines = table.linesWith(status.resources(), status.loads());
         MaintenanceText.summary(view.document()).ifPresent(lines::add);
         status.hosts().forEach(host -> host.quorumNote().ifPresent(lines::add));
         status.troubles().forEach(trouble -> lines.add(trouble.sentence()));
@@ -66,11 +67,11 @@ public final class StatusTable {
 
     /// With the reasons why hosts can't be emptied.
     public List<String> lines() {
-        return linesWith(List.of());
+        return linesWith(List.of(), List.of());
     }
 
-    private List<String> linesWith(List<PlacedResource> resources) {
-        var lines = new ArrayList<>(hosts());
+    private List<String> linesWith(List<PlacedResource> resources, List<HostLoad> loads) {
+        var lines = new ArrayList<>(hosts(loads));
         lines.add("");
         lines.addAll(machines());
         lines.addAll(others(resources));
@@ -82,10 +83,24 @@ public final class StatusTable {
     }
 
     public List<String> hosts() {
+        return hosts(List.of());
+    }
+
+    private List<String> hosts(List<HostLoad> loads) {
         var lines = new ArrayList<String>();
         lines.add(ink.faint(padded("HOST") + "STATE"));
         for (HostStatus host : hosts)
-            lines.add(padded(host.name().value()) + brief(host) + machinesOn(host.name()));
+            lines.add(
+                    padded(host.name().value())
+                            + brief(host)
+                            + machinesOn(host.name())
+                            + loads.stream()
+                                    .filter(it -> it.host().equals(host.name()))
+                                    .map(it ->
+                                            " · CPU %d %% · memory %d %%"
+                                                    .formatted(it.cpu(), it.memory()))
+                                    .findFirst()
+                                    .orElse(""));
         return lines;
     }
 

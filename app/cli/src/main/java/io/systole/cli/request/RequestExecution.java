@@ -170,7 +170,7 @@ public final class RequestExecution implements Submission.Requester {
 
     // ---- The progress.
 
-    private int follow(Request request, Instant latest) throws InterruptedException {
+    int follow(Request request, Instant latest) throws InterruptedException {
         try (var _ = new InterruptMessage(request.meanwhile())) {
             return switch (follower.until(request::progress, latest)) {
                 case Progress.Done(var sentence) -> {

@@ -63,7 +63,8 @@ class EverydayDetailsTest extends RehearsedCommands {
                 new DaemonReports(
                         Optional.empty(),
                         List.of(),
-                        new HostChecks(List.of(), Map.of(), List.of(new NodeName("xen1"))));
+                        new HostChecks(
+                                List.of(), Map.of(), List.of(new NodeName("xen1")), List.of()));
         var snapshot =
                 new Snapshot(cluster.document(), cluster.now(), _ -> Policy.CONTINUITY, reports);
         String verdict =

@@ -22,6 +22,8 @@ final class ClusterOptionChecks {
 
         record OneOf(AllowedValues words) implements Type {}
 
+        record Percent() implements Type {}
+
         record Any() implements Type {}
     }
 
@@ -108,6 +110,9 @@ final class ClusterOptionChecks {
                         AllowedValues.of(
                                 "none", "migrate-on-red", "only-green", "progressive", "custom")));
         TYPES.put("scheduling-policy", new Type.OneOf(AllowedValues.of("pacemaker", "continuity")));
+        TYPES.put("balance", new Type.OneOf(AllowedValues.of("off", "auto")));
+        TYPES.put("balance-cpu", new Type.Percent());
+        TYPES.put("balance-memory", new Type.Percent());
         TYPES.put(
                 "placement-strategy",
                 new Type.OneOf(AllowedValues.of("default", "utilization", "minimal", "balanced")));
@@ -205,6 +210,13 @@ final class ClusterOptionChecks {
                 if (Score.parse(value).isEmpty() && LenientParser.integer(value).isEmpty()) {
                     problems.warning(pair, subject + ": '" + value + "' is not a number", IGNORED);
                 }
+            }
+            case Type.Percent() -> {
+                if (LenientParser.percent(value).isEmpty())
+                    problems.warning(
+                            pair,
+                            subject + ": '" + value + "' is not a number from 1 to 100",
+                            IGNORED);
             }
             case Type.Any() -> {}
         }

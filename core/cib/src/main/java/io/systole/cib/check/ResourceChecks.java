@@ -53,6 +53,7 @@ final class ResourceChecks {
                     "remote-port",
                     "remote-connect-timeout",
                     "remote-allow-migrate",
+                    "balance",
                     "on-drain",
                     "on-move",
                     "on-preference",

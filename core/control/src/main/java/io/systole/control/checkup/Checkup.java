@@ -24,6 +24,7 @@ public final class Checkup {
                     DomainCheck::examine,
                     MigrationCheck::examine,
                     RoomCheck::examine,
+                    LoadCheck::examine,
                     InstallationCheck::examine,
                     ConstraintCheck::examine,
                     DocumentCheck::examine);

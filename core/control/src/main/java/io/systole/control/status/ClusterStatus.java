@@ -7,6 +7,8 @@ import io.systole.control.ClusterView;
 import io.systole.control.DomainTrouble;
 import io.systole.control.MigrationProgress;
 import io.systole.control.Snapshot;
+import io.systole.control.load.HostLoad;
+import io.systole.control.load.Loads;
 import io.systole.model.NodeName;
 import io.systole.model.Policy;
 import io.systole.scheduler.observe.Observation;
@@ -23,6 +25,7 @@ import java.util.stream.Collectors;
 /// @param at      by the cluster's clock
 /// @param dc      the host whose controller coordinates the cluster
 /// @param settled nothing is under way, and nothing is to be done
+/// @param loads   of the hosts that report theirs
 /// @param troubles what failed migrations have left in the hypervisors
 public record ClusterStatus(
         String index,
@@ -35,8 +38,8 @@ public record ClusterStatus(
         Protection protection,
         List<HostStatus> hosts,
         List<PlacedResource> resources,
-        List<DomainTrouble> troubles) {
-
+        List<DomainTrouble> troubles,
+        List<HostLoad> loads) {
     public static ClusterStatus of(
             Snapshot snapshot, ClusterView view, Map<String, MigrationProgress> migrations) {
         Element document = snapshot.document();
@@ -60,7 +63,8 @@ public record ClusterStatus(
                 new ProtectionCheck(view, observed, hosts, resources).verdict(),
                 hosts,
                 resources,
-                List.of());
+                List.of(),
+                Loads.of(snapshot).loads());
     }
 
     /// The same with another name of the cluster.
@@ -76,7 +80,8 @@ public record ClusterStatus(
                 protection,
                 hosts,
                 resources,
-                troubles);
+                troubles,
+                loads);
     }
 
     /// The same with what the hosts tell of their hypervisors.
@@ -92,7 +97,8 @@ public record ClusterStatus(
                 DomainRisk.of(protection, told),
                 hosts,
                 resources,
-                told);
+                told,
+                loads);
     }
 
     /// The virtual machines; in a cluster without any, the services.

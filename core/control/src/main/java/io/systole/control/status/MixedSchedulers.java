@@ -9,10 +9,10 @@ import java.util.List;
 import java.util.Optional;
 
 /// A host with Pacemaker's own scheduler in a cluster with the policy `continuity`, such as one that was just added.
-final class MixedSchedulers {
+public final class MixedSchedulers {
     private MixedSchedulers() {}
 
-    static Optional<Protection> of(Snapshot cluster) {
+    public static Optional<Protection> of(Snapshot cluster) {
         if (cluster.policy() != Policy.CONTINUITY) return Optional.empty();
         List<NodeName> joined =
                 cluster.clusterNodes().stream()

@@ -39,6 +39,7 @@ import java.util.Set;
 /// Finds the state of all primitives.
 final class PlacedResources {
     private final Element document;
+    private final Map<String, List<Wish>> wishes;
     private final Instant now;
     private final Set<NodeName> lost;
     private final Map<String, MigrationProgress> progress;
@@ -61,6 +62,7 @@ final class PlacedResources {
         this.view = view;
         this.document = snapshot.document();
         this.now = snapshot.now();
+        this.wishes = Wish.all(document, now);
         var cib = snapshot.cib();
         this.progress = progress;
         this.lost = lost;
@@ -142,7 +144,7 @@ final class PlacedResources {
                         host.flatMap(it -> past.arrival(id, it)),
                         group,
                         migration,
-                        Wish.of(document, group.orElse(id), now),
+                        wishes.getOrDefault(group.orElse(id), List.of()),
                         note(status, state)
                                 .or(() -> preference(id).filter(_ -> state == State.RUNNING))
                                 .or(() -> changeNote(states)),
@@ -252,7 +254,7 @@ final class PlacedResources {
                         Optional.empty(),
                         Optional.of(clone),
                         Optional.empty(),
-                        Wish.of(document, clone, now),
+                        wishes.getOrDefault(clone, List.of()),
                         Optional.ofNullable(alarms.get(primitive.id()))
                                 .map(AlarmState.Open::tell)
                                 .or(() -> changeNote(copies)),

@@ -66,6 +66,10 @@ final class ProtectionCheck {
                 .orElseGet(this::afterLosses);
     }
 
+    List<HostLoss> losses() {
+        return new LossTrials(view, fencing, hosts, resources, clones).all();
+    }
+
     // ---- What is wrong now.
 
     private Optional<Protection> noRecovery() {

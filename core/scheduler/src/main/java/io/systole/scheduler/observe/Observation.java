@@ -189,6 +189,11 @@ public final class Observation {
         return Optional.empty();
     }
 
+    /// As it applies to the resource, also by inheritance or by default.
+    public Optional<String> metaAttribute(String resourceName, String name) {
+        return situation.inventory().resource(resourceName).flatMap(it -> it.meta(name));
+    }
+
     /// The value of a cluster option, from the sets whose rules apply now.
     public Optional<String> option(String name) {
         return situation.inventory().options().raw(name);

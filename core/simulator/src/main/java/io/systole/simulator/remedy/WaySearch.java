@@ -101,6 +101,14 @@ final class WaySearch {
                                 .allMatch(subjects::contains));
     }
 
+    /// A part of each of several known ways tells nothing new.
+    private boolean isMixture(Way way) {
+        return ways.stream()
+                .flatMap(it -> it.remedies().stream())
+                .toList()
+                .containsAll(way.remedies());
+    }
+
     /// Remedies with the same subject exclude each other.
     private static Object subject(Remedy remedy) {
         return switch (remedy.change()) {
@@ -118,7 +126,7 @@ final class WaySearch {
         Way way = way(candidate.remedies());
         if (succeeds(way)) {
             Way shortest = mildest(shortest(way));
-            if (!isCovered(shortest.remedies())) ways.add(shortest);
+            if (!isCovered(shortest.remedies()) && !isMixture(shortest)) ways.add(shortest);
             return;
         }
         if (!isAcceptable(way)) return;

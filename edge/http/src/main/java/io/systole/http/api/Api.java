@@ -33,6 +33,7 @@ public final class Api {
         routes.addAll(SessionRoutes.of(users, host));
         routes.addAll(QuestionRoutes.of(cluster, feed, questions));
         routes.addAll(DrainRoutes.of(feed, changes));
+        routes.addAll(BalanceRoutes.of(feed, changes, questions));
         routes.addAll(MaintenanceRoutes.of(feed, changes, operated));
         routes.addAll(ResourceRoutes.of(cluster, feed, changes, questions));
         routes.addAll(FencingRoutes.of(cluster, feed));

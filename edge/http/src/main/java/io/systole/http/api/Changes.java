@@ -80,12 +80,16 @@ final class Changes {
     }
 
     void make(Call call, Request request, Outages outages) throws InterruptedException {
+        make(call, request, outages, call.reason());
+    }
+
+    void make(Call call, Request request, Outages outages, Optional<String> reason)
+            throws InterruptedException {
         User user = call.user();
         if (isMade(request, feed.present())) return;
         limit.check(user.name(), user.name() + " has made too many changes.");
         var caller = new Caller(questions, outages, call.isSet(Route.FORCE));
-        Submission.submit(operated.apply(user), request, call.reason(), caller)
-                .ifPresent(Changes::refuse);
+        Submission.submit(operated.apply(user), request, reason, caller).ifPresent(Changes::refuse);
         limit.count(user.name());
         log(call, request.command());
     }

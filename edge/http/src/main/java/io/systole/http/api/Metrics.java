@@ -1,5 +1,6 @@
 package io.systole.http.api;
 
+import io.systole.control.load.HostLoad;
 import io.systole.control.status.ClusterStatus;
 import io.systole.control.status.HostStatus;
 import io.systole.control.status.PlacedResource;
@@ -8,6 +9,7 @@ import io.systole.http.feed.ClusterFeed;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.ToIntFunction;
 
 /// What a monitoring system wants to know, as Prometheus reads it.
 final class Metrics {
@@ -38,6 +40,16 @@ final class Metrics {
                 "Resources by state",
                 PlacedResource.State.values(),
                 status.resources().stream().map(PlacedResource::state).toList());
+        metrics.add(
+                "host_cpu_ratio",
+                "Measured CPU demand as a share of the host's cores",
+                status.loads(),
+                HostLoad::cpu);
+        metrics.add(
+                "host_memory_ratio",
+                "Measured memory as a share of the host's",
+                status.loads(),
+                HostLoad::memory);
         metrics.add("event_readers", "Connections that wait for events", feed.readers());
         metrics.add("questions", "Questions that wait for the scheduler", questions.waiting());
         metrics.add(
@@ -69,5 +81,17 @@ final class Metrics {
             int count = Collections.frequency(found, state);
             text.append("systole_%s{state=\"%s\"} %s%n".formatted(name, word, count));
         }
+    }
+
+    private void add(
+            String name, String help, List<HostLoad> loads, ToIntFunction<HostLoad> percent) {
+        describe(name, help);
+        for (HostLoad load : loads)
+            text.append(
+                    "systole_%s{host=\"%s\"} %s%n"
+                            .formatted(
+                                    name,
+                                    load.host().value().replaceAll("[\\\\\"\\n]", "_"),
+                                    percent.applyAsInt(load) / 100.0));
     }
 }

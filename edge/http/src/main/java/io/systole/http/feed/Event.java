@@ -1,6 +1,7 @@
 package io.systole.http.feed;
 
 import io.systole.control.PastFencing;
+import io.systole.control.load.HostLoad;
 import io.systole.control.status.ClusterStatus;
 import io.systole.control.status.HostStatus;
 import io.systole.control.status.HostStatus.DrainStatus;
@@ -42,7 +43,8 @@ public sealed interface Event {
             boolean quorum,
             boolean settled,
             Policy policy,
-            Protection protection)
+            Protection protection,
+            List<HostLoad> loads)
             implements Event {
         static State of(ClusterStatus status) {
             return new State(
@@ -53,7 +55,8 @@ public sealed interface Event {
                     status.quorum(),
                     status.settled(),
                     status.policy(),
-                    status.protection());
+                    status.protection(),
+                    status.loads());
         }
     }
 

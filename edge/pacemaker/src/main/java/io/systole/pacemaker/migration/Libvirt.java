@@ -84,7 +84,7 @@ final class Libvirt {
     }
 
     /// libvirt names its own files, which only root may read, after their domains.
-    private static String domain(Path configuration) {
+    static String domain(Path configuration) {
         try {
             var name = DOMAIN_NAME.matcher(Files.readString(configuration));
             if (name.find()) return name.group(1);

@@ -44,7 +44,11 @@ public final class ReportedChecks {
                     if (!isOverdue(report) && !report.results().isEmpty())
                         results.put(host, report.results());
                 });
-        return new HostChecks(Preflight.problems(results, document), boots, schedulers(document));
+        return new HostChecks(
+                Preflight.problems(results, document),
+                boots,
+                schedulers(document),
+                LoadReporter.reports(tools, document));
     }
 
     private List<NodeName> schedulers(Element document) {

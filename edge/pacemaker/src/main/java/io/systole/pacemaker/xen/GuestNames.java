@@ -14,22 +14,22 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 /// Names guests as the agent does: by the parameter `name`, else by their configuration file, else like the resource.
-final class GuestNames {
+public final class GuestNames {
     private static final Pattern NAME =
             Pattern.compile("(?m)^\\h*name\\h*=\\h*[\"']?([^\\s%\"']+)[\"']?$");
 
     private GuestNames() {}
 
-    /// The resources by the names of their guests.
     static Map<String, String> on(NodeName host, XenResources cluster) {
         var resources = new TreeMap<String, String>();
-        for (String resource : cluster.names()) {
-            Map<String, String> parameters = cluster.parameters(resource, host);
-            String name = parameters.getOrDefault("name", "");
-            if (name.isEmpty()) name = in(parameters.getOrDefault("xmfile", "")).orElse(resource);
-            resources.put(name, resource);
-        }
+        for (String resource : cluster.names())
+            resources.put(of(resource, cluster.parameters(resource, host)), resource);
         return resources;
+    }
+
+    public static String of(String resource, Map<String, String> parameters) {
+        String name = parameters.getOrDefault("name", "");
+        return name.isEmpty() ? in(parameters.getOrDefault("xmfile", "")).orElse(resource) : name;
     }
 
     private static Optional<String> in(String file) {

@@ -51,6 +51,11 @@ final class Xl {
         return flags.endsWith("ss-") ? State.SUSPENDED : State.ENDED;
     }
 
+    /// The output of `xl info` and `xl list`.
+    String load() throws IOException {
+        return script.run("xl", "load");
+    }
+
     /// By its id: a retry may have given the name to another domain.
     void destroy(Domain leftover) throws IOException {
         script.run("xl", "destroy " + leftover.id() + " " + leftover.name());

@@ -1,0 +1,106 @@
+package io.systole.cli.request;
+
+import io.systole.cli.access.ClusterAccess;
+import io.systole.cli.access.ClusterCommand;
+import io.systole.cli.command.ExitCodes;
+import io.systole.cli.command.Failure;
+import io.systole.cli.command.Options;
+import io.systole.control.ClusterView;
+import io.systole.control.ResourceSettings;
+import io.systole.control.balance.BalanceMove;
+import io.systole.control.balance.BalancePlan;
+import io.systole.control.load.Loads;
+import io.systole.control.request.OperatedCluster;
+import io.systole.control.request.Progress;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import picocli.CommandLine;
+
+/// `systole balance`: relieves the fullest hosts by live migrations, one at a time.
+public final class BalanceCommand extends ClusterCommand {
+    private final ChangeOptions change;
+
+    public BalanceCommand(ClusterAccess access) {
+        super(access);
+        var options = new Options();
+        change = new ChangeOptions(options);
+        describe(
+                options,
+                "balance",
+                "Relieve the fullest hosts by live migration, by measured load.",
+                ExitCodes.CHANGE,
+                "  systole balance --plan     each move, with its effect",
+                "  systole balance",
+                "  systole balance --no-wait  only the first move");
+    }
+
+    @Override
+    public Integer call() throws InterruptedException {
+        var cluster = connect();
+        cluster.cluster().repeatChecks();
+        BalancePlan plan = BalancePlan.of(cluster.view(), BalancePlan.MOST_MOVES, Set.of());
+        var execution = new RequestExecution(cluster, change, this);
+        if (!change.plan.isGiven() || !change.layout.isData())
+            plan.lines().forEach(execution::tell);
+        if (change.plan.isGiven())
+            return finish(plan, plan.moves().isEmpty() ? CommandLine.ExitCode.OK : ExitCodes.LIVE);
+        var made = new ArrayList<BalanceMove>();
+        int exitCode = move(cluster, execution, plan, made);
+        return finish(
+                new BalancePlan(
+                        made, plan.notes(), plan.before(), Loads.of(cluster.snapshot()).loads()),
+                exitCode);
+    }
+
+    /// Each move after the first is planned again, because the cluster has had minutes to change.
+    private int move(
+            OperatedCluster cluster,
+            RequestExecution execution,
+            BalancePlan plan,
+            List<BalanceMove> made)
+            throws InterruptedException {
+        Instant latest = change.latest(cluster.now());
+        var moved = new HashSet<String>();
+        for (int i = 0; i < plan.moves().size(); i++) {
+            if (execution.follower().until(BalanceCommand::idle, latest)
+                    instanceof Progress.UnderWay)
+                throw new Failure(Failure.TIMEOUT, "Timed out. No further VM is moved.");
+            ClusterView view = cluster.view();
+            Optional<BalanceMove> next =
+                    BalancePlan.of(view, 1, moved).moves().stream().findFirst();
+            if (next.isEmpty()) break;
+            BalanceMove move = next.get();
+            if (!move.equals(plan.moves().get(i)))
+                execution.tell("The load has changed. Next: " + move.sentence());
+            cluster.change(view.document(), move.in(view.snapshot(), change.reason.given()))
+                    .ifPresent(refusal -> {
+                        throw new Failure(ExitCodes.FAILED, "The cluster refused it: " + refusal);
+                    });
+            if (change.noWait.isGiven()) {
+                made.add(move);
+                execution.tell(move.request().meanwhile());
+                break;
+            }
+            int exitCode = execution.follow(move.request(), latest);
+            if (exitCode != CommandLine.ExitCode.OK) return exitCode;
+            made.add(move);
+            moved.addAll(ResourceSettings.primitives(view.document(), move.resource()));
+            moved.addAll(move.companions());
+        }
+        return CommandLine.ExitCode.OK;
+    }
+
+    private static Progress idle(ClusterView view) {
+        return view.isSettled() ? new Progress.Done("") : new Progress.UnderWay("");
+    }
+
+    private int finish(BalancePlan plan, int exitCode) {
+        out().print(change.layout.tell(() -> plan));
+        out().flush();
+        return exitCode;
+    }
+}

@@ -1,0 +1,242 @@
+package io.systole.cli.dev;
+import io.systole.control.ResourceSettings;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.systole.cib.xml.CibReader;
+import io.systole.cib.xml.ReadResult;
+import io.systole.cli.render.AnsiColors;
+import io.systole.control.CibDocument;
+import io.systole.control.ClusterView;
+import io.systole.control.DaemonReports;
+import io.systole.control.Drain;
+import io.systole.control.HostChecks;
+import io.systole.control.LoadReport;
+import io.systole.control.Snapshot;
+import io.systole.control.balance.BalancePlan;
+import io.systole.model.NodeName;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/// Three hosts of 16 cores. `a`, `b` and `c` run on h1, and nothing runs on the others.
+class BalanceTest {
+    private static final String CIB =
+            """
+            <cib validate-with="pacemaker-3.9"><configuration>
+              <crm_config/>
+              <nodes><node id="1" uname="h1"/><node id="2" uname="h2"/><node id="3" uname="h3"/></nodes>
+              <resources>
+                <primitive id="fence" class="stonith" type="fence_xvm"/>
+                <primitive id="a" class="ocf" provider="heartbeat" type="VirtualDomain"/>
+                <primitive id="b" class="ocf" provider="heartbeat" type="VirtualDomain"/>
+                <primitive id="c" class="ocf" provider="heartbeat" type="VirtualDomain"/>
+                %s
+              </resources>
+              <constraints>%s</constraints>
+              <rsc_defaults><meta_attributes id="defaults">
+                <nvpair id="migrate" name="allow-migrate" value="true"/>
+                <nvpair id="stickiness" name="resource-stickiness" value="100"/>
+              </meta_attributes></rsc_defaults>
+            </configuration><status/></cib>
+            """;
+
+    private DevCluster dev = started("", "");
+
+    private static DevCluster started(String resources, String constraints) {
+        var read =
+                (ReadResult.Read) CibReader.read(CIB.formatted(resources, constraints), "cib.xml");
+        var dev = new DevCluster(read.cib().root(), 1);
+        dev.change(document ->
+                Drain.begin(
+                        Drain.begin(document, new NodeName("h2"), dev.now()),
+                        new NodeName("h3"),
+                        dev.now()));
+        dev.runTo(dev.now().plus(Duration.ofMinutes(5)));
+        var interpreter = new Interpreter(dev, AnsiColors.NONE);
+        for (String line :
+                List.of("undrain h2", "undrain h3", "load a 7", "load b 4", "load c 3")) {
+            interpreter.reply(line);
+            dev.runTo(dev.now().plus(Duration.ofMinutes(1)));
+        }
+        return dev;
+    }
+
+    private String type(String line) {
+        String answer =
+                String.join(
+                        " ",
+                        ((Interpreter.Reply.Said) new Interpreter(dev, AnsiColors.NONE).reply(line))
+                                .lines());
+        pass(5);
+        return answer.replaceAll("\\s+", " ");
+    }
+
+    private void pass(int minutes) {
+        dev.runTo(dev.now().plus(Duration.ofMinutes(minutes)));
+    }
+
+    private void assertSays(String line, String part) {
+        String answer = type(line);
+        assertTrue(answer.contains(part), answer);
+    }
+
+    /// Also checks that none of them was stopped.
+    private String places() {
+        var running = dev.cluster().running();
+        for (String vm : List.of("a", "b", "c"))
+            assertEquals(0, running.measured(vm, dev.now()).stops(), vm);
+        return Stream.of("a", "b", "c")
+                .map(it -> running.host(it).orElseThrow().value())
+                .collect(Collectors.joining(" "));
+    }
+
+    private void auto() {
+        dev.change(document -> CibDocument.withOption(document, "balance", "auto"));
+    }
+
+    @Test
+    void statusShowsTheLoad() {
+        assertSays("status", "h1 online · 3 VMs · CPU 88 % · memory 1 %");
+    }
+
+    @Test
+    void aPlanShowsEachEffectAndChangesNothing() {
+        assertSays(
+                "balance --plan",
+                "a: h1 CPU 88 → 44 %, h2 0 → 44 % b: h1 CPU 44 → 19 %, h3 0 → 25 %");
+        assertEquals("h1 h1 h1", places());
+    }
+
+    @Test
+    void theMovesAreLiveExplainedAndFinal() {
+        type("balance");
+        assertEquals("h2 h3 h1", places());
+        assertEquals(
+                List.of(), CibDocument.entries(dev.cluster().document(), "constraints").toList());
+        assertSays("why a", "load balancing: h1 CPU 88 to 44 %, h2 0 to 44 %");
+        assertSays("balance", "Nothing to move.");
+    }
+
+    @Test
+    void pinnedAndExcludedVmsStay() {
+        type("pin a h1");
+        type("meta b balance=false");
+        type("meta c allow-migrate=false");
+        assertSays(
+                "balance",
+                "Still full: h1. b has balance=false. a is pinned. c can't migrate live.");
+        assertEquals("h1 h1 h1", places());
+    }
+
+    @Test
+    void aVmThatWouldReturnStays() {
+        dev = started("", "<rsc_location id='home' rsc='a' node='h1' score='200'/>");
+        type("balance");
+        assertEquals("h1 h2 h3", places());
+    }
+
+    @Test
+    void aVmStaysIfItsMoveWouldInterruptAService() {
+        dev =
+                started(
+                        "<primitive id='ip' class='ocf' provider='heartbeat' type='IPaddr2'><meta_attributes id='m'><nvpair id='n' name='allow-migrate' value='false'/></meta_attributes></primitive>",
+                        "<rsc_colocation id='with' rsc='ip' with-rsc='a' score='INFINITY'/>");
+        type("balance");
+        assertEquals("h1 h2 h3", places());
+        assertEquals(0, dev.cluster().running().measured("ip", dev.now()).stops());
+    }
+
+    @Test
+    void theLoadOfColocatedVmsCountsTogether() {
+        dev = started("", "<rsc_colocation id='with' rsc='c' with-rsc='b' score='INFINITY'/>");
+        type("pin a h1");
+        assertSays("balance", "b (with c): h1 CPU 88 → 44 %, h2 0 → 44 %");
+        assertEquals("h1 h2 h2", places());
+    }
+
+    @Test
+    void nothingMovesToAHostThatCanNotBeFenced() {
+        dev.change(document -> ResourceSettings.withParameter(document, "fence", "pcmk_host_list", "h1")); pass(5);
+        type("balance");
+        assertEquals("h1 h1 h1", places());
+    }
+
+    @Test
+    void nothingMovesByItselfByDefault() {
+        pass(240);
+        assertEquals("h1 h1 h1", places());
+    }
+
+    @Test
+    void autoRelievesOnlyAFullHost() {
+        auto();
+        pass(240);
+        assertEquals("h2 h1 h1", places());
+    }
+
+    @Test
+    void autoRestsDuringADrain() {
+        type("drain h3");
+        auto();
+        pass(60);
+        assertEquals("h1 h1 h1", places());
+        type("undrain h3");
+        pass(60);
+        assertEquals("h2 h1 h1", places());
+    }
+
+    @Test
+    void autoLeavesAVmAloneAfterAFailedMigration() {
+        type("pin b h1");
+        type("pin c h1");
+        type("fail-migration a h2");
+        auto();
+        pass(12 * 60);
+        assertEquals("h1 h1 h1", places());
+        pass(13 * 60);
+        pass(5);
+        assertNotEquals("h1 h1 h1", places());
+    }
+
+    @Test
+    void doctorSaysWhenAllHostsAreFull() {
+        type("balance");
+        for (String vm : List.of("a", "b", "c")) type("load " + vm + " 15");
+        assertSays("doctor", "All hosts are full");
+    }
+
+    @Test
+    void nothingMovesToAHostWhoseReportIsOldOrMissing() {
+        Snapshot now = dev.operated().snapshot();
+        List<LoadReport> reports = now.reports().checks().loads();
+        LoadReport h2 = reports.get(1);
+        var old =
+                new LoadReport(
+                        h2.host(),
+                        h2.at().minusSeconds(240),
+                        h2.minutes(),
+                        h2.capacity(),
+                        h2.other(),
+                        h2.vms());
+        var checks =
+                new HostChecks(List.of(), Map.of(), List.of(), List.of(reports.getFirst(), old));
+        var plan =
+                BalancePlan.of(
+                        ClusterView.of(
+                                now.with(new DaemonReports(Optional.empty(), List.of(), checks))),
+                        10,
+                        Set.of());
+        assertEquals(List.of(), plan.moves());
+        assertTrue(
+                plan.notes().getFirst().startsWith("The load of h2 and h3 is unknown"),
+                plan.notes()::toString);
+    }
+}

@@ -1,0 +1,52 @@
+package io.systole.operator;
+
+import io.systole.cib.document.Element;
+import io.systole.control.Cluster;
+import io.systole.control.ClusterView;
+import io.systole.control.Snapshot;
+import io.systole.control.balance.AutoBalance;
+import io.systole.model.Policy;
+import java.time.InstantSource;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+
+/// `balance=auto`: on the DC, requests the move that relieves a full host.
+final class Balancer {
+    private final Cluster cluster;
+    private final Predicate<Element> isCoordinator;
+    private final InstantSource clock;
+    private final Consumer<String> log;
+
+    Balancer(
+            Cluster cluster,
+            Predicate<Element> isCoordinator,
+            InstantSource clock,
+            Consumer<String> log) {
+        this.cluster = cluster;
+        this.isCoordinator = isCoordinator;
+        this.clock = clock;
+        this.log = log;
+    }
+
+    void step() {
+        Element document = cluster.document();
+        if (!AutoBalance.isOn(document) || !isCoordinator.test(document)) return;
+        var now =
+                new Snapshot(
+                        document,
+                        clock.instant(),
+                        named -> named.orElse(Policy.PACEMAKER),
+                        cluster.reports());
+        AutoBalance.due(ClusterView.of(now))
+                .ifPresent(move ->
+                        log.accept(
+                                cluster.change(document, move.in(now, Optional.empty()))
+                                        .map(refusal ->
+                                                "Load balancing did not move %s and will try again: %s"
+                                                        .formatted(move.resource(), refusal))
+                                        .orElse(
+                                                "Load balancing moves %s."
+                                                        .formatted(move.sentence()))));
+    }
+}

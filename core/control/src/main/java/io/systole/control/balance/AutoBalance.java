@@ -1,0 +1,46 @@
+package io.systole.control.balance;
+
+import io.systole.cib.document.Element;
+import io.systole.control.CibDocument;
+import io.systole.control.ClusterView;
+import io.systole.control.FollowUp;
+import io.systole.control.HostState;
+import io.systole.control.LoadReport;
+import io.systole.control.Snapshot;
+import java.util.Optional;
+import java.util.Set;
+
+/// `balance=auto`: the next move that relieves a full host, if the cluster is calm enough for one.
+public final class AutoBalance {
+    /// A shorter mean says too little.
+    public static final int LEAST_MINUTES = 15;
+
+    private AutoBalance() {}
+
+    /// To be asked first: it does not run the scheduler.
+    public static boolean isOn(Element document) {
+        return CibDocument.option(document, "balance").filter("auto"::equalsIgnoreCase).isPresent();
+    }
+
+    public static Optional<BalanceMove> due(ClusterView view) {
+        if (!isOn(view.document()) || !isCalm(view)) return Optional.empty();
+        return BalancePlanner.plan(view, true, 1, Set.of()).moves().stream().findFirst();
+    }
+
+    private static boolean isCalm(ClusterView view) {
+        Snapshot cluster = view.snapshot();
+        var measured =
+                cluster.reports().checks().loads().stream()
+                        .filter(it -> it.isFresh(cluster.now()) && it.minutes() >= LEAST_MINUTES)
+                        .map(LoadReport::host)
+                        .toList();
+        return measured.containsAll(cluster.clusterNodes())
+                && !FollowUp.isAwaited(view.document())
+                && cluster.hosts().stream()
+                        .allMatch(it ->
+                                view.host(it) instanceof HostState.Active
+                                        && !cluster.observe().isInMaintenance(it))
+                && cluster.observe().primitives().stream()
+                        .noneMatch(it -> it.failed() || it.doubt().isPresent());
+    }
+}

@@ -1,0 +1,77 @@
+package io.systole.control.balance;
+
+import io.systole.cib.document.Element;
+import io.systole.control.Snapshot;
+import io.systole.control.load.HostLoad;
+import io.systole.control.load.LoadLimits;
+import io.systole.control.request.Request;
+import io.systole.model.NameList;
+import io.systole.model.NodeName;
+import java.util.List;
+import java.util.Optional;
+
+/// One `migrate` request, and its effect on both hosts.
+///
+/// @param resource   a VM, or its group
+/// @param companions the other resources that migrate with it
+public record BalanceMove(String resource, List<String> companions, Effect from, Effect to) {
+    private static final String REASON = "load balancing: ";
+
+    /// In percent of the host's capacity.
+    public record Effect(
+            NodeName host, int cpuBefore, int cpuAfter, int memoryBefore, int memoryAfter) {
+        static Effect of(HostLoad before, HostLoad after) {
+            return new Effect(
+                    before.host(), before.cpu(), after.cpu(), before.memory(), after.memory());
+        }
+
+        private String change(boolean isCpu, String arrow) {
+            return "%d %s %d %%"
+                    .formatted(
+                            isCpu ? cpuBefore : memoryBefore,
+                            arrow,
+                            isCpu ? cpuAfter : memoryAfter);
+        }
+    }
+
+    /// `db: kvm2 CPU 91 → 74 %, kvm3 42 → 59 %`
+    public String sentence() {
+        return resource
+                + (companions.isEmpty() ? "" : " (with %s)".formatted(NameList.and(companions)))
+                + ": "
+                + effect("→");
+    }
+
+    /// Of CPU, unless the source is fuller by its memory.
+    private String effect(String arrow) {
+        boolean isCpu =
+                from.cpuBefore() / LoadLimits.DEFAULT.cpu()
+                        >= from.memoryBefore() / LoadLimits.DEFAULT.memory();
+        return "%s %s %s, %s %s"
+                .formatted(
+                        from.host(),
+                        isCpu ? "CPU" : "memory",
+                        from.change(isCpu, arrow),
+                        to.host(),
+                        to.change(isCpu, arrow));
+    }
+
+    public Request.MigrateResource request() {
+        return new Request.MigrateResource(resource, to.host());
+    }
+
+    /// For `why` and `history`.
+    public String reason(Optional<String> remark) {
+        return REASON + effect("to") + remark.map("; "::concat).orElse("");
+    }
+
+    /// The CIB with the request and its reason, to which an operator may add a remark.
+    public Element in(Snapshot cluster, Optional<String> remark) {
+        return request().because(request().in(cluster), reason(remark));
+    }
+
+    /// Whether this reason is that of a move away from the host.
+    static boolean hasLeft(String reason, NodeName host) {
+        return reason.startsWith(REASON + host + " ");
+    }
+}

@@ -1,0 +1,38 @@
+package io.systole.control.balance;
+
+import io.systole.control.ClusterView;
+import io.systole.control.load.HostLoad;
+import io.systole.control.text.ImpactText;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+
+/// The moves that would balance a cluster, in their order.
+///
+/// @param notes why nothing, or no more, can move
+public record BalancePlan(
+        List<BalanceMove> moves, List<String> notes, List<HostLoad> before, List<HostLoad> after) {
+    /// With more, the loads would have changed before the last move begins.
+    public static final int MOST_MOVES = 10;
+
+    /// Also relieves hosts that are not full.
+    ///
+    /// @param moved VMs that have been moved already
+    public static BalancePlan of(ClusterView view, int mostMoves, Set<String> moved) {
+        return BalancePlanner.plan(view, false, mostMoves, moved);
+    }
+
+    public List<String> lines() {
+        var lines = new ArrayList<String>();
+        lines.add(
+                moves.isEmpty()
+                        ? "Nothing to move."
+                        : ImpactText.count(
+                                moves.stream().mapToLong(it -> 1L + it.companions().size()).sum(),
+                                0,
+                                0));
+        moves.forEach(it -> lines.add("  " + it.sentence()));
+        lines.addAll(notes);
+        return lines;
+    }
+}

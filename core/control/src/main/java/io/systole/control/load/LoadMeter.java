@@ -1,0 +1,121 @@
+package io.systole.control.load;
+
+import io.systole.control.LoadReport;
+import io.systole.control.LoadReport.Amount;
+import io.systole.model.NodeName;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/// Turns the counters of one host into a [LoadReport] of exponential means.
+public final class LoadMeter {
+    /// A sample of one minute weighs a thirtieth.
+    private static final double MEAN_SECONDS = 1800;
+
+    /// How long a VM that has left stays in the report.
+    private static final Duration HANDOVER = Duration.ofMinutes(3);
+
+    /// @param cpuSeconds since any earlier time; for a VM with the time that it has waited for a core
+    /// @param memory     in MiB
+    public record Counter(double cpuSeconds, long memory) {}
+
+    /// @param other what the host uses besides the VMs
+    /// @param vms   by resource
+    public record Sample(Instant at, Amount capacity, Counter other, Map<String, Counter> vms) {}
+
+    /// @param seconds how much time the mean covers
+    private record Mean(double cores, double seconds) {
+        static final Mean NONE = new Mean(0, 0);
+
+        /// A counter that has fallen was reset.
+        Mean with(Counter before, Counter now, double elapsed) {
+            if (now.cpuSeconds() < before.cpuSeconds() || elapsed <= 0) return this;
+            double weight = Math.min(1, elapsed / Math.min(MEAN_SECONDS, seconds + elapsed));
+            return new Mean(
+                    cores + weight * ((now.cpuSeconds() - before.cpuSeconds()) / elapsed - cores),
+                    seconds + elapsed);
+        }
+    }
+
+    private record Tracked(Mean mean, long memory, Optional<Instant> arrived, Instant seen) {}
+
+    private final NodeName host;
+    private final Map<String, Tracked> vms = new TreeMap<>();
+    private Mean other = Mean.NONE;
+    private Optional<Sample> previous = Optional.empty();
+
+    public LoadMeter(NodeName host) {
+        this.host = host;
+    }
+
+    /// @param reports the latest of all hosts, from which a VM that has arrived takes its mean
+    /// @return empty after the first sample
+    public Optional<LoadReport> add(Sample sample, List<LoadReport> reports) {
+        Sample before = previous.orElse(sample);
+        double elapsed = Duration.between(before.at(), sample.at()).toMillis() / 1000.0;
+        other = other.with(before.other(), sample.other(), elapsed);
+        sample.vms()
+                .forEach((resource, counter) -> {
+                    Counter earlier = before.vms().get(resource);
+                    Tracked known =
+                            earlier == null || !vms.containsKey(resource)
+                                    ? first(resource, sample.at(), reports)
+                                    : vms.get(resource);
+                    vms.put(
+                            resource,
+                            new Tracked(
+                                    earlier == null
+                                            ? known.mean()
+                                            : known.mean().with(earlier, counter, elapsed),
+                                    counter.memory(),
+                                    known.arrived(),
+                                    sample.at()));
+                });
+        vms.values().removeIf(it -> it.seen().plus(HANDOVER).isBefore(sample.at()));
+        previous = Optional.of(sample);
+        return other.seconds() == 0 ? Optional.empty() : Optional.of(report(sample));
+    }
+
+    private Tracked first(String resource, Instant now, List<LoadReport> reports) {
+        return reports.stream()
+                .filter(it -> !it.host().equals(host) && it.isFresh(now))
+                .flatMap(it -> it.vms().stream())
+                .filter(it -> it.resource().equals(resource))
+                .findFirst()
+                .map(it ->
+                        new Tracked(
+                                new Mean(it.demand().cores(), MEAN_SECONDS),
+                                0,
+                                Optional.of(now),
+                                now))
+                .orElse(new Tracked(Mean.NONE, 0, Optional.empty(), now));
+    }
+
+    private LoadReport report(Sample sample) {
+        var measured = new ArrayList<LoadReport.Vm>();
+        vms.forEach((resource, it) ->
+                measured.add(
+                        new LoadReport.Vm(
+                                resource,
+                                new Amount(it.mean().cores(), it.memory()),
+                                it.arrived()
+                                        .map(at ->
+                                                Math.clamp(
+                                                        Duration.between(at, sample.at())
+                                                                .toMinutes(),
+                                                        0,
+                                                        LoadReport.Vm.NEVER_MOVED))
+                                        .orElse(LoadReport.Vm.NEVER_MOVED))));
+        return new LoadReport(
+                host,
+                sample.at(),
+                (long) other.seconds() / 60,
+                sample.capacity(),
+                new Amount(other.cores(), Math.max(0, sample.other().memory())),
+                measured);
+    }
+}

@@ -1,0 +1,26 @@
+package io.systole.control.status;
+
+import io.systole.control.ClusterView;
+import io.systole.model.NodeName;
+import io.systole.scheduler.observe.Observation;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/// The hosts whose loss the cluster is known not to survive, as "Protected" judges it.
+public final class HostsAtRisk {
+    private HostsAtRisk() {}
+
+    /// @param view of a cluster at rest
+    public static List<NodeName> of(ClusterView view) {
+        Observation observed = view.snapshot().observe();
+        var resources = new PlacedResources(view, observed, Set.of(), Map.of()).all();
+        return new ProtectionCheck(view, observed, HostStatus.of(view), resources)
+                .losses().stream()
+                        .filter(it ->
+                                !(it instanceof HostLoss.Survived
+                                        || it instanceof HostLoss.Untried))
+                        .map(HostLoss::host)
+                        .toList();
+    }
+}

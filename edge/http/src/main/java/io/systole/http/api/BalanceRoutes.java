@@ -1,0 +1,58 @@
+package io.systole.http.api;
+
+import io.systole.control.ClusterView;
+import io.systole.control.ResourceSettings;
+import io.systole.control.balance.BalanceMove;
+import io.systole.control.balance.BalancePlan;
+import io.systole.http.api.Answer.Data;
+import io.systole.http.api.Route.Verb;
+import io.systole.http.feed.ClusterFeed;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/// Balancing by measured load. A client that wants all moves repeats the request whenever the cluster is idle again.
+final class BalanceRoutes {
+    private BalanceRoutes() {}
+
+    static List<Route> of(ClusterFeed feed, Changes changes, Questions questions) {
+        return List.of(
+                Route.get(
+                        "/v1/balance",
+                        BalancePlan.class,
+                        "The moves that would relieve the fullest hosts",
+                        _ -> plan(feed.latest().view(), questions)),
+                Route.change(
+                        Verb.POST,
+                        "/v1/balance",
+                        "Make the first of these moves",
+                        call -> move(call, feed, changes, questions)));
+    }
+
+    private static Data<BalancePlan> plan(ClusterView view, Questions questions)
+            throws InterruptedException {
+        return questions.ask(
+                view.document(),
+                "balance " + view.snapshot().reports().checks().loads(),
+                () -> BalancePlan.of(view, BalancePlan.MOST_MOVES, Set.of()));
+    }
+
+    private static Answer move(Call call, ClusterFeed feed, Changes changes, Questions questions)
+            throws InterruptedException {
+        BalancePlan plan =
+                questions.work(() -> BalancePlan.of(ClusterView.of(feed.present()), 1, Set.of()));
+        BalanceMove move =
+                plan.moves().stream()
+                        .findFirst()
+                        .orElseThrow(() -> Changes.refusal(String.join(" ", plan.lines())));
+        changes.make(
+                call,
+                move.request(),
+                Changes.Outages.REFUSED,
+                Optional.of(move.reason(call.reason())));
+        return new Answer.Accepted(
+                "/v1/resources/"
+                        + ResourceSettings.primitives(feed.latest().document(), move.resource())
+                                .getFirst());
+    }
+}
