@@ -112,4 +112,11 @@ public interface Cluster {
 
     /// Throws what a change would throw for lack of a right, as far as that is known beforehand.
     default void checkMayChange() {}
+
+    /// Drops what is cached of the hosts' reports.
+    ///
+    /// @return whether a new connection would lead to the same answers
+    default boolean confirmState() {
+        return true;
+    }
 }

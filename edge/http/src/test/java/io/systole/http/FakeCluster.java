@@ -138,4 +138,11 @@ final class FakeCluster implements Cluster, PastDocuments {
     public synchronized void between(Instant from, Instant until, Consumer<Entry> reader) {
         past.forEach(reader);
     }
+
+    volatile boolean isBehind;
+
+    @Override
+    public boolean confirmState() {
+        return !isBehind;
+    }
 }

@@ -1,10 +1,19 @@
 package io.systole.http;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.control.access.UserRole;
+import io.systole.control.output.AnsiColors;
+import io.systole.control.output.Query;
+import io.systole.control.request.ClusterTime;
+import io.systole.control.request.OperatedCluster;
+import io.systole.control.text.Display;
+import io.systole.http.client.LocalServer;
+import io.systole.http.client.OutputRequest;
 import io.systole.model.Policy;
+import io.systole.model.Tool;
 import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -16,8 +25,11 @@ import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.time.ZoneId;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -90,5 +102,77 @@ class UnixSocketTest {
         new Socket(loopback, port).close();
         server.close();
         assertThrows(ConnectException.class, () -> new Socket(loopback, port));
+    }
+
+    @Test
+    void theDaemonPrintsWhatTheCommandWouldUnlessItIsBehind(@TempDir Path folder) {
+        var cluster = new FakeCluster();
+        var served =
+                new ServedCluster(
+                        cluster,
+                        () -> FakeCluster.NOW,
+                        _ -> Policy.CONTINUITY,
+                        cluster,
+                        "test",
+                        Optional::empty);
+        var own = new OperatedCluster(cluster, new StoppedTime(), _ -> Policy.CONTINUITY);
+        var local = new LocalServer(folder.resolve("api.sock"));
+        var display = new Display(70, Tool.CRMSH, false, true, Optional.of(ZoneId.of("Etc/GMT+5")));
+        Function<Query, OutputRequest> plain =
+                it -> new OutputRequest(it, false, display, AnsiColors.ANSI);
+        assertEquals(Optional.empty(), local.output(plain.apply(new Query.Status())));
+        try (var _ =
+                ApiServer.start(
+                        served, List.of(new Listener.UnixSocket(local.socket())), new ThisUser())) {
+            String vm = own.status().machines().getFirst().id();
+            String host = own.snapshot().hosts().getLast().value();
+            for (Query query :
+                    List.of(
+                            new Query.Status(),
+                            new Query.Why(vm),
+                            new Query.Why(host),
+                            new Query.WhyNot(vm, host)))
+                for (var request :
+                        List.of(
+                                plain.apply(query),
+                                new OutputRequest(query, true, display, AnsiColors.NONE)))
+                    assertEquals(Optional.of(request.answer(own)), local.output(request));
+            assertEquals(Optional.empty(), local.output(plain.apply(new Query.Why("unknown"))));
+            cluster.isBehind = true;
+            assertEquals(Optional.empty(), local.output(plain.apply(new Query.Status())));
+        }
+    }
+
+    @Test
+    void theDaemonPrintsNothingForAStranger(@TempDir Path folder) {
+        var cluster = new FakeCluster();
+        var served =
+                new ServedCluster(
+                        cluster,
+                        () -> FakeCluster.NOW,
+                        _ -> Policy.CONTINUITY,
+                        cluster,
+                        "test",
+                        Optional::empty);
+        var local = new LocalServer(folder.resolve("api.sock"));
+        try (var _ =
+                ApiServer.start(
+                        served, List.of(new Listener.UnixSocket(local.socket())), SignIn.NOBODY)) {
+            assertEquals(
+                    Optional.empty(),
+                    local.output(
+                            new OutputRequest(
+                                    new Query.Status(), false, Display.PORTABLE, AnsiColors.NONE)));
+        }
+    }
+
+    private record StoppedTime() implements ClusterTime {
+        @Override
+        public Instant instant() {
+            return FakeCluster.NOW;
+        }
+
+        @Override
+        public void pause() {}
     }
 }

@@ -119,6 +119,7 @@ final class Tables {
                             review  | . history
                             checkup | . load quorum text status
                             balance | . load request status text
+                            output  | . load request status text
                             """),
                     Table.of(
                             "pacemaker",
@@ -141,7 +142,7 @@ final class Tables {
                             json   |
                             client | json
                             feed   | json
-                            api    | json feed
+                            api    | json feed client
                             .      | json feed api
                             """),
                     Table.of(
@@ -183,7 +184,7 @@ final class Tables {
                     transition | . xml
                     scheduler  | . migrationhistory observe check explain outage
                     simulator  | . remedy audit
-                    control    | . secret access quorum text xen migration history status request comparison review checkup load balance
+                    control    | . secret access quorum text xen migration history status request comparison review checkup load balance output
                     http       | . json client
                     pacemaker  | libqb wire archive tools handover watch migration xen live journal
                     """);

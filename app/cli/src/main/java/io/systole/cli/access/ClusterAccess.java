@@ -4,6 +4,7 @@ import io.systole.cib.document.Element;
 import io.systole.control.PastFencing;
 import io.systole.control.checkup.HostScheduler;
 import io.systole.control.request.OperatedCluster;
+import io.systole.http.client.OutputRequest;
 import java.util.List;
 import java.util.Optional;
 
@@ -12,6 +13,11 @@ import java.util.Optional;
 public interface ClusterAccess {
     /// @throws Failure if no cluster answers
     OperatedCluster connect();
+
+    /// The output from a process that has the state already, if there is one.
+    default Optional<String> output(OutputRequest request) {
+        return Optional.empty();
+    }
 
     /// The document, or at least its configuration. Faster than a connection.
     default Element configured() {

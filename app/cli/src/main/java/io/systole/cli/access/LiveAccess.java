@@ -7,6 +7,8 @@ import io.systole.control.PastFencing;
 import io.systole.control.checkup.HostScheduler;
 import io.systole.control.request.ClusterTime;
 import io.systole.control.request.OperatedCluster;
+import io.systole.http.client.LocalServer;
+import io.systole.http.client.OutputRequest;
 import io.systole.model.NodeName;
 import io.systole.model.Policy;
 import io.systole.pacemaker.handover.Handover;
@@ -44,6 +46,11 @@ public final class LiveAccess implements ClusterAccess {
         } catch (ToolException failure) {
             throw failure(failure);
         }
+    }
+
+    @Override
+    public Optional<String> output(OutputRequest request) {
+        return new LocalServer(LocalServer.USUAL_SOCKET).output(request);
     }
 
     static Failure failure(ToolException failure) {

@@ -1,5 +1,6 @@
 package io.systole.cli.command;
 
+import io.systole.control.text.Display;
 import java.io.Console;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -11,7 +12,6 @@ import java.util.function.IntSupplier;
 /// What the terminal looks like that this program was started in.
 public final class Terminal {
     private static final int USUAL_HEIGHT = 24;
-    private static final int NARROWEST = 60;
 
     private Terminal() {}
 
@@ -75,7 +75,7 @@ public final class Terminal {
                 .filter(it -> it.matches("\\d{1,6}"))
                 .map(Integer::valueOf)
                 .or(() -> isThere() ? size(1) : Optional.empty())
-                .map(it -> Math.max(NARROWEST, it));
+                .map(it -> Math.max(Display.LEAST_WIDTH, it));
     }
 
     /// @param field 0 for lines, 1 for columns

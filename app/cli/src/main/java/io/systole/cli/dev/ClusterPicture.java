@@ -1,8 +1,8 @@
 package io.systole.cli.dev;
 
-import io.systole.cli.render.AnsiColors;
-import io.systole.cli.render.MachineLine;
-import io.systole.cli.render.StatusTable;
+import io.systole.control.output.AnsiColors;
+import io.systole.control.output.MachineLine;
+import io.systole.control.output.StatusTable;
 import io.systole.control.status.HostStatus;
 import io.systole.control.status.PlacedResource.State;
 import io.systole.model.NodeName;

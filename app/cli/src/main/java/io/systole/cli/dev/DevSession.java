@@ -2,7 +2,7 @@ package io.systole.cli.dev;
 
 import io.systole.cib.document.Element;
 import io.systole.cib.xml.CibWriter;
-import io.systole.cli.render.AnsiColors;
+import io.systole.control.output.AnsiColors;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package io.systole.cli.dev;
 
-import io.systole.cli.render.AnsiColors;
 import io.systole.control.HostState;
+import io.systole.control.output.AnsiColors;
 import io.systole.control.text.HostStateText;
 import io.systole.model.NodeName;
 import java.time.Duration;

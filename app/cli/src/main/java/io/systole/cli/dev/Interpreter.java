@@ -2,7 +2,7 @@ package io.systole.cli.dev;
 
 import io.systole.cli.command.ExitCodes;
 import io.systole.cli.command.Failure;
-import io.systole.cli.render.AnsiColors;
+import io.systole.control.output.AnsiColors;
 import io.systole.control.request.Names;
 import io.systole.control.request.PacemakerWords;
 import io.systole.model.LenientParser;

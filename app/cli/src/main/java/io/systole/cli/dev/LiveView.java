@@ -1,6 +1,6 @@
 package io.systole.cli.dev;
 
-import io.systole.cli.render.AnsiColors;
+import io.systole.control.output.AnsiColors;
 import io.systole.control.request.OperatedCluster.Event;
 import java.io.PrintWriter;
 import java.util.ArrayList;

@@ -1,5 +1,6 @@
 package io.systole.cli.render;
 
+import io.systole.control.output.Columns;
 import io.systole.control.text.AuditProblem;
 import io.systole.control.text.Display;
 import io.systole.control.text.WrappedText;

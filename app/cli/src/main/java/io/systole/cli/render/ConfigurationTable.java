@@ -2,6 +2,7 @@ package io.systole.cli.render;
 
 import io.systole.control.history.ConfigurationHistory;
 import io.systole.control.history.ConfigurationHistory.Change;
+import io.systole.control.output.Columns;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;

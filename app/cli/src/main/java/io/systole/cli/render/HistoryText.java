@@ -8,6 +8,7 @@ import io.systole.control.history.FalseAlarm;
 import io.systole.control.history.HostEvent;
 import io.systole.control.history.Movement;
 import io.systole.control.history.Movement.Result;
+import io.systole.control.output.Columns;
 import io.systole.model.NodeName;
 import java.time.Duration;
 import java.time.Instant;

@@ -2,7 +2,7 @@ package io.systole.cli.review;
 
 import static java.util.stream.Collectors.joining;
 
-import io.systole.cli.render.Columns;
+import io.systole.control.output.Columns;
 import io.systole.control.review.Diagnosis;
 import io.systole.control.review.PastInterruption;
 import io.systole.control.review.Review;

@@ -9,16 +9,15 @@ import io.systole.cli.command.Options;
 import io.systole.cli.command.Options.Flag;
 import io.systole.cli.command.Options.Values;
 import io.systole.cli.command.Terminal;
-import io.systole.cli.render.AnsiColors;
 import io.systole.cli.render.Screen;
-import io.systole.cli.render.StatusTable;
-import io.systole.control.ClusterView;
+import io.systole.control.output.Query;
 import io.systole.control.request.OperatedCluster;
-import io.systole.control.status.ClusterStatus;
 import io.systole.control.text.Display;
+import io.systole.model.Tool;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
+import java.util.Optional;
 import picocli.CommandLine;
 
 /// `systole status`: whether the VMs are protected, and what runs where.
@@ -70,32 +69,31 @@ public final class StatusCommand extends ClusterCommand {
         if (!ofCrmMon.given().isEmpty())
             err().println(
                             "Here, the options of crm_mon are not needed: `status` shows all that runs and all that does not, and `status --watch` keeps updating.");
-        var cluster = connect();
-        if (watch.isGiven()) watch(cluster);
-        else out().print(text(cluster));
-        out().flush();
+        if (!watch.isGiven()) return QueryOutput.print(this, new Query.Status(), layout, display());
+        watch(connect());
         return CommandLine.ExitCode.OK;
     }
 
-    private String text(OperatedCluster cluster) {
-        ClusterView view = cluster.view();
-        ClusterStatus status = cluster.status(view);
-        var ink = Terminal.isThere() ? AnsiColors.ANSI : AnsiColors.NONE;
-        return layout.tell(
-                () -> status,
-                () -> Display.localized(StatusTable.of(status, view, ink), ZoneId.systemDefault()));
+    private static Display display() {
+        return new Display(
+                Display.USUAL_WIDTH,
+                Tool.PACEMAKER,
+                true,
+                false,
+                Optional.of(ZoneId.systemDefault()));
     }
 
     /// Until it is interrupted.
     private void watch(OperatedCluster cluster) {
         boolean isScreen = Terminal.isThere() && !layout.isData();
         var height = Terminal.presentHeight();
+        var request = QueryOutput.request(new Query.Status(), layout, display());
         String shown = "";
         try {
             while (true) {
                 Element document = cluster.document();
                 Instant outdated = cluster.now().plus(REFRESH);
-                String text = text(cluster);
+                String text = QueryOutput.compute(cluster, request, layout);
                 if (!text.equals(shown))
                     out().print(isScreen ? Screen.filled(text, height.getAsInt()) : text + "\n");
                 out().flush();

@@ -7,12 +7,7 @@ import io.systole.cli.command.ExitCodes;
 import io.systole.cli.command.Layout;
 import io.systole.cli.command.Options;
 import io.systole.cli.command.Options.Value;
-import io.systole.control.Snapshot;
-import io.systole.control.request.Reasons;
-import io.systole.control.request.WhyReport;
-import io.systole.control.text.WhyText;
-import io.systole.model.NodeName;
-import picocli.CommandLine;
+import io.systole.control.output.Query;
 
 /// `systole why-not`: what keeps a VM away from a host.
 public final class WhyNotCommand extends ClusterCommand {
@@ -38,18 +33,10 @@ public final class WhyNotCommand extends ClusterCommand {
 
     @Override
     public Integer call() {
-        var cluster = connect();
-        Snapshot snapshot = cluster.snapshot();
-        String name = known("VM", resource.given().orElseThrow(), snapshot.resources());
-        NodeName where = host(cluster, host.given().orElseThrow());
-        out().print(
-                        layout.tell(
-                                () -> WhyReport.whyNot(snapshot, name, where),
-                                () ->
-                                        WhyText.tell(
-                                                Reasons.whyNot(snapshot, name, where),
-                                                display.display())));
-        out().flush();
-        return CommandLine.ExitCode.OK;
+        return QueryOutput.print(
+                this,
+                new Query.WhyNot(resource.given().orElseThrow(), host.given().orElseThrow()),
+                layout,
+                display.display());
     }
 }

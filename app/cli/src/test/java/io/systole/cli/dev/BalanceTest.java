@@ -1,5 +1,4 @@
 package io.systole.cli.dev;
-import io.systole.control.ResourceSettings;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
@@ -7,15 +6,16 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.cib.xml.CibReader;
 import io.systole.cib.xml.ReadResult;
-import io.systole.cli.render.AnsiColors;
 import io.systole.control.CibDocument;
 import io.systole.control.ClusterView;
 import io.systole.control.DaemonReports;
 import io.systole.control.Drain;
 import io.systole.control.HostChecks;
 import io.systole.control.LoadReport;
+import io.systole.control.ResourceSettings;
 import io.systole.control.Snapshot;
 import io.systole.control.balance.BalancePlan;
+import io.systole.control.output.AnsiColors;
 import io.systole.model.NodeName;
 import java.time.Duration;
 import java.util.List;
@@ -164,7 +164,9 @@ class BalanceTest {
 
     @Test
     void nothingMovesToAHostThatCanNotBeFenced() {
-        dev.change(document -> ResourceSettings.withParameter(document, "fence", "pcmk_host_list", "h1")); pass(5);
+        dev.change(document ->
+                ResourceSettings.withParameter(document, "fence", "pcmk_host_list", "h1"));
+        pass(5);
         type("balance");
         assertEquals("h1 h1 h1", places());
     }

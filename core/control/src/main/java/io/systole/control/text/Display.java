@@ -21,6 +21,7 @@ import java.util.regex.Pattern;
 public record Display(
         int width, Tool tool, boolean prefersSystole, boolean verbose, Optional<ZoneId> zone) {
     public static final int USUAL_WIDTH = 100;
+    public static final int LEAST_WIDTH = 60;
 
     /// For text whose reader is not known. Its commands work on every cluster.
     public static final Display PORTABLE =

@@ -32,6 +32,7 @@ public final class Api {
         routes.addAll(StateRoutes.of(feed));
         routes.addAll(SessionRoutes.of(users, host));
         routes.addAll(QuestionRoutes.of(cluster, feed, questions));
+        routes.add(OutputRoutes.of(operated, questions));
         routes.addAll(DrainRoutes.of(feed, changes));
         routes.addAll(BalanceRoutes.of(feed, changes, questions));
         routes.addAll(MaintenanceRoutes.of(feed, changes, operated));

@@ -12,8 +12,10 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 
 /// The daemon of this host, which knows by its socket who asks. The JDK's HTTP client can't use such a socket.
 public record LocalServer(Path socket) {
@@ -21,9 +23,25 @@ public record LocalServer(Path socket) {
 
     private static final long PATIENCE_SECONDS = 30;
 
+    private static final Pattern CONTENT_LENGTH =
+            Pattern.compile("(?i)\\nContent-Length: (\\d{1,18})");
+
+    /// After that the command line does better by itself.
+    private static final long OUTPUT_SECONDS = 5;
+
+    /// Empty if the daemon is absent, behind or slow, or refuses for any reason: the caller can compute it, or the error, too.
+    public Optional<String> output(OutputRequest request) {
+        try {
+            return Optional.of(
+                    new String(get(request.path(), OUTPUT_SECONDS), StandardCharsets.UTF_8));
+        } catch (IOException | RemoteException noAnswer) {
+            return Optional.empty();
+        }
+    }
+
     /// @throws RemoteException if the user may not even see the cluster
     public boolean mayChange() throws IOException {
-        return Boolean.TRUE.equals(json(get("/v1/session")).get("mayChange"));
+        return Boolean.TRUE.equals(json(get("/v1/session", PATIENCE_SECONDS)).get("mayChange"));
     }
 
     /// A copy of the journal of a time, with its secrets.
@@ -32,14 +50,18 @@ public record LocalServer(Path socket) {
     public byte[] journal(Instant from, Instant until) throws IOException {
         return get(
                 "/v1/journal?from=%s&until=%s&%s"
-                        .formatted(from, until, RemoteCluster.query(Disclosure.SHOWN)));
+                        .formatted(from, until, RemoteCluster.query(Disclosure.SHOWN)),
+                PATIENCE_SECONDS);
     }
 
-    private byte[] get(String path) throws IOException {
-        String answer = new String(exchange(path), StandardCharsets.ISO_8859_1);
+    private byte[] get(String path, long seconds) throws IOException {
+        String answer = new String(exchange(path, seconds), StandardCharsets.ISO_8859_1);
         int end = answer.indexOf("\r\n\r\n");
         if (end < 0) throw new IOException("systoled gave no answer");
         byte[] body = answer.substring(end + 4).getBytes(StandardCharsets.ISO_8859_1);
+        var length = CONTENT_LENGTH.matcher(answer).region(0, end);
+        if (length.find() && Long.parseLong(length.group(1)) != body.length)
+            throw new IOException("the answer of systoled is incomplete");
         return switch (answer.split(" ", 3)[1]) {
             case "200" -> body;
             case "401" ->
@@ -55,9 +77,9 @@ public record LocalServer(Path socket) {
     }
 
     /// In HTTP 1.0 an answer comes in one piece, and ends with the connection.
-    private byte[] exchange(String path) throws IOException {
+    private byte[] exchange(String path, long seconds) throws IOException {
         try (var channel = SocketChannel.open(UnixDomainSocketAddress.of(socket))) {
-            CompletableFuture.delayedExecutor(PATIENCE_SECONDS, TimeUnit.SECONDS)
+            CompletableFuture.delayedExecutor(seconds, TimeUnit.SECONDS)
                     .execute(() -> giveUp(channel));
             Channels.newOutputStream(channel)
                     .write(

@@ -45,6 +45,8 @@ public final class LiveCluster implements Cluster, AutoCloseable {
     /// How long a change may take to be seen here.
     private static final Duration ARRIVAL = Duration.ofSeconds(5);
 
+    private static final Duration MOMENT = Duration.ofMillis(200);
+
     /// How often a change is tried while the status changes all the time.
     private static final int ATTEMPTS = 20;
 
@@ -207,6 +209,32 @@ public final class LiveCluster implements Cluster, AutoCloseable {
     @Override
     public DaemonReports reports() {
         return reports.of(this, Instant.now());
+    }
+
+    @Override
+    public boolean confirmState() {
+        reports.clear();
+        try {
+            Version present = tools.version();
+            // A change may be on its way here.
+            if (Version.of(document()).compareTo(present) < 0)
+                latest.await(it -> Version.of(it).compareTo(present) >= 0, MOMENT);
+            return trouble().isEmpty()
+                    && Version.of(document()).compareTo(present) >= 0
+                    && !isPolicyIgnored();
+        } catch (ToolException unknown) {
+            return false;
+        }
+    }
+
+    /// By a DC with Pacemaker's own scheduler. A new connection plans accordingly.
+    private boolean isPolicyIgnored() {
+        return CibDocument.option(document(), "scheduling-policy")
+                        .filter(it -> !it.equals("pacemaker"))
+                        .isPresent()
+                && CibDocument.coordinator(document())
+                        .filter(it -> !reports().checks().schedulers().contains(it))
+                        .isPresent();
     }
 
     @Override

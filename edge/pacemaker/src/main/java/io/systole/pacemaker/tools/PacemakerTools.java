@@ -1,6 +1,7 @@
 package io.systole.pacemaker.tools;
 
 import io.systole.cib.document.Element;
+import io.systole.cib.patch.Version;
 import io.systole.cib.xml.CibWriter;
 import io.systole.cib.xml.XmlTreeReader;
 import io.systole.control.FenceAction;
@@ -68,6 +69,12 @@ public final class PacemakerTools {
     public Element configured() throws ToolException {
         return Element.of("cib")
                 .adding(xml("cibadmin", "--query", "--local", "--scope", "configuration"));
+    }
+
+    /// Of this host's CIB. It is quick at any size.
+    public Version version() throws ToolException {
+        return Version.of(
+                xml("cibadmin", "--query", "--local", "--xpath", "/cib", "--no-children"));
     }
 
     /// The name that this host has in the cluster.

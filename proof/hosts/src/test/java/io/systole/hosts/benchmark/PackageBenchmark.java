@@ -43,6 +43,13 @@ class PackageBenchmark {
                                         + " &>/dev/null; } 2>&1; done | sort -n | sed -n 4p");
                 System.out.printf("%-22s %s%n", line, median);
             }
+            String both = "systole status | sed 's/ · CPU.*//'; systole why vm1 -o json";
+            String fromDaemon = host.run(both);
+            host.run("rm /run/systole/api.sock");
+            assertEquals(fromDaemon, host.run(both));
+            System.out.println(
+                    host.run(
+                            "TIMEFORMAT='status without systoled %R s'; { time systole status >/dev/null; } 2>&1"));
         }
     }
 

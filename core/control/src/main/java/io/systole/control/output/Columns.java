@@ -1,4 +1,4 @@
-package io.systole.cli.render;
+package io.systole.control.output;
 
 import java.util.Arrays;
 import java.util.List;

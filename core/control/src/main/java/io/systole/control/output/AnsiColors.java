@@ -1,4 +1,4 @@
-package io.systole.cli.render;
+package io.systole.control.output;
 
 /// Colours for a terminal, or none.
 public enum AnsiColors {

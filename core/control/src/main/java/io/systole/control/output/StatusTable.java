@@ -1,4 +1,4 @@
-package io.systole.cli.render;
+package io.systole.control.output;
 
 import io.systole.control.ClusterView;
 import io.systole.control.HostState;

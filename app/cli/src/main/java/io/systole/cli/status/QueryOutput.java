@@ -1,0 +1,46 @@
+package io.systole.cli.status;
+
+import io.systole.cli.access.ClusterCommand;
+import io.systole.cli.command.Failure;
+import io.systole.cli.command.Layout;
+import io.systole.cli.command.Terminal;
+import io.systole.control.output.AnsiColors;
+import io.systole.control.output.Query;
+import io.systole.control.request.OperatedCluster;
+import io.systole.control.text.Display;
+import io.systole.http.client.OutputRequest;
+import java.util.Optional;
+import picocli.CommandLine;
+
+/// Prints the answer to a query. `systoled` computes it if it can; otherwise this process does.
+final class QueryOutput {
+    private QueryOutput() {}
+
+    static int print(ClusterCommand command, Query query, Layout.Choice layout, Display display) {
+        OutputRequest request = request(query, layout, display);
+        Optional<String> quick =
+                layout.given() == Layout.yaml ? Optional.empty() : command.access().output(request);
+        command.out().print(quick.orElseGet(() -> compute(command.connect(), request, layout)));
+        command.out().flush();
+        return CommandLine.ExitCode.OK;
+    }
+
+    static OutputRequest request(Query query, Layout.Choice layout, Display display) {
+        return new OutputRequest(
+                query,
+                layout.given() == Layout.json,
+                display,
+                Terminal.isThere() ? AnsiColors.ANSI : AnsiColors.NONE);
+    }
+
+    static String compute(OperatedCluster cluster, OutputRequest request, Layout.Choice layout) {
+        request.query()
+                .objection(cluster.snapshot())
+                .ifPresent(it -> {
+                    throw new Failure(Failure.NO_INPUT, it);
+                });
+        return layout.given() == Layout.yaml
+                ? layout.tell(() -> request.query().data(cluster))
+                : request.answer(cluster);
+    }
+}

@@ -1,0 +1,140 @@
+package io.systole.control.output;
+
+import io.systole.control.ClusterView;
+import io.systole.control.DomainTrouble;
+import io.systole.control.Snapshot;
+import io.systole.control.request.Names;
+import io.systole.control.request.OperatedCluster;
+import io.systole.control.request.Reasons;
+import io.systole.control.request.WhyReport;
+import io.systole.control.text.Display;
+import io.systole.control.text.HostStateText;
+import io.systole.control.text.WhyText;
+import io.systole.control.text.WrappedText;
+import io.systole.model.NodeName;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// A command that only reads the cluster, and prints its answer once.
+public sealed interface Query {
+    /// As typed: the command, then its arguments.
+    List<String> words();
+
+    /// For programs.
+    Object data(OperatedCluster cluster);
+
+    String text(OperatedCluster cluster, Display display, AnsiColors colors);
+
+    /// Why it has no answer: a name that the cluster does not know.
+    Optional<String> objection(Snapshot cluster);
+
+    static Optional<Query> of(List<String> words) {
+        return Optional.ofNullable(
+                switch (words.isEmpty() ? "" : words.getFirst() + " " + words.size()) {
+                    case "status 1" -> new Status();
+                    case "why 2" -> new Why(words.get(1));
+                    case "why-not 3" -> new WhyNot(words.get(1), words.get(2));
+                    default -> null;
+                });
+    }
+
+    private static Optional<String> unknown(String kind, String name, List<String> known) {
+        return known.contains(name)
+                ? Optional.empty()
+                : Optional.of(Names.unknown(kind, name, known));
+    }
+
+    private static List<String> hosts(Snapshot cluster) {
+        return cluster.hosts().stream().map(NodeName::value).toList();
+    }
+
+    record Status() implements Query {
+        @Override
+        public List<String> words() {
+            return List.of("status");
+        }
+
+        @Override
+        public Object data(OperatedCluster cluster) {
+            return cluster.status();
+        }
+
+        @Override
+        public String text(OperatedCluster cluster, Display display, AnsiColors colors) {
+            ClusterView view = cluster.view();
+            return display.localized(StatusTable.of(cluster.status(view), view, colors));
+        }
+
+        @Override
+        public Optional<String> objection(Snapshot cluster) {
+            return Optional.empty();
+        }
+    }
+
+    /// @param name of a resource or a host
+    record Why(String name) implements Query {
+        @Override
+        public List<String> words() {
+            return List.of("why", name);
+        }
+
+        @Override
+        public Object data(OperatedCluster cluster) {
+            Snapshot now = cluster.snapshot();
+            var troubles = cluster.cluster().domainTroubles();
+            var reports =
+                    hosts(now).contains(name)
+                            ? List.of(WhyReport.of(cluster.view(), new NodeName(name)))
+                            : WhyReport.of(now, name);
+            return reports.stream().map(it -> it.with(troubles)).toList();
+        }
+
+        @Override
+        public String text(OperatedCluster cluster, Display display, AnsiColors colors) {
+            Snapshot now = cluster.snapshot();
+            var text = new StringBuilder();
+            DomainTrouble.about(name, cluster.cluster().domainTroubles())
+                    .forEach(it -> text.append(it.sentence()).append('\n'));
+            return text
+                    + (hosts(now).contains(name)
+                            ? new WrappedText(display)
+                                    .paragraph(
+                                            HostStateText.why(cluster.view(), new NodeName(name)))
+                                    .toString()
+                            : WhyText.tell(Reasons.why(now, name), display));
+        }
+
+        @Override
+        public Optional<String> objection(Snapshot cluster) {
+            return unknown(
+                    "VM or host",
+                    name,
+                    Stream.concat(cluster.resources().stream(), hosts(cluster).stream()).toList());
+        }
+    }
+
+    record WhyNot(String resource, String host) implements Query {
+        @Override
+        public List<String> words() {
+            return List.of("why-not", resource, host);
+        }
+
+        @Override
+        public Object data(OperatedCluster cluster) {
+            return WhyReport.whyNot(cluster.snapshot(), resource, new NodeName(host));
+        }
+
+        @Override
+        public String text(OperatedCluster cluster, Display display, AnsiColors colors) {
+            return WhyText.tell(
+                    Reasons.whyNot(cluster.snapshot(), resource, new NodeName(host)), display);
+        }
+
+        @Override
+        public Optional<String> objection(Snapshot cluster) {
+            return unknown("VM", resource, cluster.resources())
+                    .or(() -> unknown("host", host, hosts(cluster)));
+        }
+    }
+}

@@ -1,0 +1,58 @@
+package io.systole.http.api;
+
+import io.systole.control.CibDocument;
+import io.systole.control.request.OperatedCluster;
+import io.systole.http.client.OutputRequest;
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import java.util.function.Function;
+
+/// The output of commands, which this warm process computes sooner than a new one.
+final class OutputRoutes {
+    private static final String TYPE = "text/plain; charset=utf-8";
+
+    private OutputRoutes() {}
+
+    static Route of(Function<User, OperatedCluster> operated, Questions questions) {
+        return Route.getText(
+                        OutputRequest.PATH,
+                        TYPE,
+                        "What `systole status`, `why` or `why-not` prints",
+                        call -> output(call, operated.apply(call.user()), questions))
+                .with(OutputRequest.PARAMETERS.toArray(String[]::new));
+    }
+
+    private static Answer output(Call call, OperatedCluster cluster, Questions questions)
+            throws InterruptedException {
+        OutputRequest request =
+                OutputRequest.parse(call::query)
+                        .orElseThrow(() ->
+                                Refusal.of(
+                                        400,
+                                        "Malformed request",
+                                        "A parameter is wrong, or the command is not status, why or why-not.",
+                                        "For example: ?command=why+web"));
+        if (!cluster.cluster().confirmState() || !CibDocument.isAnyHostOnline(cluster.document()))
+            throw Refusal.of(
+                    409,
+                    "Not up to date",
+                    "This daemon can't confirm the state of the cluster now.",
+                    "Run the command on the host.");
+        String text =
+                questions.work(() -> {
+                    request.query()
+                            .objection(cluster.snapshot())
+                            .ifPresent(it -> {
+                                throw Refusal.of(404, "Unknown name", it);
+                            });
+                    return request.answer(cluster);
+                });
+        // By the length the client can tell an answer that was cut off.
+        return new Answer.Text(
+                TYPE,
+                text,
+                Map.of(
+                        "Content-Length",
+                        Integer.toString(text.getBytes(StandardCharsets.UTF_8).length)));
+    }
+}

@@ -1,0 +1,90 @@
+package io.systole.http.client;
+
+import io.systole.control.output.AnsiColors;
+import io.systole.control.output.Query;
+import io.systole.control.request.OperatedCluster;
+import io.systole.control.text.Display;
+import io.systole.http.json.Json;
+import io.systole.model.Tool;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.time.DateTimeException;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.StringJoiner;
+import java.util.function.Function;
+import java.util.function.Predicate;
+
+/// What the command line asks `systoled` to print.
+public record OutputRequest(Query query, boolean isJson, Display display, AnsiColors colors) {
+    public static final String PATH = "/v1/output";
+
+    public static final List<String> PARAMETERS =
+            List.of(
+                    "command",
+                    "json",
+                    "color",
+                    "width",
+                    "tool",
+                    "prefersSystole",
+                    "verbose",
+                    "zone");
+
+    String path() {
+        List<Object> values =
+                List.of(
+                        String.join(" ", query.words()),
+                        isJson,
+                        colors == AnsiColors.ANSI,
+                        display.width(),
+                        display.tool().name(),
+                        display.prefersSystole(),
+                        display.verbose(),
+                        display.zone().map(ZoneId::getId).orElse(""));
+        var path = new StringJoiner("&", PATH + "?", "");
+        for (int i = 0; i < values.size(); i++)
+            path.add(
+                    PARAMETERS.get(i)
+                            + "="
+                            + URLEncoder.encode(values.get(i).toString(), StandardCharsets.UTF_8));
+        return path.toString();
+    }
+
+    /// Empty if a parameter is wrong.
+    public static Optional<OutputRequest> parse(Function<String, Optional<String>> parameters) {
+        Predicate<String> isSet = name -> parameters.apply(name).equals(Optional.of("true"));
+        try {
+            var display =
+                    new Display(
+                            Math.max(
+                                    Display.LEAST_WIDTH,
+                                    parameters
+                                            .apply("width")
+                                            .map(Integer::valueOf)
+                                            .orElse(Display.USUAL_WIDTH)),
+                            parameters
+                                    .apply("tool")
+                                    .map(it -> Tool.valueOf(it.toUpperCase(Locale.ROOT)))
+                                    .orElse(Tool.PACEMAKER),
+                            isSet.test("prefersSystole"),
+                            isSet.test("verbose"),
+                            parameters.apply("zone").filter(it -> !it.isEmpty()).map(ZoneId::of));
+            return Query.of(List.of(parameters.apply("command").orElse("").split(" ", -1)))
+                    .map(it ->
+                            new OutputRequest(
+                                    it,
+                                    isSet.test("json"),
+                                    display,
+                                    isSet.test("color") ? AnsiColors.ANSI : AnsiColors.NONE));
+        } catch (IllegalArgumentException | DateTimeException wrong) {
+            return Optional.empty();
+        }
+    }
+
+    /// The one place that computes it, whichever process does.
+    public String answer(OperatedCluster cluster) {
+        return isJson ? Json.write(query.data(cluster)) : query.text(cluster, display, colors);
+    }
+}
