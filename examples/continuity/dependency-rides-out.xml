@@ -1,8 +1,8 @@
 <!--
 nodes xen1 xen2 xen3
 service db on xen1
-vm web on xen3 migratable
-order db then web on-move=keep
+vm web on xen3 migratable on-move=keep
+order db then web
 set xen1 standby
 -->
 <cib validate-with="pacemaker-3.10" crm_feature_set="3.20.5" have-quorum="1" dc-uuid="xen1">
@@ -33,11 +33,12 @@ set xen1 standby
 <primitive id="web" class="ocf" provider="heartbeat" type="VirtualDomain">
 <meta_attributes id="web-meta">
 <nvpair id="web-allow-migrate" name="allow-migrate" value="true"/>
+<nvpair id="web-on-move" name="on-move" value="keep"/>
 </meta_attributes>
 </primitive>
 </resources>
 <constraints>
-<rsc_order id="db-then-web" first="db" then="web" on-move="keep"/>
+<rsc_order id="db-then-web" first="db" then="web"/>
 </constraints>
 </configuration>
 <status>

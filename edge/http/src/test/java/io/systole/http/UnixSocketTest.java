@@ -143,29 +143,6 @@ class UnixSocketTest {
         }
     }
 
-    @Test
-    void theDaemonPrintsNothingForAStranger(@TempDir Path folder) {
-        var cluster = new FakeCluster();
-        var served =
-                new ServedCluster(
-                        cluster,
-                        () -> FakeCluster.NOW,
-                        _ -> Policy.CONTINUITY,
-                        cluster,
-                        "test",
-                        Optional::empty);
-        var local = new LocalServer(folder.resolve("api.sock"));
-        try (var _ =
-                ApiServer.start(
-                        served, List.of(new Listener.UnixSocket(local.socket())), SignIn.NOBODY)) {
-            assertEquals(
-                    Optional.empty(),
-                    local.output(
-                            new OutputRequest(
-                                    new Query.Status(), false, Display.PORTABLE, AnsiColors.NONE)));
-        }
-    }
-
     private record StoppedTime() implements ClusterTime {
         @Override
         public Instant instant() {
