@@ -85,7 +85,7 @@ class XenLeftoverTest {
 
         until(
                 "both hosts have seen it",
-                () -> target.run("cat /var/log/systoled.log").contains("vm1 stands still"));
+                () -> target.run("cat /var/log/systoled.log").contains("while vm1 is paused"));
         for (String question :
                 List.of(
                         "status",

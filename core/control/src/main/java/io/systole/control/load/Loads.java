@@ -77,10 +77,10 @@ public record Loads(SequencedMap<NodeName, Host> hosts, List<Vm> vms) {
         for (LoadReport report : reports)
             for (LoadReport.Vm it : report.vms()) {
                 NodeName host = places.get(it.resource());
+                if (host == null || !hosts.containsKey(host)) continue;
                 if (report.host().equals(host))
                     vms.put(it.resource(), new Vm(it.resource(), host, it.demand(), it.minutes()));
-                else if (host != null && hosts.containsKey(host))
-                    vms.putIfAbsent(it.resource(), new Vm(it.resource(), host, it.demand(), 0));
+                else vms.putIfAbsent(it.resource(), new Vm(it.resource(), host, it.demand(), 0));
             }
         vms.values()
                 .forEach(vm -> hosts.computeIfPresent(vm.host(), (_, it) -> it.plus(vm.demand())));
