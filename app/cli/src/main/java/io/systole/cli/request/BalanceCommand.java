@@ -75,7 +75,7 @@ public final class BalanceCommand extends ClusterCommand {
             if (next.isEmpty()) break;
             BalanceMove move = next.get();
             if (!move.equals(plan.moves().get(i)))
-                execution.tell("The load has changed. Next: " + move.sentence());
+                execution.tell("The plan has changed. Next: " + move.sentence());
             cluster.change(view.document(), move.in(view.snapshot(), change.reason.given()))
                     .ifPresent(refusal -> {
                         throw new Failure(ExitCodes.FAILED, "The cluster refused it: " + refusal);

@@ -23,13 +23,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /// Three hosts of 16 cores. `a`, `b` and `c` run on h1, and nothing runs on the others.
 class BalanceTest {
-    private static final String CIB =
-            """
+    private static String cib(String resources, String constraints) {
+        return """
             <cib validate-with="pacemaker-3.9"><configuration>
               <crm_config/>
               <nodes><node id="1" uname="h1"/><node id="2" uname="h2"/><node id="3" uname="h3"/></nodes>
@@ -46,13 +47,14 @@ class BalanceTest {
                 <nvpair id="stickiness" name="resource-stickiness" value="100"/>
               </meta_attributes></rsc_defaults>
             </configuration><status/></cib>
-            """;
+        """
+                .formatted(resources, constraints);
+    }
 
     private DevCluster dev = started("", "");
 
     private static DevCluster started(String resources, String constraints) {
-        var read =
-                (ReadResult.Read) CibReader.read(CIB.formatted(resources, constraints), "cib.xml");
+        var read = (ReadResult.Read) CibReader.read(cib(resources, constraints), "cib.xml");
         var dev = new DevCluster(read.cib().root(), 1);
         dev.change(document ->
                 Drain.begin(
@@ -240,5 +242,20 @@ class BalanceTest {
         assertTrue(
                 plan.notes().getFirst().startsWith("The load of h2 and h3 is unknown"),
                 plan.notes()::toString);
+    }
+
+    @Test
+    void aLargeClusterIsPlannedAtOnceUnlessAMoveFails() {
+        String idle =
+                IntStream.range(0, 200)
+                        .mapToObj(
+                                "<primitive id='s%d' class='stonith' type='fence_xvm'/>"::formatted)
+                        .collect(Collectors.joining());
+        dev = started(idle, "");
+        assertSays(
+                "balance --plan",
+                "a: h1 CPU 88 → 44 %, h2 0 → 44 % b: h1 CPU 44 → 19 %, h3 0 → 25 %");
+        dev = started(idle, "<rsc_location id='home' rsc='a' node='h1' score='200'/>");
+        assertSays("balance --plan", "0 outages b: h1 CPU 88 → 63 %");
     }
 }

@@ -1,9 +1,7 @@
 package io.systole.control.balance;
 
-import io.systole.control.CibDocument;
 import io.systole.control.ClusterView;
 import io.systole.control.HostState;
-import io.systole.control.Migration;
 import io.systole.control.ResourceSettings;
 import io.systole.control.Snapshot;
 import io.systole.control.Wish;
@@ -16,21 +14,21 @@ import io.systole.model.LenientParser;
 import io.systole.model.NameList;
 import io.systole.model.NaturalOrder;
 import io.systole.model.NodeName;
-import io.systole.scheduler.Schedule;
 import io.systole.scheduler.observe.PrimitiveState;
-import io.systole.scheduler.outage.ImpactReport;
 import io.systole.scheduler.outage.ResourceImpact;
-import io.systole.simulator.Simulation;
 import io.systole.simulator.SmallerDocument;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Takes the moves that [Loads] ranks best, and keeps those that the scheduler makes without harm. For one plan.
@@ -41,15 +39,16 @@ final class BalancePlanner {
     /// So that one VM that can't move does not use up the trials.
     private static final int MOST_TARGETS = 3;
 
+    /// With more resources, a trial of each move would take seconds.
+    private static final int LARGE = 200;
+
     private final ClusterView view;
     private final boolean isAutomatic;
-    private final boolean triesLosses;
+
     private final LoadLimits limits;
     private final Set<String> moved;
 
-    /// What a request names, by primitive: its group, or itself.
-    private final Map<String, String> movables = new HashMap<>();
-
+    private final Movables movables;
     private final Map<String, PrimitiveState> states = new HashMap<>();
 
     /// Targets by VM.
@@ -57,31 +56,38 @@ final class BalancePlanner {
 
     private final Map<String, Obstacle> obstacles = new TreeMap<>(NaturalOrder.INSTANCE);
 
-    private final List<ResourceImpact.Live> migrations = new ArrayList<>();
-
-    private ClusterView reached;
     private Snapshot cluster;
     private Loads loads;
     private boolean isIncomplete;
     private @Nullable List<NodeName> atRisk;
 
-    /// The trials of host losses take most of the time. So they are made for the end of a plan, and only if that is worse off
-    /// for each move. A move that is carried out is a plan of its own.
-    ///
     /// @param isAutomatic only full hosts are relieved, and a VM that has moved rests
     static BalancePlan plan(
             ClusterView view, boolean isAutomatic, int mostMoves, Set<String> moved) {
-        var quick = new BalancePlanner(view, isAutomatic, moved, false);
-        BalancePlan plan = quick.plan(mostMoves);
-        return plan.moves().isEmpty() || quick.isAsProtected(quick.reached, quick.migrations)
-                ? plan
-                : new BalancePlanner(view, isAutomatic, moved, true).plan(mostMoves);
+        var planner = new BalancePlanner(view, isAutomatic, moved);
+        List<HostLoad> loads = planner.loads.loads();
+        Optional<String> hindrance = hindrance(view);
+        if (hindrance.isPresent())
+            return new BalancePlan(List.of(), List.of(hindrance.get()), loads, loads);
+        Optional<List<BalanceMove>> quick =
+                mostMoves > 1 && planner.states.size() > LARGE
+                        ? planner.together(mostMoves)
+                        : Optional.empty();
+        if (quick.isEmpty()) planner = new BalancePlanner(view, isAutomatic, moved);
+        List<BalanceMove> moves = quick.isPresent() ? quick.get() : planner.oneByOne(mostMoves);
+        return new BalancePlan(moves, planner.notes(moves.isEmpty()), loads, planner.loads.loads());
     }
 
-    private BalancePlanner(
-            ClusterView view, boolean isAutomatic, Set<String> moved, boolean triesLosses) {
-        this.triesLosses = triesLosses;
-        this.reached = view;
+    private static Optional<String> hindrance(ClusterView view) {
+        if (!view.isSettled() || view.snapshot().observe().isInMaintenanceMode())
+            return Optional.of(
+                    "The cluster is busy or in maintenance mode. Try again when it is idle.");
+        // Pacemaker's own scheduler would restart what depends on a VM that migrates.
+        return MixedSchedulers.of(view.snapshot())
+                .map(_ -> "Not all hosts run Systole's scheduler. See `systole doctor`.");
+    }
+
+    private BalancePlanner(ClusterView view, boolean isAutomatic, Set<String> moved) {
         this.view = view;
         this.isAutomatic = isAutomatic;
         this.moved = new HashSet<>(moved);
@@ -93,70 +99,90 @@ final class BalancePlanner {
                                 view.host(it) instanceof HostState.Active
                                         && !view.snapshot().observe().isInMaintenance(it));
         cluster.observe().primitives().forEach(it -> states.put(it.id(), it));
-        CibDocument.entries(view.document(), "resources")
-                .filter(it -> it.is("primitive") || it.is("group"))
-                .forEach(top ->
-                        top.everything()
-                                .filter(it -> it.is("primitive"))
-                                .forEach(it -> movables.put(it.id(), top.id())));
+        this.movables = new Movables(view.document());
     }
 
-    private BalancePlan plan(int mostMoves) {
-        List<HostLoad> before = loads.loads();
-        if (!view.isSettled() || view.snapshot().observe().isInMaintenanceMode())
-            return new BalancePlan(
-                    List.of(),
-                    List.of(
-                            "The cluster is busy or in maintenance mode. Try again when it is idle."),
-                    before,
-                    before);
-        // Pacemaker's own scheduler would restart what depends on a VM that migrates.
-        if (MixedSchedulers.of(view.snapshot()).isPresent())
-            return new BalancePlan(
-                    List.of(),
-                    List.of("Not all hosts run Systole's scheduler. See `systole doctor`."),
-                    before,
-                    before);
+    /// The best moves, if one trial shows that they can all be made and that nothing else moves. Each is tried by itself before it
+    /// is carried out.
+    private Optional<List<BalanceMove>> together(int mostMoves) {
+        var moves = new ArrayList<BalanceMove>();
+        var targets = new LinkedHashMap<String, NodeName>();
+        while (moves.size() < mostMoves) {
+            Optional<Loads.Move> best = candidates().findFirst();
+            if (best.isEmpty()) break;
+            targets.put(best.get().vm().resource(), best.get().target());
+            moves.add(accept(best.get(), List.of(best.get()), List.of()));
+        }
+        if (moves.isEmpty() || targets.keySet().stream().anyMatch(movables::isTied))
+            return Optional.empty();
+        MoveTrial trial = trial(targets);
+        if (!trial.impact().outages().isEmpty()
+                || trial.failsCheck()
+                || trial.impact().live().size() != moves.size()
+                || !moves.stream().allMatch(it -> trial.migrates(it.resource(), it.to().host())))
+            return Optional.empty();
+        ClusterView next = trial.afterwards();
+        return next.isSettled() && isAsProtected(next, trial.impact().live())
+                ? Optional.of(moves)
+                : Optional.empty();
+    }
+
+    private List<BalanceMove> oneByOne(int mostMoves) {
         var moves = new ArrayList<BalanceMove>();
         while (moves.size() < mostMoves) {
             Optional<BalanceMove> next = next();
             if (next.isEmpty()) break;
             moves.add(next.get());
         }
-        return new BalancePlan(moves, notes(moves.isEmpty()), before, loads.loads());
+        return moves;
     }
 
     private Optional<BalanceMove> next() {
         int trials = Math.clamp(TRIAL_BUDGET / (states.size() + 1), 10, 100);
-        for (Loads.Move move :
-                loads.candidates(
-                        limits,
-                        vm ->
-                                movables.containsKey(vm.resource())
-                                        && (!isAutomatic || loads.isFull(vm.host(), limits)))) {
-            Set<NodeName> tried = rejected.getOrDefault(move.vm().resource(), Set.of());
-            if (tried.contains(move.target())
-                    || tried.size() >= MOST_TARGETS
-                    || moved.contains(move.vm().resource())) continue;
-            Optional<Obstacle> evident = evidentObstacle(move);
-            if (evident.isPresent()) {
-                obstacles.putIfAbsent(move.vm().resource(), evident.get());
-                continue;
-            }
-            if (trials-- == 0) {
-                isIncomplete = true;
-                break;
-            }
-            Optional<BalanceMove> made = attempt(move);
+        for (int i = 0; i < trials; i++) {
+            Optional<Loads.Move> best = candidates().findFirst();
+            if (best.isEmpty()) return Optional.empty();
+            Optional<BalanceMove> made = attempt(best.get());
             if (made.isPresent()) return made;
         }
+        isIncomplete = true;
         return Optional.empty();
+    }
+
+    /// The best first, without those that are known to fail. A large cluster has enough VMs that move alone.
+    private Stream<Loads.Move> candidates() {
+        return loads
+                .candidates(
+                        limits,
+                        vm ->
+                                movables.contain(vm.resource())
+                                        && !moved.contains(vm.resource())
+                                        && (!isAutomatic || loads.isFull(vm.host(), limits)))
+                .stream()
+                .sorted(
+                        Comparator.comparing(
+                                it -> states.size() > LARGE && movables.isTied(it.vm().resource())))
+                .filter(this::isWorthATrial);
+    }
+
+    private boolean isWorthATrial(Loads.Move move) {
+        Set<NodeName> tried = rejected.getOrDefault(move.vm().resource(), Set.of());
+        if (tried.contains(move.target()) || tried.size() >= MOST_TARGETS) return false;
+        Optional<Obstacle> evident = evidentObstacle(move);
+        evident.ifPresent(it -> obstacles.putIfAbsent(move.vm().resource(), it));
+        return evident.isEmpty();
+    }
+
+    private MoveTrial trial(Map<String, NodeName> targets) {
+        if (cluster == view.snapshot())
+            cluster = cluster.with(SmallerDocument.of(cluster.cib()).root());
+        return MoveTrial.of(cluster, targets);
     }
 
     private Optional<Obstacle> evidentObstacle(Loads.Move move) {
         Snapshot now = view.snapshot();
         String vm = move.vm().resource();
-        String movable = movables.getOrDefault(vm, vm);
+        String movable = movables.of(vm);
         PrimitiveState state = states.get(vm);
         if (state == null || !state.migratable() || !state.managed())
             return Optional.of(Obstacle.NOT_LIVE);
@@ -184,69 +210,51 @@ final class BalancePlanner {
     /// Simulates the request and the removal of its rule, and continues from there if all is well.
     private Optional<BalanceMove> attempt(Loads.Move move) {
         String vm = move.vm().resource();
-        String movable = movables.getOrDefault(vm, vm);
-        if (cluster == view.snapshot())
-            cluster = cluster.with(SmallerDocument.of(cluster.cib()).root());
-        Schedule schedule =
-                cluster.with(
-                                Migration.begin(
-                                        cluster.document(), movable, move.target(), cluster.now()))
-                        .schedule();
-        ImpactReport impact = schedule.impact();
-        if (!impact.outages().isEmpty()) return reject(move, Obstacle.INTERRUPTS);
-        if (impact.live().stream()
-                .noneMatch(it -> it.resource().equals(vm) && it.to().equals(move.target())))
-            return reject(move, Obstacle.NOT_ALLOWED);
-        if (impact.live().stream().anyMatch(this::failsCheck))
-            return reject(move, Obstacle.FAILS_CHECK);
+        String movable = movables.of(vm);
+        MoveTrial trial = trial(Map.of(movable, move.target()));
+        if (!trial.impact().outages().isEmpty()) return reject(move, Obstacle.INTERRUPTS);
+        if (!trial.migrates(vm, move.target())) return reject(move, Obstacle.NOT_ALLOWED);
+        if (trial.failsCheck()) return reject(move, Obstacle.FAILS_CHECK);
+        List<ResourceImpact.Live> live = trial.impact().live();
         List<Loads.Move> all =
-                impact.live().stream()
-                        .flatMap(live ->
+                live.stream()
+                        .flatMap(one ->
                                 loads.vms().stream()
-                                        .filter(it -> it.resource().equals(live.resource()))
-                                        .map(it -> new Loads.Move(it, live.to())))
+                                        .filter(it -> it.resource().equals(one.resource()))
+                                        .map(it -> new Loads.Move(it, one.to())))
                         .toList();
-        if (!impact.live().stream()
-                        .allMatch(it ->
-                                loads.hosts().containsKey(it.from())
-                                        && loads.hosts().containsKey(it.to())
-                                        && !moved.contains(it.resource()))
+        if (!live.stream().allMatch(this::mayMigrate)
                 || all.stream().anyMatch(it -> evidentObstacle(it).isPresent())
                 || !loads.gainsBy(all, limits)) return reject(move, Obstacle.COMPANIONS);
-        var next =
-                ClusterView.withoutAdvice(
-                        cluster.with(Migration.end(Simulation.after(schedule).root(), movable)));
+        ClusterView next = trial.afterwards();
         if (!next.isSettled())
             return reject(
-                    move,
-                    hasLocation(movable) || hasLocation(vm)
-                            ? Obstacle.PREFERS_HOST
-                            : Obstacle.RETURNS);
-        if (triesLosses && !isAsProtected(next, impact.live()))
-            return reject(move, Obstacle.WEAKENS_PROTECTION);
-        Loads before = loads;
-        loads = loads.after(all);
+                    move, movables.prefersAHost(vm) ? Obstacle.PREFERS_HOST : Obstacle.RETURNS);
+        if (!isAsProtected(next, live)) return reject(move, Obstacle.WEAKENS_PROTECTION);
         cluster = next.snapshot();
-        reached = next;
-        migrations.addAll(impact.live());
-        impact.live().forEach(it -> moved.add(it.resource()));
         return Optional.of(
-                new BalanceMove(
-                        movable,
-                        impact.live().stream()
-                                .map(ResourceImpact.Live::resource)
-                                .filter(it -> !movable.equals(movables.get(it)))
-                                .toList(),
-                        effect(before, move.vm().host()),
-                        effect(before, move.target())));
+                accept(move, all, live.stream().map(ResourceImpact.Live::resource).toList()));
     }
 
-    private boolean hasLocation(String resource) {
-        return CibDocument.entries(view.document(), "constraints")
-                .anyMatch(it ->
-                        it.is("rsc_location")
-                                && it.attribute("rsc", "").equals(resource)
-                                && !it.attribute("score", "").startsWith("-"));
+    private boolean mayMigrate(ResourceImpact.Live live) {
+        return loads.hosts().containsKey(live.from())
+                && loads.hosts().containsKey(live.to())
+                && !moved.contains(live.resource());
+    }
+
+    /// @param all       the moves that change the load, this one included
+    /// @param migrating also the resources whose load is not measured
+    private BalanceMove accept(Loads.Move move, List<Loads.Move> all, List<String> migrating) {
+        String movable = movables.of(move.vm().resource());
+        Loads before = loads;
+        loads = loads.after(all);
+        moved.add(move.vm().resource());
+        moved.addAll(migrating);
+        return new BalanceMove(
+                movable,
+                migrating.stream().filter(it -> !movable.equals(movables.of(it))).toList(),
+                effect(before, move.vm().host()),
+                effect(before, move.target()));
     }
 
     /// No further host is at risk, and no VM has gone from a safe host to one that is.
@@ -259,14 +267,6 @@ final class BalancePlanner {
                 && moves.stream()
                         .noneMatch(
                                 it -> endangered.contains(it.to()) && !before.contains(it.from()));
-    }
-
-    private boolean failsCheck(ResourceImpact.Live live) {
-        return cluster.reports().checks().problems().stream()
-                .anyMatch(it ->
-                        it.blocks()
-                                && it.resource().equals(live.resource())
-                                && it.host().equals(live.to()));
     }
 
     private BalanceMove.Effect effect(Loads before, NodeName host) {
