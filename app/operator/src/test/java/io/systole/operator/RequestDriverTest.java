@@ -10,6 +10,8 @@ import io.systole.control.CibDocument;
 import io.systole.control.FollowUp;
 import io.systole.control.MaintenanceRun;
 import io.systole.control.MaintenanceRun.State;
+import io.systole.control.Migration;
+import io.systole.control.ResourceSettings;
 import io.systole.model.NodeName;
 import io.systole.rehearsal.RehearsedCluster;
 import java.io.IOException;
@@ -20,6 +22,8 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 
 /// A daemon on each host of a rehearsed cluster.
@@ -78,5 +82,37 @@ class RequestDriverTest {
         for (NodeName host : hosts) assertEquals(State.DONE, state(host));
         assertFalse(FollowUp.isAwaited(cluster.document()), "nothing is left behind");
         assertTrue(log.isEmpty(), log::toString);
+    }
+
+    @Test
+    void onlyTheDcBalancesAndOnlyWithTheOption() {
+        cluster.startDaemons();
+        cluster.powerOn();
+        settle();
+        NodeName first = hosts.getFirst();
+        change(it -> Migration.begin(it, "domU2", first, cluster.now()));
+        change(it -> ResourceSettings.with(it, "domU2", "resource-stickiness", "500"));
+        cluster.runTo(cluster.now().plus(Duration.ofHours(3)));
+        change(it ->
+                ResourceSettings.with(Migration.end(it, "domU2"), "domU1", "balance", "false"));
+        List.of("domU1", "domU2").forEach(it -> cluster.load().set(it, 7));
+        var onDc = new Balancer(cluster, _ -> true, cluster::now, log::add);
+        onDc.step();
+        change(it -> CibDocument.withOption(it, "balance", "auto"));
+        new Balancer(cluster, _ -> false, cluster::now, log::add).step();
+        assertEquals(List.of(), log);
+        onDc.step();
+        onDc.step();
+        assertEquals(
+                List.of("Load balancing moves domU2: xen1 CPU 88 → 44 %, xen2 0 → 44 %."), log);
+        settle();
+        assertEquals(Optional.of(hosts.getLast()), cluster.running().host("domU2"));
+    }
+
+    private void change(UnaryOperator<Element> change) {
+        assertEquals(
+                Optional.empty(),
+                cluster.change(cluster.document(), change.apply(cluster.document())));
+        cluster.runTo(cluster.now().plus(Duration.ofMinutes(5)));
     }
 }

@@ -9,6 +9,7 @@ import io.systole.pacemaker.tools.HostGroups;
 import io.systole.pacemaker.tools.PacemakerTools;
 import io.systole.pacemaker.tools.ToolException;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Set;
@@ -58,12 +59,12 @@ final class LocalUser {
 
     private UserRole roleByVisibleLists() {
         try {
-            Element visible = tools.configured();
             Set<String> groups = HostGroups.of(name);
-            if (!groups.contains(HostGroups.OPERATORS))
-                throw new Failure(
-                        Failure.NOT_ALLOWED,
-                        "Only root and members of the group haclient may do this.");
+            // To a user outside the group, Pacemaker's tools answer as if there were no cluster.
+            if (!groups.contains(HostGroups.OPERATORS) && Files.exists(LocalServer.USUAL_SOCKET))
+                throw outsider();
+            Element visible = tools.configured();
+            if (!groups.contains(HostGroups.OPERATORS)) throw outsider();
             return AccessRights.of(visible, name, groups);
         } catch (ToolException failure) {
             throw LiveAccess.failure(failure);
@@ -73,5 +74,10 @@ final class LocalUser {
                     "The groups of %s can't be found out: %s"
                             .formatted(name, unknown.getMessage()));
         }
+    }
+
+    private static Failure outsider() {
+        return new Failure(
+                Failure.NOT_ALLOWED, "Only root and members of the group haclient may do this.");
     }
 }

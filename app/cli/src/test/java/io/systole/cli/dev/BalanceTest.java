@@ -258,4 +258,19 @@ class BalanceTest {
         dev = started(idle, "<rsc_location id='home' rsc='a' node='h1' score='200'/>");
         assertSays("balance --plan", "0 outages b: h1 CPU 88 → 63 %");
     }
+
+    @Test
+    void theEffectIsShownInWhatIsNearerToItsLimit() {
+        for (String vm : List.of("a", "b", "c")) type("load " + vm + " 0.05");
+        dev.change(document -> CibDocument.withOption(document, "balance-cpu", "1"));
+        pass(5);
+        assertSays("balance --plan", "a: h1 CPU 1 → 1 %");
+        dev.change(document ->
+                CibDocument.withOption(
+                        CibDocument.withOption(document, "balance-cpu", "80"),
+                        "balance-memory",
+                        "1"));
+        pass(5);
+        assertSays("balance --plan", "a: h1 memory 1 → 0 %");
+    }
 }

@@ -3,7 +3,6 @@ package io.systole.control.balance;
 import io.systole.cib.document.Element;
 import io.systole.control.Snapshot;
 import io.systole.control.load.HostLoad;
-import io.systole.control.load.LoadLimits;
 import io.systole.control.request.Request;
 import io.systole.model.NameList;
 import io.systole.model.NodeName;
@@ -14,7 +13,9 @@ import java.util.Optional;
 ///
 /// @param resource   a VM, or its group
 /// @param companions the other resources that migrate with it
-public record BalanceMove(String resource, List<String> companions, Effect from, Effect to) {
+/// @param forCpu     else the source is fuller by its memory
+public record BalanceMove(
+        String resource, List<String> companions, boolean forCpu, Effect from, Effect to) {
     private static final String REASON = "load balancing: ";
 
     /// In percent of the host's capacity.
@@ -42,18 +43,14 @@ public record BalanceMove(String resource, List<String> companions, Effect from,
                 + effect("→");
     }
 
-    /// Of CPU, unless the source is fuller by its memory.
     private String effect(String arrow) {
-        boolean isCpu =
-                from.cpuBefore() / LoadLimits.DEFAULT.cpu()
-                        >= from.memoryBefore() / LoadLimits.DEFAULT.memory();
         return "%s %s %s, %s %s"
                 .formatted(
                         from.host(),
-                        isCpu ? "CPU" : "memory",
-                        from.change(isCpu, arrow),
+                        forCpu ? "CPU" : "memory",
+                        from.change(forCpu, arrow),
                         to.host(),
-                        to.change(isCpu, arrow));
+                        to.change(forCpu, arrow));
     }
 
     public Request.MigrateResource request() {

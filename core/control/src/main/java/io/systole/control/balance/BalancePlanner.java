@@ -253,6 +253,7 @@ final class BalancePlanner {
         return new BalanceMove(
                 movable,
                 migrating.stream().filter(it -> !movable.equals(movables.of(it))).toList(),
+                before.isCpuBound(move.vm().host(), limits),
                 effect(before, move.vm().host()),
                 effect(before, move.target()));
     }

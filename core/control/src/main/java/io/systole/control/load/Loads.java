@@ -103,6 +103,12 @@ public record Loads(SequencedMap<NodeName, Host> hosts, List<Vm> vms) {
         return hosts.keySet().stream().map(this::load).toList();
     }
 
+    /// Whether CPU, not memory, determines how full the host is.
+    public boolean isCpuBound(NodeName name, LoadLimits limits) {
+        Host it = host(name);
+        return it.used().cores() / it.capacity().cores() / limits.cpu() >= it.fullness(limits);
+    }
+
     public boolean isFull(NodeName name, LoadLimits limits) {
         return host(name).fullness(limits) > 1;
     }

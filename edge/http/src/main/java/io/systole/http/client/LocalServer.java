@@ -26,14 +26,14 @@ public record LocalServer(Path socket) {
     private static final Pattern CONTENT_LENGTH =
             Pattern.compile("(?i)\\nContent-Length: (\\d{1,18})");
 
-    /// After that the command line does better by itself.
-    private static final long OUTPUT_SECONDS = 5;
+    /// For what the command line can find out by itself.
+    private static final long QUICK_SECONDS = 5;
 
     /// Empty if the daemon is absent, behind or slow, or refuses for any reason: the caller can compute it, or the error, too.
     public Optional<String> output(OutputRequest request) {
         try {
             return Optional.of(
-                    new String(get(request.path(), OUTPUT_SECONDS), StandardCharsets.UTF_8));
+                    new String(get(request.path(), QUICK_SECONDS), StandardCharsets.UTF_8));
         } catch (IOException | RemoteException noAnswer) {
             return Optional.empty();
         }
@@ -41,7 +41,7 @@ public record LocalServer(Path socket) {
 
     /// @throws RemoteException if the user may not even see the cluster
     public boolean mayChange() throws IOException {
-        return Boolean.TRUE.equals(json(get("/v1/session", PATIENCE_SECONDS)).get("mayChange"));
+        return Boolean.TRUE.equals(json(get("/v1/session", QUICK_SECONDS)).get("mayChange"));
     }
 
     /// A copy of the journal of a time, with its secrets.

@@ -7,7 +7,6 @@ import static io.systole.hosts.cluster.Software.GUESTS;
 import static io.systole.hosts.cluster.Software.LIBVIRT;
 import static io.systole.hosts.cluster.Software.SYSTEMD;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.hosts.cluster.Cluster;
@@ -59,9 +58,11 @@ class BalanceTrial {
                 xen1.run(
                         "crm_attribute --name balance-cpu --update " + Math.clamp(cpu - 1, 1, 100));
                 cluster.untilIdle();
-                System.out.println(second.systole("balance"));
-                System.out.println(second.systole("history"));
-                assertNotEquals(cluster.where("busy1"), cluster.where("busy2"));
+                String moves = second.systole("balance");
+                System.out.println(moves);
+                assertTrue(moves.contains(": xen1 CPU "), moves);
+                assertTrue(
+                        List.of(cluster.where("busy1"), cluster.where("busy2")).contains("xen2"));
             }
             assertEquals(List.of(), watch.interruptionsOfGuests());
         }
