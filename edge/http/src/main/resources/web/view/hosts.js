@@ -42,7 +42,7 @@ function column(host, cluster, outlook) {
         <h2 id="host-${name}"><a href=${address('overview', 'host', name)}>${name}</a></h2>
         ${outlook.changes ? nothing : drainLink(host)}
         <p class="state ${tone}">${text}</p>
-        ${cluster.loads.length ? html`<p class="state measured">${(!outlook.changes && measuredLoad(cluster, name)) || '\u00a0'}</p>` : nothing}
+        ${cluster.loads.length ? html`<p class="measured">${(!outlook.changes && measuredLoad(cluster, name)) || '\u00a0'}</p>` : nothing}
         ${size ? html`<div class="memory" role="img" aria-label="${gigabytes(used)} of ${gigabytes(size)} GB memory used"
             ${vars({'--used': share(used), '--arriving': share(used + arriving)})}></div>` : nothing}
         </header>

@@ -131,8 +131,8 @@ final class Tables {
                             tools    |
                             handover | tools
                             watch    | libqb wire
-                            migration | tools xen
                             xen      | tools
+                            migration | tools xen
                             live     | libqb wire tools watch migration xen
                             journal  | watch
                             """),
