@@ -104,7 +104,10 @@ final class NodeObstacles {
             case LOCATION -> List.of(new Cause(banned, origins.of(part, node)));
             case HISTORY -> List.of(new Cause(banned, failures(resource, node)));
             case MIGRATION ->
-                    List.of(new Cause(banned, own.failedMigrations(resource, node::equals)));
+                    isFit
+                            ? List.of(
+                                    new Cause(banned, own.failedMigrations(resource, node::equals)))
+                            : List.of();
             case FAILURES -> tooManyFailures(part.by(), node);
             case ROLE -> shallStop(resource, node);
             case TICKET -> List.of(); // The same on all nodes, and among its own causes.

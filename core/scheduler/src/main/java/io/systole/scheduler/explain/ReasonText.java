@@ -229,7 +229,8 @@ final class ReasonText {
     static String banned(Reason.Banned ban, String nodes) {
         ScorePart by = ban.by();
         String fact = ban.resource() + " may not run on " + nodes;
-        if (by.kind() == ScorePart.Kind.HOLD) return fact + " now: " + by.name();
+        if (by.kind() == ScorePart.Kind.HOLD || by.kind() == ScorePart.Kind.MIGRATION)
+            return fact + " now: " + by.name();
         if (by.kind() == ScorePart.Kind.HISTORY) return fact + " until it is cleaned up";
         return fact
                 + ": "

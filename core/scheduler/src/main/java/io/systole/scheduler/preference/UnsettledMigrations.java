@@ -23,8 +23,19 @@ final class UnsettledMigrations {
                 avoid(primitive, activity, builder);
                 MigrationState state = activity.migration();
                 if (activity.settlesMigration() && !state.isWaiting())
-                    keep(primitive, state.node().orElseThrow(), state.describe(), builder);
+                    keep(primitive, state.node().orElseThrow(), whyNotElsewhere(state), builder);
             });
+    }
+
+    /// The state's own words are about its target.
+    private static String whyNotElsewhere(MigrationState state) {
+        return switch (state) {
+            case MigrationState.Copying _,
+                    MigrationState.ArrivingUnprobed _,
+                    MigrationState.AwaitingArrival _ ->
+                    "it is migrating to " + state.node().orElseThrow();
+            default -> state.describe();
+        };
     }
 
     private static void avoid(Primitive primitive, Activity activity, ScoreTableBuilder builder) {
