@@ -62,7 +62,13 @@ final class HostReboot {
             throws InterruptedException {
         boolean isNewBoot =
                 cluster.cluster().checks().boot(host).filter(it -> !it.equals(boot)).isPresent();
-        if (isNewBoot || isLeaving(cluster.view(), boot)) return Optional.empty();
+        if (isNewBoot) return Optional.empty();
+        if (isLeaving(cluster.view(), boot)) {
+            teller.tell(
+                    "%s is leaving the cluster or has left it, and is refilled after its next boot. If it is not rebooting, reboot it."
+                            .formatted(host));
+            return Optional.empty();
+        }
         // Another host may have been lost during the work.
         Shutdown shutdown = cluster.view().shutdown(host);
         if (!shutdown.isHarmless())

@@ -1,6 +1,7 @@
 package io.systole.cli.live;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.cib.document.Element;
@@ -30,6 +31,17 @@ class CancelTest extends RehearsedCommands {
         assertTold("domU1 runs on xen1");
         assertNeverLeft();
         assertTrue(CibDocument.isSame(before, cluster.document()));
+    }
+
+    @Test
+    void withoutSystoledThePlanDoesNotPromiseThatTheVmStays() {
+        cluster = started(document -> withoutHomes(withAgent(document, "VirtualDomain")), _ -> {});
+        begin("migrate domU1 xen2");
+        assertEquals(0, type("cancel domU1"), () -> out + err);
+        assertTold("domU1 will probably arrive on xen2");
+        assertFalse(out.contains("stays on xen1"), out);
+        assertEquals(2, cluster.running().measured("domU1", cluster.now()).migrations());
+        assertNothingStopped();
     }
 
     @Test

@@ -65,6 +65,18 @@ class RebootTest extends RehearsedCommands {
     }
 
     @Test
+    void aHostThatLeavesDuringTheWorkMustStillBoot() {
+        cluster.watch(document -> {
+            if (MaintenanceRun.formerBoot(document, XEN1).isPresent()
+                    && !CibDocument.isShuttingDown(document, XEN1)) cluster.shutDown(XEN1);
+        });
+        type("maintenance run xen1 --reboot --work true --timeout 5m");
+        assertTold("If it is not rebooting, reboot it.");
+        assertFalse(out.contains("Rebooting"), out);
+        assertEquals(Optional.of(XEN2), host("domU1"));
+    }
+
+    @Test
     void aHostThatShutsDownIsShownWithItsVms() {
         cluster.shutDown(XEN1);
         cluster.runTo(cluster.now().plusSeconds(5));

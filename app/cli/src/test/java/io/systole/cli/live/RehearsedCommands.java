@@ -23,6 +23,7 @@ import java.util.Arrays;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import picocli.CommandLine;
 
@@ -36,9 +37,14 @@ abstract class RehearsedCommands {
     String err = "";
 
     static RehearsedCluster started(UnaryOperator<Element> change) {
+        return started(change, RehearsedCluster::startDaemons);
+    }
+
+    static RehearsedCluster started(
+            UnaryOperator<Element> change, Consumer<RehearsedCluster> beforePowerOn) {
         Element document = change.apply(Documents.read(Example.FOUNDING).root());
         var cluster = new RehearsedCluster(document, RehearsedCluster.Setup.usual(1));
-        cluster.startDaemons();
+        beforePowerOn.accept(cluster);
         cluster.powerOn();
         cluster.runTo(cluster.now().plus(Duration.ofMinutes(5)));
         return cluster;

@@ -64,7 +64,11 @@ public record ChangePlan(Snapshot before, Element changed, Schedule schedule, Im
                         .map(resource ->
                                 RequestedStop.of(before.with(changed), resource, schedule.impact()))
                         .orElseGet(() -> Advisor.impact(schedule));
-        List<String> aborted = aborted(before, changed).map(RunningMigration::resource).toList();
+        List<String> aborted =
+                cancelled(before, changed)
+                        .filter(it -> isSupervised(it, before))
+                        .map(RunningMigration::resource)
+                        .toList();
         var remaining =
                 impact.impacts().stream()
                         .filter(it ->
@@ -78,13 +82,17 @@ public record ChangePlan(Snapshot before, Element changed, Schedule schedule, Im
     }
 
     /// The running migrations that `systoled` aborts after the change. The scheduler would finish them.
-    private static Stream<RunningMigration> aborted(Snapshot before, Element changed) {
+    private static Stream<RunningMigration> cancelled(Snapshot before, Element changed) {
         Snapshot after = before.with(changed);
         return Abort.candidates(before).stream()
                 .filter(it ->
                         Abort.isCancelled(it, after)
                                 && !Abort.isCancelled(it, before)
                                 && Abort.obstacle(it, before).isEmpty());
+    }
+
+    private static boolean isSupervised(RunningMigration migration, Snapshot cluster) {
+        return cluster.reports().checks().boot(migration.source()).isPresent();
     }
 
     public Verdict verdict() {
@@ -187,15 +195,19 @@ public record ChangePlan(Snapshot before, Element changed, Schedule schedule, Im
     /// What the operator should know besides the movements, as sentences.
     public List<String> notes(Request request) {
         var notes = new ArrayList<String>();
-        aborted(before, changed)
-                .forEach(it ->
-                        notes.add(
-                                "%s stays on %s: its migration to %s is cancelled."
-                                        .formatted(it.resource(), it.source(), it.target())));
+        cancelled(before, changed).forEach(it -> notes.add(cancellation(it)));
         overriddenPins().forEach(it -> notes.add(it.tell()));
         problems().forEach(it -> notes.add(it.sentence()));
         notes.addAll(request.notes(this));
         return notes;
+    }
+
+    private String cancellation(RunningMigration migration) {
+        return isSupervised(migration, before)
+                ? "%s stays on %s: its migration to %s is cancelled."
+                        .formatted(migration.resource(), migration.source(), migration.target())
+                : "%s will probably arrive on %s: only systoled can abort its migration, and there is no report from it on %s."
+                        .formatted(migration.resource(), migration.target(), migration.source());
     }
 
     /// What migrates where, what is interrupted, and what stays.
