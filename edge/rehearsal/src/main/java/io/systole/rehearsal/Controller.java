@@ -242,6 +242,11 @@ final class Controller {
         advance();
     }
 
+    /// A host leaves in good order, but doesn't wait for its recurring monitors.
+    void left(NodeName host) {
+        if (transition.filter(it -> it.performers.containsValue(host)).isPresent()) lost(host);
+    }
+
     /// Steps running on the host will never report a result, so they have failed.
     void lost(NodeName host) {
         if (transition.isEmpty()) {

@@ -411,7 +411,10 @@ public final class RehearsedCluster implements Cluster {
                     if (controller.coordinator().filter(name::equals).isPresent()) {
                         controller.coordinatorLost();
                         electSoon();
-                    } else whenDone.run();
+                    } else {
+                        controller.left(name);
+                        whenDone.run();
+                    }
                 });
     }
 

@@ -1,6 +1,5 @@
 package io.systole.scheduler.hold;
 
-import io.systole.model.Role;
 import io.systole.model.Task;
 import io.systole.scheduler.constraint.Colocation;
 import io.systole.scheduler.constraint.ConstraintIndex;
@@ -137,6 +136,6 @@ final class EvacuationBeforeRecovery {
         return serving.isReadyOn(part, node)
                 && !situation.of(part).blocked()
                 && !analysis.interrupts(part)
-                && (!promoted || assignment.nextRole(part) == Role.PROMOTED);
+                && (!promoted || serving.staysUp(part, Task.PROMOTE));
     }
 }

@@ -4,6 +4,7 @@ import io.systole.model.Task;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.inventory.Resource;
+import io.systole.scheduler.migrationhistory.ChangeDoubt;
 import io.systole.scheduler.migrationhistory.MigrationState;
 import io.systole.scheduler.outage.ImpactAnalysis;
 import io.systole.scheduler.placement.BanReason;
@@ -82,6 +83,7 @@ record NodeShutdowns(Situation situation) {
                     activity.requiredNode().isPresent()
                             || activity.startPending()
                             || activity.pending().isPresent()
+                            || activity.changeDoubt().filter(ChangeDoubt::endsByItself).isPresent()
                             || !activity.avoided().isEmpty();
             boolean lasts =
                     state instanceof MigrationState.Unseen

@@ -46,11 +46,20 @@ record StandingHolds(Situation situation, RunningResources running) {
                                 primitive,
                                 Strength.KEEP_RUNNING,
                                 new HoldReason.Migration(migration)));
-            if (activity.changeDoubt().isPresent() && mayStay(primitive))
+            if (staysInDoubt(primitive))
                 holds.add(running.hold(primitive, HoldReason.Plain.CHANGE_IN_DOUBT));
             staysInDrain(primitive).ifPresent(reason -> holds.add(running.hold(primitive, reason)));
         }
         return holds;
+    }
+
+    /// A shutdown waits for the host's next answer, but not for an operator.
+    private boolean staysInDoubt(Primitive vm) {
+        return situation
+                .of(vm)
+                .changeDoubt()
+                .filter(it -> mayStay(vm) || (it.endsByItself() && running.canBeHeld(vm)))
+                .isPresent();
     }
 
     private Optional<HoldReason> staysInDrain(Primitive resource) {

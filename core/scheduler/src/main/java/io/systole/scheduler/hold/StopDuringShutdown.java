@@ -3,6 +3,8 @@ package io.systole.scheduler.hold;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.outage.Interruption;
+import io.systole.scheduler.outage.InterruptionCause;
+import io.systole.scheduler.placement.Hold.Strength;
 import io.systole.scheduler.placement.HoldReason;
 import io.systole.scheduler.situation.Activity;
 import java.util.Optional;
@@ -16,11 +18,22 @@ record StopDuringShutdown(PlanReview review) implements HoldRule {
         Node from = interruption.from();
         boolean isKept =
                 review.situation().of(from).shuttingDown()
-                        && review.holds().of(resource).isEmpty()
                         && review.assignment().node(resource).filter(from::equals).isPresent();
         if (!isKept || !review.running().canBeHeld(resource)) return Optional.empty();
-        return reasonToWait(review.situation().of(resource))
-                .map(reason -> Prevention.by(review.running().hold(resource, reason)));
+        return strength(interruption)
+                .flatMap(strength ->
+                        reasonToWait(review.situation().of(resource))
+                                .map(reason -> review.running().hold(resource, strength, reason)))
+                .map(Prevention::by);
+    }
+
+    /// If holding it on its node was not enough because others are rearranged, the next hold also exempts it from orderings.
+    private Optional<Strength> strength(Interruption interruption) {
+        Primitive resource = interruption.resource();
+        if (review.holds().of(resource).isEmpty()) return Optional.of(Strength.KEEP_NODE);
+        boolean isRearranged = interruption.cause().kind() == InterruptionCause.REARRANGED;
+        return Optional.of(Strength.KEEP_RUNNING)
+                .filter(_ -> isRearranged && !review.holds().keepsRunning(resource));
     }
 
     /// An earlier migration must be completed first, or all other nodes are avoided for a while after a failed one.

@@ -22,15 +22,16 @@ record StopForLackOfRoom(PlanReview review, AvailableNodes nodes) implements Hol
         boolean applies =
                 ((interruption.justification() == Justification.UNASKED
                                         && interruption.hasNoPlace())
-                                || isDisplacedByStarts(interruption))
+                                || isDisplaced(interruption))
                         && review.running().canBeHeld(resource);
         if (!applies) return Optional.empty();
         return reason(resource, from)
                 .map(it -> Prevention.by(new Hold(resource, from, Strength.KEEP_NODE, it)));
     }
 
-    /// A service does not give its room to what starts with no higher priority. For a VM it may move, but not stay down.
-    private boolean isDisplacedByStarts(Interruption interruption) {
+    /// A service does not give its room to what has no higher priority, and starts or could stay where it is. For a VM it may move,
+    /// but not stay down.
+    private boolean isDisplaced(Interruption interruption) {
         var situation = review.situation();
         Node node = interruption.from();
         if (situation.of(node).isDrained()
@@ -45,9 +46,18 @@ record StopForLackOfRoom(PlanReview review, AvailableNodes nodes) implements Hol
         return !arriving.isEmpty()
                 && arriving.stream()
                         .allMatch(it ->
-                                !situation.of(it).isActive()
+                                (!situation.of(it).isActive()
+                                                || (interruption.hasNoPlace() && couldStay(it)))
                                         && it.top().priority() <= priority
                                         && (interruption.hasNoPlace() || !it.isVm()));
+    }
+
+    private boolean couldStay(Primitive resource) {
+        var running = review.running();
+        if (!running.canBeHeld(resource) || running.settlesMigration(resource)) return false;
+        Node home = running.node(resource);
+        return review.assignment().of(home).isUsable()
+                && !review.assignment().scores(resource).of(home).isNegative();
     }
 
     private Optional<? extends HoldReason> reason(Primitive resource, Node from) {

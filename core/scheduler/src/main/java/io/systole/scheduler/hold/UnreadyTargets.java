@@ -16,7 +16,8 @@ final class UnreadyTargets {
                 List.of(
                         new IncompleteInstance(review.assignment(), review.needs()),
                         new LateDependency(review.analysis(), review.needs()),
-                        new OccupiedTarget(review));
+                        new OccupiedTarget(review),
+                        new UnrecoveredInstance(review));
         var bans = new ArrayList<Holds.Ban>();
         for (PlannedAction action : review.analysis().plan().chosen()) {
             if (!action.is(Task.START) && !action.is(Task.MIGRATE_TO)) continue;

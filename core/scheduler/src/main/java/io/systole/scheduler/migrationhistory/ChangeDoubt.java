@@ -83,6 +83,11 @@ public record ChangeDoubt(Stage stage, int question, String answer) {
         return entry.isLastFailure() && entry.interval().isRecurring();
     }
 
+    /// Whether the host's next answer decides it.
+    public boolean endsByItself() {
+        return stage != Stage.REJECTED;
+    }
+
     /// What the agent says, if it fails.
     public Optional<String> rejection() {
         return stage == Stage.REJECTED ? Optional.of(answer) : Optional.empty();

@@ -91,7 +91,8 @@ final class EvidenceRules {
 
     /// The copy that must be stopped if the source never answers.
     Optional<Node> suspectCopy() {
-        boolean isSuspect = attempt.isDenied() || mayHaveBrokenPostCopy();
+        boolean isSuspect =
+                (attempt.isDenied() || mayHaveBrokenPostCopy()) && !target.report().hasServed();
         return Optional.of(target.node())
                 .filter(_ -> isSuspect && target.isReachable() && !target.says(ProbeAnswer.ABSENT));
     }

@@ -82,6 +82,13 @@ final class NodeReport {
                 .anyMatch(it -> isAnswer(it) || (isStart(it) && it.isCompleted() && isLater(it)));
     }
 
+    /// Whether it has been monitored there since, or checked with changed parameters. Neither is done to a leftover copy.
+    boolean hasServed() {
+        return entries.stream()
+                .filter(it -> it.interval().isRecurring() || ChangeCheck.isResult(it))
+                .anyMatch(this::isAnswer);
+    }
+
     ProbeAnswer answer() {
         return HistoryOrder.newest(entries, this::isAnswer)
                 .map(NodeReport::meaning)

@@ -20,7 +20,7 @@ public sealed interface BanReason {
     /// It must leave before its host is fenced, but there is room only afterwards.
     record Occupied(Primitive resident) implements BanReason {}
 
-    /// The instance that it needs would arrive together with it, and another node has one already.
+    /// The instance that it needs would arrive together with it although another node has one, or waits for its recovery.
     record InstanceNotReady(Primitive instance) implements BanReason {}
 
     /// It is stopped so that its host can shut down.

@@ -133,9 +133,10 @@ final class JudgedCluster {
                         ? 0
                         : stepsInPlace + 1;
         if (stepsInPlace > MAX_STEPS_IN_PLACE) broken("the controller is stuck");
+        var carriedOut = lastCheck;
         cluster.step();
         leaving.forEach((vm, host) -> {
-            if (!cluster.host(host).isUp() && lastCheck.filter(it -> it.isGone(host)).isEmpty())
+            if (!cluster.host(host).isUp() && carriedOut.filter(it -> it.isGone(host)).isEmpty())
                 broken("%s has shut down while %s ran there".formatted(host, vm));
         });
         recorder.stepped();
@@ -168,6 +169,12 @@ final class JudgedCluster {
 
     boolean isSettled() {
         return isIdleFor(SOON);
+    }
+
+    /// No host is up, and none will boot by itself.
+    boolean isSwitchedOff() {
+        return cluster.hosts().stream().noneMatch(Host::isUp)
+                && cluster.nextEvent().equals(cluster.now());
     }
 
     private boolean isIdleFor(Duration time) {
@@ -207,8 +214,7 @@ final class JudgedCluster {
         switch (event.kind()) {
             case SETTLE -> {
                 while (step() != Progress.AT_REST)
-                    if (cluster.hosts().stream().noneMatch(Host::isUp)
-                            && cluster.nextEvent().equals(cluster.now()))
+                    if (isSwitchedOff())
                         throw new IllegalStateException(
                                 "no host is up, so the cluster can't settle");
                 judgeAtRest();

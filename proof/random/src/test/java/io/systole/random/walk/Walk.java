@@ -84,7 +84,8 @@ final class Walk {
                     event();
                 }
                 case BUSY -> {
-                    if (cluster.transitions() > 3 && random.nextInt(400) == 0) event();
+                    if (judged.isSwitchedOff()) judged.apply(Kind.BOOT_ALL);
+                    else if (cluster.transitions() > 3 && random.nextInt(400) == 0) event();
                 }
                 case FOLLOWED_UP -> {}
             }

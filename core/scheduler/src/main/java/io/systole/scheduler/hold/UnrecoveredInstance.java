@@ -1,0 +1,37 @@
+package io.systole.scheduler.hold;
+
+import io.systole.model.Task;
+import io.systole.scheduler.inventory.Clone;
+import io.systole.scheduler.inventory.Node;
+import io.systole.scheduler.inventory.Primitive;
+import io.systole.scheduler.need.Need;
+import io.systole.scheduler.placement.BanReason;
+import java.util.Optional;
+
+/// Refuses a target where an instance that the resource is ordered after has failed, and can't be stopped for now. The next plan
+/// would stop the resource for that recovery.
+record UnrecoveredInstance(PlanReview review) implements TargetCheck {
+    @Override
+    public Optional<BanReason> refuses(Primitive resource, Node target) {
+        return review.needs().of(resource).stream()
+                .filter(it -> it.kind() == Need.Kind.ORDERING && it.resource() instanceof Clone)
+                .filter(it -> !it.whenPromoted())
+                .flatMap(it -> it.resource().primitives().stream())
+                .filter(it -> awaitsRecovery(it, target))
+                .findFirst()
+                .map(BanReason.InstanceNotReady::new);
+    }
+
+    private boolean awaitsRecovery(Primitive instance, Node node) {
+        var activity = review.situation().of(instance);
+        if (!activity.failed() || !activity.active().contains(node)) return false;
+        var plan = review.analysis().plan();
+        return activity.managed()
+                && !activity.blocked()
+                && plan.of(instance).stream()
+                        .filter(it -> it.is(Task.STOP) && it.isOn(node) && it.isRequired())
+                        .anyMatch(it ->
+                                !plan.isRunnable(it)
+                                        || review.analysis().stuckActions().contains(it));
+    }
+}
