@@ -28,6 +28,7 @@ import org.junit.jupiter.api.Test;
 class AbortedMigrationTest {
     private static final String CRAWL =
             """
+            until [ -s /serial/big ]; do sleep 0.1; done
             virsh migrate-setspeed big 1
             "$agent" migrate_to &
             until virsh domjobinfo big | grep 'Data processed: *[1-9]'; do sleep 0.1; done
@@ -45,8 +46,6 @@ class AbortedMigrationTest {
             for (Host host : cluster.hosts()) host.run("start-libvirt");
             cluster.coordinator()
                     .run("crm_attribute --type op_defaults --name timeout --update 60s");
-            cluster.nextTime(
-                    "start", "big", "sed -i 's/>2</>2000</' /shared/big.xml; \"$agent\" start");
             cluster.add(
                     domain("big").withParameter("force_stop", "true"),
                     domain("small").withParameter("force_stop", "true"));

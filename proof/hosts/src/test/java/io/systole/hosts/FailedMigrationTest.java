@@ -34,7 +34,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Order(RealHosts.LONG)
 class FailedMigrationTest {
-    private static final List<String> VMS = List.of("vm1", "vm2", "vm3");
+    private static final List<String> VMS = List.of("vm1", "vm2", "big");
 
     private static final int NOT_INSTALLED = 5;
 
@@ -87,35 +87,35 @@ class FailedMigrationTest {
             var watch = cluster.watch();
             cluster.nextTime(
                     "migrate_to",
-                    "vm3",
+                    "big",
                     """
-                    virsh migrate-setspeed vm3 1
+                    virsh migrate-setspeed big 1
                     "$agent" migrate_to &
-                    until virsh domjobinfo vm3 | grep 'Data processed: *[1-9]'; do sleep 0.1; done
-                    virsh qemu-monitor-command vm3 --hmp migrate_set_parameter max-bandwidth 1000B
+                    until virsh domjobinfo big | grep 'Data processed: *[1-9]'; do sleep 0.1; done
+                    virsh qemu-monitor-command big --hmp migrate_set_parameter max-bandwidth 1000B
                     wait $!
                     """);
-            from.run("cibadmin --modify --xml-text '<op id=\"vm3-migrate_to\" timeout=\"60s\"/>'");
-            cluster.move("vm3", to);
+            from.run("cibadmin --modify --xml-text '<op id=\"big-migrate_to\" timeout=\"60s\"/>'");
+            cluster.move("big", to);
             until(
                     "the migration times out",
                     Duration.ofSeconds(1),
-                    () -> !cluster.logged("(?i)Result of migrate_to .* vm3 .*timed out").isEmpty());
+                    () -> !cluster.logged("(?i)Result of migrate_to .* big .*timed out").isEmpty());
             until(
                     "both hosts have found the guest",
                     () ->
-                            watch.operations("probe", "vm3").stream()
+                            watch.operations("probe", "big").stream()
                                             .filter(it -> it.done("probe"))
                                             .map(Operation::host)
                                             .distinct()
                                             .count()
                                     == 2);
             pause(Duration.ofSeconds(5));
-            assertEquals("paused", to.run("virsh domstate vm3"));
+            assertEquals("paused", to.run("virsh domstate big"));
 
-            from.run("virsh migrate-setspeed vm3 1000");
-            until("the source's copy has ended", () -> !hostsOf(cluster, "vm3").contains(from));
-            assertRunsOn(cluster, watch, "vm3", to);
+            from.run("virsh migrate-setspeed big 1000");
+            until("the source's copy has ended", () -> !hostsOf(cluster, "big").contains(from));
+            assertRunsOn(cluster, watch, "big", to);
         });
     }
 
@@ -192,9 +192,6 @@ class FailedMigrationTest {
         var cluster = ClusterSetup.textbook("xen1", "xen2").withPackage(Packages.systole()).start();
         for (Host host : cluster.hosts()) host.run("start-libvirt; ln -s /shared/vm1.xml /etc");
         cluster.coordinator().run("crm_attribute --type op_defaults --name timeout --update 60s");
-        // At 1 MiB/s this memory takes long enough to slow its migration down.
-        cluster.nextTime(
-                "start", "vm3", "sed -i 's/>2</>2000</' /shared/vm3.xml; \"$agent\" start");
         cluster.add(
                 domain("vm1")
                         .withParameter("config", "/etc/vm1.xml")
@@ -202,7 +199,7 @@ class FailedMigrationTest {
                 domain("vm2")
                         .withParameter("force_stop", "true")
                         .withMeta("migration-backoff", "10min"),
-                domain("vm3")
+                domain("big")
                         .withParameter("migrate_options", "--unsafe --p2p")
                         // A known size would extend the timeout.
                         .withParameter("autoset_utilization_hv_memory", "false")

@@ -8,7 +8,6 @@ import static io.systole.hosts.cluster.Software.LIBVIRT;
 import static io.systole.hosts.cluster.Software.SYSTEMD;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.systole.hosts.cluster.Cluster;
 import io.systole.hosts.cluster.ClusterSetup;
 import io.systole.hosts.cluster.Needs;
 import io.systole.hosts.cluster.RealHosts;
@@ -49,34 +48,24 @@ class LibvirtTest {
             // The guest ignores a shutdown request, and a busy machine needs time to destroy it.
             cluster.coordinator()
                     .run("crm_attribute --type op_defaults --name timeout --update 60s");
-            cluster.add(domain("vm1").withParameter("force_stop", "true"));
-            restartWithMuchMemory(cluster, "vm1");
-            Host from = cluster.host(cluster.where("vm1"));
+            cluster.add(domain("big").withParameter("force_stop", "true"));
+            Host from = cluster.host(cluster.where("big"));
             Host to = cluster.host(from.name().equals("xen1") ? "xen2" : "xen1");
-            from.run("virsh migrate-setspeed vm1 1");
+            until(
+                    "big has filled its memory",
+                    () -> from.attempt("test -s /serial/big").succeeded());
+            from.run("virsh migrate-setspeed big 1");
             try (var daemon = Systoled.on(from);
                     var observer = Operator.on(to)) {
                 until("the daemon follows the cluster", daemon::isConnected);
-                cluster.move("vm1", to);
-                until("it is seen", () -> observer.ask("progress").startsWith("{vm1=0."));
-                cluster.untilOn("vm1", to);
+                cluster.move("big", to);
+                until("it is seen", () -> observer.ask("progress").startsWith("{big=0."));
+                from.run("virsh migrate-setspeed big 1000");
+                cluster.untilOn("big", to);
                 until("it is over", () -> observer.ask("progress").equals("{}"));
                 String attribute = "attrd_updater --query --all --name systole-migrations";
                 until("it is forgotten", () -> to.run(attribute).contains("value=\"\""));
             }
         }
-    }
-
-    /// Its memory is empty, but to tell so takes libvirt some seconds at 1 MiB/s.
-    private static void restartWithMuchMemory(Cluster cluster, String guest) {
-        Host host = cluster.host(cluster.where(guest));
-        cluster.disable(guest);
-        until("it has stopped", () -> cluster.where(guest).isEmpty());
-        host.run("sed -i 's/>2</>2000</' /shared/%s.xml".formatted(guest));
-        host.run(
-                "crm_resource --meta --resource %s --delete-parameter target-role"
-                        .formatted(guest));
-        until("it runs again", () -> !cluster.where(guest).isEmpty());
-        cluster.untilIdle();
     }
 }

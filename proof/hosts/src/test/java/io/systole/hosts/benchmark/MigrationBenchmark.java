@@ -57,8 +57,6 @@ class MigrationBenchmark {
             List<Host> others = cluster.hosts().stream().filter(it -> it != dc).toList();
             Host second = others.getFirst();
             Host third = others.getLast();
-            cluster.nextTime(
-                    "start", "big", "sed -i 's/>2</>2000</' /shared/big.xml; \"$agent\" start");
             cluster.add(
                     domain("big").withParameter("force_stop", "true"),
                     domain("small").withParameter("force_stop", "true"));
