@@ -14,13 +14,16 @@ import io.systole.http.client.LocalServer;
 import io.systole.http.client.OutputRequest;
 import io.systole.model.Policy;
 import io.systole.model.Tool;
+import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.net.StandardProtocolFamily;
 import java.net.UnixDomainSocketAddress;
 import java.nio.ByteBuffer;
+import java.nio.channels.AsynchronousCloseException;
 import java.nio.channels.Channels;
+import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -140,6 +143,15 @@ class UnixSocketTest {
             assertEquals(Optional.empty(), local.output(plain.apply(new Query.Why("unknown"))));
             cluster.isBehind = true;
             assertEquals(Optional.empty(), local.output(plain.apply(new Query.Status())));
+        }
+    }
+
+    @Test
+    void aFrozenDaemonIsGivenUp(@TempDir Path folder) throws IOException {
+        var local = new LocalServer(folder.resolve("api.sock"));
+        try (var frozen = ServerSocketChannel.open(StandardProtocolFamily.UNIX)) {
+            frozen.bind(UnixDomainSocketAddress.of(local.socket()));
+            assertThrows(AsynchronousCloseException.class, local::mayChange);
         }
     }
 

@@ -146,6 +146,18 @@ class ApiTest {
     }
 
     @Test
+    void withAFrozenDaemonAnOutsiderIsStillToldWhoMay() {
+        Systoled daemon = requireNonNull(DAEMONS.get("xen1"));
+        daemon.signal("STOP");
+        try {
+            String refusal = typed("bert", "cleanup vm1", 77);
+            assertTrue(refusal.contains("members of the group haclient"), refusal);
+        } finally {
+            daemon.signal("CONT");
+        }
+    }
+
+    @Test
     void aRightThatIsTakenAwayIsGoneAtOnce() {
         Host host = cluster.host("xen2");
         Api api = Api.from(host, host, "finn:sesame");

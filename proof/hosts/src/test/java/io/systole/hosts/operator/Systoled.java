@@ -71,7 +71,11 @@ public final class Systoled implements AutoCloseable {
     }
 
     public void kill() {
-        host.attempt("pkill -KILL -f '^[^ ]*/java .*io.systole.operator.Main'");
+        signal("KILL");
+    }
+
+    public void signal(String name) {
+        host.attempt("pkill -%s -f '^[^ ]*/java .*io.systole.operator.Main'".formatted(name));
     }
 
     /// What the command line answers on this host.
