@@ -22,7 +22,7 @@ import java.util.List;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 
-/// `big` migrates so slowly that it would never arrive. Meanwhile `small` fails on the third host.
+/// `big` migrates so slowly that it would arrive only after minutes. Meanwhile `small` fails on the third host.
 @RealHosts({GUESTS, LIBVIRT, SYSTEMD})
 @Order(RealHosts.LONG)
 class AbortedMigrationTest {
@@ -32,7 +32,6 @@ class AbortedMigrationTest {
             virsh migrate-setspeed big 1
             "$agent" migrate_to &
             until virsh domjobinfo big | grep 'Data processed: *[1-9]'; do sleep 0.1; done
-            virsh qemu-monitor-command big --hmp migrate_set_parameter max-bandwidth 1000B
             touch /run/crawling
             wait $!; code=$?
             rm /run/crawling

@@ -85,16 +85,7 @@ class FailedMigrationTest {
     void aMigrationThatOutlivesItsTimeoutLeavesOneGuest() throws IOException {
         play((cluster, from, to) -> {
             var watch = cluster.watch();
-            cluster.nextTime(
-                    "migrate_to",
-                    "big",
-                    """
-                    virsh migrate-setspeed big 1
-                    "$agent" migrate_to &
-                    until virsh domjobinfo big | grep 'Data processed: *[1-9]'; do sleep 0.1; done
-                    virsh qemu-monitor-command big --hmp migrate_set_parameter max-bandwidth 1000B
-                    wait $!
-                    """);
+            from.run("virsh migrate-setspeed big 1");
             from.run("cibadmin --modify --xml-text '<op id=\"big-migrate_to\" timeout=\"60s\"/>'");
             cluster.move("big", to);
             until(

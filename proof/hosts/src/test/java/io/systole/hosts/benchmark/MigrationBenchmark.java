@@ -29,7 +29,6 @@ class MigrationBenchmark {
             virsh migrate-setspeed big 1
             "$agent" migrate_to & migration=$!
             until virsh domjobinfo big | grep 'Data processed: *[1-9]'; do sleep 0.1; done
-            virsh qemu-monitor-command big --hmp migrate_set_parameter max-bandwidth 1000B
             touch /run/crawling
             timeout 120 tail --pid $migration -s 0.1 -f /dev/null
             rm /run/crawling
