@@ -67,7 +67,7 @@ final class PrimitiveOperations {
             Action cleanUp = draft.obtain(resource, Task.STOP, source, Necessity.REQUIRED);
             fenceIfUnreachable(cleanUp);
             cleanUp.markAsAbortingMigration();
-            if (activity.requiredNode().isPresent()) cleanUp.markAsCleanUp();
+            if (activity.requiredNode().isPresent() || isLostWithItsHost()) cleanUp.markAsCleanUp();
         }
         boolean stopNeeded = needsStop();
         if (activity.startPending() || planning.drift().agentChanged(resource)) {
@@ -82,6 +82,17 @@ final class PrimitiveOperations {
             LiveMigrationActions.plan(
                     draft, resource, live, activity, planning.situation().inventory().policy());
         ArrivalChecks.plan(draft, resource, move, activity, planning.situation().inventory());
+    }
+
+    /// Fencing deletes the record of its migration, and a paused copy that is left by then would be taken for it. So that copy's
+    /// stop must not wait for dependants, which may wait for the fencing.
+    private boolean isLostWithItsHost() {
+        var situation = planning.situation();
+        return situation.inventory().policy().has(Behavior.PROBE_AFTER_FAILED_MIGRATION)
+                && activity.isActive()
+                && activity.active().stream()
+                        .noneMatch(it ->
+                                situation.of(it).isClean() || situation.of(it).isBeingEvacuated());
     }
 
     /// Once the failed resource is stopped, a paused copy that is left elsewhere would be taken for it.
