@@ -40,12 +40,13 @@ class AbsentHostTest {
 
                 absent.boot();
                 try (var daemon = Systoled.on(absent)) {
-                    String known = last(witness);
-                    assertTrue(known.contains("vm1 migrated live"), known);
+                    // The witness's table still changes while the host joins.
                     until(
                             "it knows what it has missed",
                             Duration.ofSeconds(2),
-                            () -> last(daemon).equals(known));
+                            () -> last(daemon).equals(last(witness)));
+                    String known = last(daemon);
+                    assertTrue(known.contains("vm1 migrated live"), known);
                     String decision = daemon.systole("history show " + known.split(" ")[0]);
                     assertTrue(decision.contains("because vm1 is pinned to " + to), decision);
                 }
