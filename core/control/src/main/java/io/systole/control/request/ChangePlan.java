@@ -81,7 +81,7 @@ public record ChangePlan(Snapshot before, Element changed, Schedule schedule, Im
                 new ImpactReport(remaining, impact.stays(), impact.doubts()));
     }
 
-    /// The running migrations that `systoled` aborts after the change. The scheduler would finish them.
+    /// The running migrations that the change cancels. Only `systoled` can abort them; the scheduler would finish them.
     private static Stream<RunningMigration> cancelled(Snapshot before, Element changed) {
         Snapshot after = before.with(changed);
         return Abort.candidates(before).stream()
