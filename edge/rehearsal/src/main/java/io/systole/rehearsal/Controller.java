@@ -71,6 +71,9 @@ final class Controller {
     void elected(NodeName host) {
         coordinator = Optional.of(host);
         elections++;
+        for (Host member : cluster.hosts())
+            if (member.isUp() && !cluster.isRemote(member.name()))
+                operations.rewriteHistories(member);
         callSchedulerSoon();
     }
 

@@ -68,7 +68,7 @@ public final class Host {
     private final Map<Call, Running> endings = new HashMap<>();
     private final List<Runnable> queue = new ArrayList<>();
     private final Map<String, Monitor> monitors = new LinkedHashMap<>();
-    private final StopParameters stopParameters = new StopParameters();
+    private final ControllerMemory memory = new ControllerMemory();
     private boolean on;
     private boolean broken;
     private int boots;
@@ -109,7 +109,7 @@ public final class Host {
 
     void powerOff() {
         on = false;
-        stopParameters.forgetAll();
+        memory.forgetAll();
         calls.forEach(call -> agents.undo(call.call()));
         calls.clear();
         endings.clear();
@@ -120,19 +120,19 @@ public final class Host {
     /// The controller that made the calls is gone: the agents finish, and their results are dropped.
     void forgetCallers() {
         callers++;
-        stopParameters.forgetAll();
+        memory.forgetAll();
         queue.clear();
         monitors.clear();
     }
 
     /// With the history of a resource its monitors and parameters go.
     void forget(String resource) {
-        stopParameters.forget(resource);
+        memory.forget(resource);
         monitors.values().removeIf(monitor -> monitor.call.resource().equals(resource));
     }
 
-    StopParameters stopParameters() {
-        return stopParameters;
+    ControllerMemory memory() {
+        return memory;
     }
 
     // ---- Agents.
@@ -271,6 +271,10 @@ public final class Host {
     public boolean watches(String resource) {
         return monitors.values().stream()
                 .anyMatch(monitor -> monitor.call.resource().equals(resource));
+    }
+
+    boolean watches(String resource, Duration interval) {
+        return monitors.containsKey(resource + "/" + interval);
     }
 
     /// Lets the next run of each monitor of the resource report what it finds, or the given exit code.

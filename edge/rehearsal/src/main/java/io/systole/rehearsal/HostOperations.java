@@ -1,10 +1,13 @@
 package io.systole.rehearsal;
 
 import io.systole.cib.Cib;
+import io.systole.cib.document.Element;
+import io.systole.cib.status.HistoryEntry;
 import io.systole.cib.status.TransitionKey;
 import io.systole.control.ActiveOnHost;
 import io.systole.control.CibDocument;
 import io.systole.control.ConfiguredResources;
+import io.systole.model.ExecutionStatus;
 import io.systole.model.LenientParser;
 import io.systole.model.NodeName;
 import io.systole.model.Policy;
@@ -15,6 +18,8 @@ import io.systole.simulator.AgentResult;
 import io.systole.simulator.RecordedOperation;
 import io.systole.transition.Step;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.Function;
 
 /// Runs operations on the hosts and writes their results into the document.
@@ -42,7 +47,7 @@ final class HostOperations {
     /// @param controller is notified when the step ends, and when a recurring monitor started by it fails later
     void perform(NodeName performer, TransitionKey key, Step planned, Controller controller) {
         Host host = hosts.apply(performer);
-        Step step = host.stopParameters().appliedTo(name(planned), planned);
+        Step step = host.memory().appliedTo(name(planned), planned);
         NodeRef node =
                 step.router().isEmpty()
                         ? document.node(performer)
@@ -81,7 +86,7 @@ final class HostOperations {
                 delay,
                 result -> {
                     if (result.isAsExpected(key.expectedExitCode()))
-                        host.stopParameters().remember(name(step), step);
+                        host.memory().remember(name(step), step);
                     long number = NodeStates.nextCall(document.now(), node);
                     if (step.intervalMillis() > 0)
                         host.monitor(
@@ -120,9 +125,46 @@ final class HostOperations {
                     case Task.DELETE -> NodeStates.withoutHistory(before, node, name(step));
                     default -> {
                         var entries = operation.entries(node.name().value(), key, call, result);
+                        remember(node, step, entries, key, result);
                         yield NodeStates.recorded(before, node, history, entries);
                     }
                 });
+    }
+
+    private void remember(
+            NodeRef node, Step step, List<Element> entries, TransitionKey key, AgentResult result) {
+        boolean worked = result.isAsExpected(key.expectedExitCode());
+        boolean isKept =
+                step.router().isEmpty()
+                        && result.status() != ExecutionStatus.PENDING
+                        && !step.operation().equals(Task.NOTIFY)
+                        && !(worked && step.intervalMillis() > 0);
+        if (isKept) hosts.apply(node.name()).memory().rememberResult(name(step), entries, worked);
+    }
+
+    /// A new DC replaces the histories of each member by what its controller remembers. Pending operations and cancelled monitors
+    /// vanish, and an entry that a failure has replaced comes back.
+    void rewriteHistories(Host host) {
+        document.write(
+                NodeStates.withHistoriesRewritten(
+                        document.now(),
+                        document.node(host.name()),
+                        history -> remembered(host, history)));
+    }
+
+    private static List<Element> remembered(Host host, Element history) {
+        var entries = new ArrayList<>(host.memory().results(history.id()));
+        for (Element entry : history.children()) {
+            long interval = LenientParser.atLeast(entry.attribute("interval", "0"), 0);
+            boolean isRunningMonitor =
+                    entry.id().equals(entry.attribute("operation_key", ""))
+                            && !entry.attribute("call-id", "").equals("-1")
+                            && host.watches(history.id(), Duration.ofMillis(interval));
+            if (isRunningMonitor) entries.add(entry);
+        }
+        return entries.stream()
+                .map(it -> it.with("crm-debug-origin", HistoryEntry.REWRITTEN))
+                .toList();
     }
 
     private static String cancelled(Step step) {
@@ -215,6 +257,7 @@ final class HostOperations {
 
     void forgetFailures(Step step) {
         NodeRef node = document.node(new NodeName(step.target().orElseThrow().name()));
+        if (step.router().isEmpty()) hosts.apply(node.name()).memory().forgetFailure(name(step));
         document.write(NodeStates.withoutFailures(document.now(), node, name(step)));
     }
 }

@@ -5,6 +5,7 @@ import io.systole.cib.document.Element;
 import io.systole.model.LenientParser;
 import java.time.Instant;
 import java.util.List;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -75,16 +76,13 @@ final class NodeStates {
     /// Replaces entries with the same ids.
     static Element recorded(
             Element document, NodeRef node, Element resource, List<Element> entries) {
-        return inHistory(
-                document,
-                node,
-                resource,
-                history -> {
-                    Element changed = history;
-                    for (Element entry : entries)
-                        changed = Edit.childWithId(changed, entry, _ -> entry);
-                    return changed;
-                });
+        return inHistory(document, node, resource, history -> with(history, entries));
+    }
+
+    private static Element with(Element history, List<Element> entries) {
+        Element changed = history;
+        for (Element entry : entries) changed = Edit.childWithId(changed, entry, _ -> entry);
+        return changed;
     }
 
     static long nextCall(Element document, NodeRef node) {
@@ -111,6 +109,27 @@ final class NodeStates {
     }
 
     static Element withoutHistory(Element document, NodeRef node, String resource) {
+        return inHistories(
+                document, node, list -> Edit.without(list, it -> it.id().equals(resource)));
+    }
+
+    /// Of entries with the same id the last one counts. A history without entries is dropped.
+    static Element withHistoriesRewritten(
+            Element document, NodeRef node, Function<Element, List<Element>> entries) {
+        return inHistories(
+                document,
+                node,
+                list ->
+                        list.withChildren(
+                                list.children().stream()
+                                        .map(it ->
+                                                with(it.withChildren(List.of()), entries.apply(it)))
+                                        .filter(it -> !it.children().isEmpty())
+                                        .toList()));
+    }
+
+    private static Element inHistories(
+            Element document, NodeRef node, UnaryOperator<Element> change) {
         return changed(
                 document,
                 node,
@@ -118,16 +137,7 @@ final class NodeStates {
                         Edit.existingChild(
                                 state,
                                 child -> child.is("lrm"),
-                                lrm ->
-                                        lrm.changingChild(
-                                                "lrm_resources",
-                                                list ->
-                                                        Edit.without(
-                                                                list,
-                                                                history ->
-                                                                        history.id()
-                                                                                .equals(
-                                                                                        resource)))));
+                                lrm -> lrm.changingChild("lrm_resources", change)));
     }
 
     private static Element inHistory(

@@ -97,6 +97,13 @@ class CoordinatorLossTest {
         cluster.untilComplete();
         cluster.untilIdle();
         assertEquals(List.of(), watch.interruptions());
+        // A second migrate_to would fail, and replace the record of the first.
+        assertEquals(
+                List.of(),
+                watch.operations("migrate_to", "vm1").stream()
+                        .skip(1)
+                        .filter(it -> it.exitCode() != 0)
+                        .toList());
     }
 
     private static void killController(Host host) {

@@ -22,6 +22,9 @@ import java.util.Optional;
 ///
 /// Exit codes, call ids and times that are missing or can't be read are −1, as in Pacemaker.
 public final class HistoryEntry implements Attributed {
+    /// The `crm-debug-origin` of an entry that [#isRewritten].
+    public static final String REWRITTEN = "build_active_RAs";
+
     private final Map<String, String> attributes;
     private final String id;
     private final TaskName task;
@@ -85,6 +88,11 @@ public final class HistoryEntry implements Attributed {
     /// Whether this records the last failure rather than the last result.
     public boolean isLastFailure() {
         return id.endsWith("_last_failure_0");
+    }
+
+    /// Whether a DC has written it anew from the memory of the node's controller, as it does after each election.
+    public boolean isRewritten() {
+        return attribute("crm-debug-origin", "").equals(REWRITTEN);
     }
 
     /// The key under which the executor knows the operation.

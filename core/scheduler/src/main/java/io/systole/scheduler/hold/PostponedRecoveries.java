@@ -76,7 +76,9 @@ public final class PostponedRecoveries {
     }
 
     private static boolean takesDown(PlannedAction action) {
-        return (action.is(Task.STOP) || action.is(Task.DEMOTE)) && !action.isPseudo();
+        return (action.is(Task.STOP) || action.is(Task.DEMOTE))
+                && !action.isPseudo()
+                && !action.cleansUp();
     }
 
     private static boolean takesAway(

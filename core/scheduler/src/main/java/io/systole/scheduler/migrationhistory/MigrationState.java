@@ -65,6 +65,19 @@ public sealed interface MigrationState {
         }
     }
 
+    /// A new DC has rewritten the history on its host, and with it any pending `migrate_to`. The guest may be on its way to any
+    /// node. A probe there tells, because it waits for a running operation.
+    record PossiblyCopying(Node host, List<Node> otherNodes) implements MigrationState {
+        public PossiblyCopying {
+            otherNodes = List.copyOf(otherNodes);
+        }
+
+        @Override
+        public List<Node> toProbe() {
+            return List.of(host);
+        }
+    }
+
     /// It has left its source, but the agent on the target can't look for it, for example without the domain XML. It probably
     /// runs there, and is blocked until an operator cleans it up.
     record Unseen(Node target, List<Node> toProbe) implements MigrationState {
@@ -85,6 +98,7 @@ public sealed interface MigrationState {
             case Arrived it -> Optional.of(it.host());
             case Uncertain it -> Optional.of(it.likely());
             case StillCopying it -> Optional.of(it.source());
+            case PossiblyCopying it -> Optional.of(it.host());
             case Unseen it -> Optional.of(it.target());
             case GivenUp it -> Optional.of(it.host());
         };
@@ -99,7 +113,7 @@ public sealed interface MigrationState {
             case StillCopying it -> Optional.of(new Route(it.source().name(), it.target().name()));
             case ArrivingUnprobed it -> Optional.of(it.ends());
             case Uncertain it -> it.arrival().map(ArrivingUnprobed::ends);
-            case None _, Arrived _, Unseen _, GivenUp _ -> Optional.empty();
+            case None _, Arrived _, PossiblyCopying _, Unseen _, GivenUp _ -> Optional.empty();
         };
     }
 
@@ -110,14 +124,15 @@ public sealed interface MigrationState {
             case AwaitingArrival it -> Optional.of(it.since());
             case ArrivingUnprobed it -> Optional.of(it.since());
             case Uncertain it -> it.arrival().map(ArrivingUnprobed::since);
-            case None _, Arrived _, StillCopying _, Unseen _, GivenUp _ -> Optional.empty();
+            case None _, Arrived _, StillCopying _, PossiblyCopying _, Unseen _, GivenUp _ ->
+                    Optional.empty();
         };
     }
 
     /// Whether it is unknown where the resource runs, so that nothing but probes may touch it.
     default boolean isInDoubt() {
         return switch (this) {
-            case Uncertain _, StillCopying _, Unseen _ -> true;
+            case Uncertain _, StillCopying _, PossiblyCopying _, Unseen _ -> true;
             case None _, Copying _, AwaitingArrival _, ArrivingUnprobed _, Arrived _, GivenUp _ ->
                     false;
         };
@@ -130,7 +145,11 @@ public sealed interface MigrationState {
 
     /// The nodes on which it may run while it is in doubt, apart from [#node].
     default List<Node> possibleNodes() {
-        return this instanceof StillCopying it ? List.of(it.source(), it.target()) : toProbe();
+        return switch (this) {
+            case StillCopying it -> List.of(it.source(), it.target());
+            case PossiblyCopying it -> it.otherNodes();
+            default -> toProbe();
+        };
     }
 
     default List<Node> toProbe() {
@@ -148,6 +167,7 @@ public sealed interface MigrationState {
             case StillCopying it ->
                     "its migration to %s has timed out, and may still be copying"
                             .formatted(it.target());
+            case PossiblyCopying _ -> "it may be migrating, which a new DC can't see";
             case Unseen it ->
                     "it has migrated to %s and probably runs there, but its agent can't check that"
                             .formatted(it.target());

@@ -22,6 +22,7 @@ public final class PlannedAction {
     private final boolean required;
     private final boolean runnable;
     private final boolean pseudo;
+    private final boolean cleansUp;
     private final Optional<ActionReason> reason;
     private final int priority;
     private final Map<String, String> meta;
@@ -38,6 +39,7 @@ public final class PlannedAction {
         required = draft.isRequired();
         runnable = draft.isRunnable();
         pseudo = draft.isPseudo();
+        cleansUp = draft.cleansUp();
         reason = draft.reason();
         priority = draft.priority();
         meta = copy(draft.meta());
@@ -116,6 +118,11 @@ public final class PlannedAction {
     /// Whether the action only marks a point in time.
     public boolean isPseudo() {
         return pseudo;
+    }
+
+    /// See [Action#cleansUp].
+    public boolean cleansUp() {
+        return cleansUp;
     }
 
     public Optional<ActionReason> reason() {

@@ -12,6 +12,8 @@ import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.inventory.Resource;
 import io.systole.scheduler.inventory.ResourceDiscovery;
+import io.systole.scheduler.migration.MigrationTimeout;
+import io.systole.scheduler.migrationhistory.MigrationState;
 import io.systole.scheduler.placement.Assignment;
 import io.systole.scheduler.placement.DiscoveryLimits;
 import io.systole.scheduler.plan.Action;
@@ -71,8 +73,13 @@ public final class Probes {
         var arrivals = new UnseenArrivals(situation, assignment);
         for (Resource resource : assignment.topLevel()) {
             resource.forEachPrimitive(primitive -> {
-                for (Node node : situation.of(primitive).migration().toProbe())
-                    if (assignment.of(node).isClean()) probe(primitive, node);
+                MigrationState state = situation.of(primitive).migration();
+                for (Node node : state.toProbe()) {
+                    if (!assignment.of(node).isClean()) continue;
+                    Action probe = probe(primitive, node);
+                    if (state instanceof MigrationState.PossiblyCopying)
+                        MigrationTimeout.setOnQueuedProbe(probe, situation, primitive, node);
+                }
                 for (Node node : arrivals.withoutHistory(primitive))
                     if (discovery.isBlindSpot(primitive, node)) probe(primitive, node);
                 for (Node node : arrivals.possible(primitive))

@@ -7,6 +7,7 @@ import io.systole.model.StepNumber;
 import io.systole.model.Task;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
+import io.systole.scheduler.migrationhistory.HiddenOperation;
 import io.systole.scheduler.migrationhistory.Transfer;
 import io.systole.scheduler.placement.Assignment;
 import io.systole.scheduler.situation.OperationHistory;
@@ -22,7 +23,7 @@ import java.util.Optional;
 /// A host can lose its history while a VM migrates away from it. Then no history tells of the migration, and the target
 /// still reports that the VM was stopped there long ago. Such a VM is probed before it is started or recovered: on every node whose
 /// last news of it is older than the history of a host that has only ever monitored it, or on all if a host has no history. If its
-/// migrations can outlive their agent, any history counts.
+/// migrations can outlive their agent, any history counts. A node where a [HiddenOperation] may be starting it is probed, too.
 final class UnseenArrivals {
     private final Situation situation;
     private final Assignment assignment;
@@ -47,11 +48,16 @@ final class UnseenArrivals {
                         ? newestSign(resource, known)
                         : Long.MAX_VALUE;
         return known.stream()
-                .filter(history -> lastChange(history) < newestProbe)
+                .filter(history ->
+                        lastChange(history) < newestProbe || mayBeStarting(resource, history))
                 .map(OperationHistory::node)
                 .filter(node -> !node.isGuest() && !situation.of(resource).active().contains(node))
                 .filter(this::canBeProbed)
                 .toList();
+    }
+
+    private boolean mayBeStarting(Primitive resource, OperationHistory history) {
+        return seemsStopped(resource) && HiddenOperation.isPossible(history.entries());
     }
 
     private boolean isVm(Primitive resource) {

@@ -32,6 +32,7 @@ public final class Doubts {
         return switch (activity.migration()) {
             case MigrationState.Unseen it -> Optional.of(doubts.unseen(it));
             case MigrationState.StillCopying it -> Optional.of(doubts.stillCopying(it));
+            case MigrationState.PossiblyCopying it -> Optional.of(doubts.possiblyCopying(it));
             case MigrationState.Uncertain _ -> doubts.orphaned().map(doubts::stillCopying);
             default ->
                     activity.changeDoubt()
@@ -117,6 +118,13 @@ public final class Doubts {
                 "wait until it ends, or abort it with `virsh domjobabort DOMAIN` on %s"
                         .formatted(state.source());
         return doubt(state.source(), state.describe(), Optional.empty(), remedy, remedy, true);
+    }
+
+    private Doubt possiblyCopying(MigrationState.PossiblyCopying state) {
+        String remedy =
+                "wait for its probe on %s, which follows a running migration"
+                        .formatted(state.host());
+        return doubt(state.host(), state.describe(), Optional.empty(), remedy, remedy, true);
     }
 
     private Doubt changed(ChangeDoubt doubt, Node node) {

@@ -4,6 +4,7 @@ import io.systole.cib.status.HistoryEntry;
 import io.systole.cib.status.OperationHistories;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
+import io.systole.scheduler.migrationhistory.HiddenOperation;
 import io.systole.scheduler.migrationhistory.MigrationOptions;
 import io.systole.scheduler.migrationhistory.MigrationState;
 import java.util.List;
@@ -13,7 +14,7 @@ import java.util.Optional;
 ///
 /// | finding | state |
 /// |---|---|
-/// | the policy does not know where it runs | that doubt |
+/// | the policy does not know where it runs, or whether it is migrating | that doubt |
 /// | `migrate_to` has succeeded, and `migrate_from` has no result | `AwaitingArrival` |
 /// | it is not active on exactly one node | `None` |
 /// | `migrate_to` is pending | `Copying` |
@@ -44,6 +45,29 @@ record MigrationStates(SituationBuilder builder, OperationHistories status) {
                 : arriving(activity.name())
                         .map(MigrationState.class::cast)
                         .orElse(new MigrationState.None());
+    }
+
+    /// Present if a [HiddenOperation] on its host may be a `migrate_to`.
+    Optional<MigrationState> possiblyCopying(Primitive resource) {
+        var activity = builder.of(resource);
+        if (!resource.isMigratable()
+                || !resource.isUnique()
+                || resource.isRemoved()
+                || resource.isConnection()
+                || !activity.managed
+                || activity.halfDone.isPresent()) return Optional.empty();
+        return activity.active.stream()
+                .filter(host ->
+                        builder.of(host).isClean()
+                                && HiddenOperation.isPossible(
+                                        status.entries(host.name().value(), activity.name())))
+                .findFirst()
+                .map(host ->
+                        new MigrationState.PossiblyCopying(
+                                host,
+                                builder.inventoryBuilder.nodes().stream()
+                                        .filter(it -> it != host && builder.of(it).isClean())
+                                        .toList()));
     }
 
     private Optional<MigrationState.ArrivingUnprobed> arriving(String name) {

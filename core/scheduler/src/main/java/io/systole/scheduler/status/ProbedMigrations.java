@@ -272,6 +272,14 @@ final class ProbedMigrations {
         if (resource.isMigratable() && !activity.active.isEmpty())
             activity.failedTargets = backoff.of(resource, activity.name());
         if (resource.options().unmanaged()) probeOnly(activity, outcome);
+        var hidden = states.possiblyCopying(resource).filter(_ -> outcome.isEmpty());
+        if (hidden.isPresent()) {
+            // A stop anywhere else might hit the arriving guest.
+            activity.danglingSources.clear();
+            activity.migration = hidden.get();
+            activity.settlesMigration = true;
+            return;
+        }
         boolean isManaged = activity.managed && !activity.active.isEmpty();
         boolean mustStop =
                 (activity.requestedRole == Role.STOPPED || resource.isRemoved())

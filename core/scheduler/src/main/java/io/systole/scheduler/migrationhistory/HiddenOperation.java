@@ -1,0 +1,22 @@
+package io.systole.scheduler.migrationhistory;
+
+import io.systole.cib.status.HistoryEntry;
+import java.util.List;
+
+/// A new DC replaces each history by the results that the node's controller remembers. That erases the record of an operation
+/// that is still running, although the operation goes on. A probe there waits for it, and its result is recorded first.
+public final class HiddenOperation {
+    private HiddenOperation() {}
+
+    /// Whether the node has reported nothing since the election. A running monitor rules it out: a stopped resource has none, and
+    /// `migrate_to` cancels them.
+    ///
+    /// @param entries of one resource on one node
+    public static boolean isPossible(List<HistoryEntry> entries) {
+        for (HistoryEntry entry : entries) {
+            boolean isRunningMonitor = entry.interval().isRecurring() && !entry.isLastFailure();
+            if (!entry.isRewritten() || isRunningMonitor) return false;
+        }
+        return !entries.isEmpty();
+    }
+}
