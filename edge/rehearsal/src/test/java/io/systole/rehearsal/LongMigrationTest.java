@@ -17,12 +17,15 @@ import io.systole.control.HostState;
 import io.systole.control.MaintenanceRun;
 import io.systole.control.Migration;
 import io.systole.control.Restart;
+import io.systole.control.request.CancelMigration;
+import io.systole.control.request.ChangePlan;
 import io.systole.control.request.Progress;
 import io.systole.control.request.Request;
 import io.systole.control.request.RestartResource;
 import io.systole.model.NodeName;
 import io.systole.model.Policy;
 import io.systole.model.Task;
+import io.systole.transition.Step;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -235,6 +238,45 @@ class LongMigrationTest {
         besideBig(cluster, document -> document);
 
         assertEquals(new HostState.Draining(List.of()), view(cluster).host(N1));
+    }
+
+    private RehearsedCluster withNewDcDuringMigration() {
+        var cluster = cluster(true, "");
+        besideBig(cluster, document -> document);
+        cluster.killController(cluster.coordinator().orElseThrow());
+        follow(cluster, 30, () -> {});
+        return cluster;
+    }
+
+    /// The DC would record a probe that takes longer than its timeout as failed.
+    @Test
+    void aNewDcWaitsAsLongAsTheMigrationMayTake() {
+        var cluster = withNewDcDuringMigration();
+
+        List<Step> steps =
+                view(cluster).snapshot().schedule().graph().steps().stream()
+                        .filter(it -> it.resource().filter(vm -> vm.id().equals("big")).isPresent())
+                        .filter(it ->
+                                it.target().filter(host -> N2.isSame(host.name())).isPresent())
+                        .toList();
+
+        assertEquals(List.of("big_monitor_0"), steps.stream().map(Step::key).toList());
+        long timeout = Long.parseLong(steps.getFirst().meta("timeout").orElseThrow());
+        assertTrue(timeout > Duration.ofHours(1).toMillis(), () -> timeout + " ms");
+        follow(cluster, 600, () -> {});
+        assertEquals(Optional.of(N3), cluster.running().host("big"));
+    }
+
+    @Test
+    void cancelSaysThatANewDcCannotSeeTheMigration() {
+        var cluster = withNewDcDuringMigration();
+        var cancel = new CancelMigration("big");
+
+        assertEquals(Optional.empty(), cancel.objection(cluster.document()));
+        assertEquals(
+                Optional.of(
+                        "The new DC can't see whether big is migrating. If it is, end that with `virsh domjobabort DOMAIN` on n2."),
+                cancel.refusal(ChangePlan.of(view(cluster).snapshot(), cancel)));
     }
 
     @Test

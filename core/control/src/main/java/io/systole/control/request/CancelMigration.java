@@ -10,6 +10,7 @@ import io.systole.control.Migration;
 import io.systole.control.Snapshot;
 import io.systole.control.migration.Abort;
 import io.systole.model.NodeName;
+import io.systole.scheduler.migrationhistory.HiddenOperation;
 import io.systole.scheduler.observe.RunningMigration;
 import java.time.Instant;
 import java.util.List;
@@ -44,7 +45,10 @@ public record CancelMigration(String resource) implements ResourceRequest {
                         .isPresent();
         boolean isRequested =
                 Migration.isUnderWay(document, movable(document)) && source(document).isPresent();
-        return running(document).isPresent() || isLeaving || isRequested
+        return running(document).isPresent()
+                        || isLeaving
+                        || isRequested
+                        || hiddenOn(document).isPresent()
                 ? Optional.empty()
                 : Optional.of(resource + " is not being migrated.");
     }
@@ -53,7 +57,21 @@ public record CancelMigration(String resource) implements ResourceRequest {
     public Optional<String> refusal(ChangePlan plan) {
         return running(plan.before().document())
                 .flatMap(it -> obstacle(it, plan))
-                .map(why -> "The migration of %s can't be cancelled: %s.".formatted(resource, why));
+                .map(why -> "The migration of %s can't be cancelled: %s.".formatted(resource, why))
+                .or(() -> hiddenOn(plan.before().document()).map(this::afterElection));
+    }
+
+    private String afterElection(NodeName host) {
+        return "The new DC can't see whether %s is migrating. If it is, end that with `virsh domjobabort DOMAIN` on %s."
+                .formatted(resource, host);
+    }
+
+    private Optional<NodeName> hiddenOn(Element document) {
+        var histories = OperationHistories.of(document);
+        return ActiveOnHost.hosts(document, resource).stream()
+                .filter(host ->
+                        HiddenOperation.isPossible(histories.entries(host.value(), resource)))
+                .findFirst();
     }
 
     private Optional<String> obstacle(RecordedMigration attempt, ChangePlan plan) {

@@ -49,6 +49,8 @@ class SearchTest {
                 if (variant != Variant.PLAIN)
                     settings.add(new Setting(hosts, request, variant, "db"));
         }
+        // Only this request leaves the DC out of the migration.
+        settings.add(new Setting(3, Request.MIGRATE, Variant.OTHER_DC, "db"));
         return settings;
     }
 }

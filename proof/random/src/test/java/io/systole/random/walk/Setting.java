@@ -27,6 +27,8 @@ record Setting(int hosts, Request request, Variant variant, String victim) {
         NO_PROBES,
         NO_DISCOVERY,
         ON_FAIL_BLOCK,
+        /// The DC is the last host instead of the source.
+        OTHER_DC,
         /// The victim's XML is missing on n2.
         NO_XML
     }
@@ -74,6 +76,7 @@ record Setting(int hosts, Request request, Variant variant, String victim) {
                         .formatted(
                                 variant != Variant.NO_PROBES,
                                 IntStream.rangeClosed(1, hosts)
+                                        .map(n -> variant == Variant.OTHER_DC ? hosts + 1 - n : n)
                                         .mapToObj(n -> "<node id='%d' uname='n%<d'/>".formatted(n))
                                         .collect(Collectors.joining()),
                                 MACHINES.stream().map(this::machine).collect(Collectors.joining()),
@@ -88,7 +91,8 @@ record Setting(int hosts, Request request, Variant variant, String victim) {
                 switch (variant) {
                     case P2P -> "--p2p";
                     case POST_COPY -> "--postcopy --postcopy-after-precopy";
-                    case PLAIN, NO_PROBES, NO_DISCOVERY, ON_FAIL_BLOCK, NO_XML -> "--persistent";
+                    case PLAIN, NO_PROBES, NO_DISCOVERY, ON_FAIL_BLOCK, OTHER_DC, NO_XML ->
+                            "--persistent";
                 };
         return """
         <primitive id="%s" class="ocf" provider="heartbeat" type="VirtualDomain">
