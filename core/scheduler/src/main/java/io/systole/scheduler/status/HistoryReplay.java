@@ -315,7 +315,10 @@ final class HistoryReplay {
                 activity.role = Role.UNPROMOTED;
                 if (strategy == OnFail.DEMOTE) forgetFailure();
             }
-            case Task.MIGRATE_TO -> migrations().readSuccessfulDeparture(entry);
+            case Task.MIGRATE_TO -> {
+                if (migrations.cancelsFailures(entry)) forgetFailure();
+                migrations().readSuccessfulDeparture(entry);
+            }
             default -> raiseToActive();
         }
     }

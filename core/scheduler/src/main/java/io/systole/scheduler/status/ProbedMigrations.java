@@ -156,10 +156,12 @@ final class ProbedMigrations {
                 || uncertainMigrations.of(subject, resource).flatMap(it -> it.at(node)).isPresent();
     }
 
-    /// Whether a probe has found the resource running without problems. This cancels earlier failures. The start that
-    /// cancelled them may no longer be recorded, because the probe's result has replaced it.
+    /// Whether a probe has found the resource running without problems, or it has migrated away. This cancels earlier failures.
+    /// The start that cancelled them may no longer be recorded: the probe's result replaces it, and a new DC drops it.
     boolean cancelsFailures(HistoryEntry entry) {
-        return isEnabled && entry.isProbe() && entry.exitCode() == ExitCode.OK;
+        return isEnabled
+                && (entry.isProbe() || entry.task().equals(Task.MIGRATE_TO))
+                && entry.exitCode() == ExitCode.OK;
     }
 
     /// Corrects the state that was derived from the node's history.

@@ -171,6 +171,7 @@ final class StatusJudge {
 
     void tryShutdown() {
         recover();
+        if (hasUnnoticedCrash()) return;
         List<NodeName> hosts =
                 status().hosts().stream()
                         .filter(HostStatus::mayShutDown)
