@@ -29,7 +29,7 @@ public final class PlanSettler {
             new LiveArrivals(draft, assignment).add();
             var needs = new Needs(planning.constraints());
             new ColocatedMigrations(draft, needs).add(assignment);
-            ProbesOfUsers.add(draft, needs);
+            ProbesBeforeStops.add(draft, planning.situation(), needs);
         }
 
         var blocking = new ColocationBlocking(planning);
