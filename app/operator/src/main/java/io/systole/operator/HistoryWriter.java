@@ -60,7 +60,7 @@ final class HistoryWriter {
             nextAttempt = now.plus(PAUSE);
             trouble.is(
                     "The history can't be written (%s). %s Retrying every %d s; the cluster is not affected."
-                            .formatted(failure, remedy(failure), PAUSE.toSeconds()));
+                            .formatted(failure.getMessage(), remedy(failure), PAUSE.toSeconds()));
         }
     }
 

@@ -1,7 +1,9 @@
 package io.systole.http;
+import java.time.Duration;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTimeout;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.control.access.UserRole;
@@ -151,7 +153,10 @@ class UnixSocketTest {
         var local = new LocalServer(folder.resolve("api.sock"));
         try (var frozen = ServerSocketChannel.open(StandardProtocolFamily.UNIX)) {
             frozen.bind(UnixDomainSocketAddress.of(local.socket()));
-            assertThrows(AsynchronousCloseException.class, local::mayChange);
+            // Other requests wait for 30 s.
+            assertTimeout(
+                    Duration.ofSeconds(20),
+                    () -> assertThrows(AsynchronousCloseException.class, local::mayChange));
         }
     }
 

@@ -55,7 +55,7 @@ class LongMigrationTest {
         <meta_attributes id='s'><nvpair id='s1' name='allow-migrate' value='%s'/></meta_attributes></primitive>
         <primitive id='big' class='ocf' provider='heartbeat' type='VirtualDomain'>
         <meta_attributes id='b'><nvpair id='b1' name='allow-migrate' value='true'/></meta_attributes>
-        <operations><op id='o' name='migrate_to' interval='0' timeout='1h'/></operations></primitive>
+        <operations><op id='o' name='migrate_to' interval='0' timeout='1h'/><op id='p' name='monitor' interval='10s'/></operations></primitive>
         </resources>
         <constraints><rsc_order id='o1' first='disks' then='small'/><rsc_order id='o2' first='disks' then='big'/>
         <rsc_location id='l1' rsc='small' node='n1' score='9'/><rsc_location id='l2' rsc='small' node='n4' score='5'/>

@@ -40,7 +40,8 @@ class StoriesTest {
             <nodes><node id="1" uname="coordinator"/><node id="2" uname="source"/><node id="3" uname="target"/></nodes>
             <resources><primitive id="fence" class="stonith" type="fence_test"/>
             <primitive id="vm1" class="ocf" provider="heartbeat" type="Xen"><meta_attributes id="m1">
-            <nvpair id="m11" name="allow-migrate" value="true"/></meta_attributes></primitive>
+            <nvpair id="m11" name="allow-migrate" value="true"/></meta_attributes>
+            <operations><op id="m12" name="monitor" interval="10s"/></operations></primitive>
             <primitive id="vm2" class="ocf" provider="heartbeat" type="Xen"><meta_attributes id="m2">
             <nvpair id="m21" name="allow-migrate" value="true"/></meta_attributes></primitive></resources>
             <constraints><rsc_order id="vm1-vm2" first="vm1" then="vm2"/></constraints>

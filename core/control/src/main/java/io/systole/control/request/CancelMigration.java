@@ -1,4 +1,6 @@
 package io.systole.control.request;
+import io.systole.scheduler.migrationhistory.MigrationState;
+import io.systole.scheduler.observe.PrimitiveState;
 
 import io.systole.cib.document.Element;
 import io.systole.cib.status.OperationHistories;
@@ -45,12 +47,10 @@ public record CancelMigration(String resource) implements ResourceRequest {
                         .isPresent();
         boolean isRequested =
                 Migration.isUnderWay(document, movable(document)) && source(document).isPresent();
-        return running(document).isPresent()
-                        || isLeaving
-                        || isRequested
-                        || hiddenOn(document).isPresent()
-                ? Optional.empty()
-                : Optional.of(resource + " is not being migrated.");
+        if (running(document).isPresent() || isLeaving || isRequested) return Optional.empty();
+        return hiddenOn(document)
+                .map(this::afterElection)
+                .or(() -> Optional.of(resource + " is not being migrated."));
     }
 
     @Override
@@ -58,12 +58,21 @@ public record CancelMigration(String resource) implements ResourceRequest {
         return running(plan.before().document())
                 .flatMap(it -> obstacle(it, plan))
                 .map(why -> "The migration of %s can't be cancelled: %s.".formatted(resource, why))
-                .or(() -> hiddenOn(plan.before().document()).map(this::afterElection));
+                .or(() -> possiblyCopyingFrom(plan.before()).map(this::afterElection));
     }
 
     private String afterElection(NodeName host) {
         return "The new DC can't see whether %s is migrating. If it is, end that with `virsh domjobabort DOMAIN` on %s."
                 .formatted(resource, host);
+    }
+
+    private Optional<NodeName> possiblyCopyingFrom(Snapshot cluster) {
+        List<String> parts = Names.parts(cluster.document(), resource);
+        for (PrimitiveState state : cluster.observe().primitives())
+            if (parts.contains(state.id())
+                    && state.migration() instanceof MigrationState.PossiblyCopying it)
+                return Optional.of(it.host().name());
+        return Optional.empty();
     }
 
     private Optional<NodeName> hiddenOn(Element document) {

@@ -50,24 +50,36 @@ record MigrationStates(SituationBuilder builder, OperationHistories status) {
     /// Present if a [HiddenOperation] on its host may be a `migrate_to`.
     Optional<MigrationState> possiblyCopying(Primitive resource) {
         var activity = builder.of(resource);
-        if (!resource.isMigratable()
-                || !resource.isUnique()
+        boolean canHaveBegun =
+                resource.isMigratable() && resource.isUnique() && !resource.isConnection();
+        if (!canHaveBegun
                 || resource.isRemoved()
-                || resource.isConnection()
                 || !activity.managed
                 || activity.halfDone.isPresent()) return Optional.empty();
-        return activity.active.stream()
-                .filter(host ->
-                        builder.of(host).isClean()
-                                && HiddenOperation.isPossible(
-                                        status.entries(host.name().value(), activity.name())))
-                .findFirst()
-                .map(host ->
-                        new MigrationState.PossiblyCopying(
-                                host,
-                                builder.inventoryBuilder.nodes().stream()
-                                        .filter(it -> it != host && builder.of(it).isClean())
-                                        .toList()));
+        for (Node host : activity.active)
+            if (builder.of(host).isClean()
+                    && HiddenOperation.isPossible(
+                            status.entries(host.name().value(), activity.name()))
+                    && isWorthAProbe(resource))
+                return Optional.of(
+                        new MigrationState.PossiblyCopying(host, cleanNodesExcept(host)));
+        return Optional.empty();
+    }
+
+    /// A VM without a monitor looks like that after every election. It is doubted only if it would be stopped somewhere.
+    private boolean isWorthAProbe(Primitive resource) {
+        var activity = builder.of(resource);
+        return activity.failed
+                || activity.active.size() > 1
+                || !activity.danglingSources.isEmpty()
+                || resource.operations().stream()
+                        .anyMatch(it -> it.interval().isRecurring() && it.isEnabled());
+    }
+
+    private List<Node> cleanNodesExcept(Node host) {
+        return builder.inventoryBuilder.nodes().stream()
+                .filter(it -> it != host && builder.of(it).isClean())
+                .toList();
     }
 
     private Optional<MigrationState.ArrivingUnprobed> arriving(String name) {

@@ -150,7 +150,7 @@ final class StatusJudge {
     }
 
     void tryLoss(NodeName host) {
-        if (!mayLose().contains(host) || hasUnnoticedCrash()) return;
+        if (!mayLose().contains(host)) return;
         List<String> running = running();
         cluster.breakDown(host);
         recover();
@@ -159,19 +159,8 @@ final class StatusJudge {
                 broken.accept("%s may be lost, but %s stays down".formatted(host, resource));
     }
 
-    /// The status can't know of a dead VM without a monitor, but the probe of a new DC finds it.
-    private boolean hasUnnoticedCrash() {
-        return snapshot().observe().primitives().stream()
-                .filter(it ->
-                        layout.machines().contains(it.id())
-                                && !it.failed()
-                                && !it.nodes().isEmpty())
-                .anyMatch(it -> cluster.running().hosts(it.id()).isEmpty());
-    }
-
     void tryShutdown() {
         recover();
-        if (hasUnnoticedCrash()) return;
         List<NodeName> hosts =
                 status().hosts().stream()
                         .filter(HostStatus::mayShutDown)
