@@ -1,6 +1,4 @@
 package io.systole.control.request;
-import io.systole.scheduler.migrationhistory.MigrationState;
-import io.systole.scheduler.observe.PrimitiveState;
 
 import io.systole.cib.document.Element;
 import io.systole.cib.status.OperationHistories;
@@ -13,6 +11,8 @@ import io.systole.control.Snapshot;
 import io.systole.control.migration.Abort;
 import io.systole.model.NodeName;
 import io.systole.scheduler.migrationhistory.HiddenOperation;
+import io.systole.scheduler.migrationhistory.MigrationState;
+import io.systole.scheduler.observe.PrimitiveState;
 import io.systole.scheduler.observe.RunningMigration;
 import java.time.Instant;
 import java.util.List;
