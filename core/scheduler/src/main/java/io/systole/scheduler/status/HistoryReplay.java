@@ -316,7 +316,8 @@ final class HistoryReplay {
                 if (strategy == OnFail.DEMOTE) forgetFailure();
             }
             case Task.MIGRATE_TO -> {
-                if (migrations.cancelsFailures(entry)) forgetFailure();
+                boolean predatesElection = lastFailure != null && lastFailure.isRewritten();
+                if (predatesElection && migrations.cancelsFailures(entry)) forgetFailure();
                 migrations().readSuccessfulDeparture(entry);
             }
             default -> raiseToActive();
