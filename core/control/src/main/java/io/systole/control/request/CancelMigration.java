@@ -10,6 +10,7 @@ import io.systole.control.Migration;
 import io.systole.control.Snapshot;
 import io.systole.control.migration.Abort;
 import io.systole.model.NodeName;
+import io.systole.scheduler.migrationhistory.Doubt;
 import io.systole.scheduler.migrationhistory.HiddenOperation;
 import io.systole.scheduler.migrationhistory.MigrationState;
 import io.systole.scheduler.observe.PrimitiveState;
@@ -70,8 +71,8 @@ public record CancelMigration(String resource) implements ResourceRequest {
         List<String> parts = Names.parts(cluster.document(), resource);
         for (PrimitiveState state : cluster.observe().primitives())
             if (parts.contains(state.id())
-                    && state.migration() instanceof MigrationState.PossiblyCopying it)
-                return Optional.of(it.host().name());
+                    && state.migration() instanceof MigrationState.PossiblyCopying)
+                return state.doubt().map(Doubt::node);
         return Optional.empty();
     }
 

@@ -1,22 +1,16 @@
 package io.systole.scheduler.migration;
 
 import io.systole.model.Behavior;
-import io.systole.model.Interval;
 import io.systole.model.LenientParser;
 import io.systole.model.Policy;
 import io.systole.model.Task;
-import io.systole.scheduler.inventory.Node;
-import io.systole.scheduler.inventory.OperationOptions;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.inventory.Resource;
 import io.systole.scheduler.migrationhistory.MigrationLimit;
-import io.systole.scheduler.migrationhistory.MigrationOptions;
 import io.systole.scheduler.plan.Action;
-import io.systole.scheduler.situation.Situation;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 
 /// How long the operations of a live migration may take. [MigrationLimit] has the formula for `migrate_to` and `migrate_from`.
@@ -33,24 +27,6 @@ public final class MigrationTimeout {
         Duration configured = Duration.ofMillis(configured(action));
         Duration limit = MigrationLimit.of(policy, resource, configured, failures);
         if (!limit.equals(configured)) set(action, limit.toMillis());
-    }
-
-    /// The probe waits on its node for a migration that may be running. The DC gives up on it after its timeout, counted from the
-    /// request. As a pending operation it would replace the only entry that shows the VM.
-    public static void setOnQueuedProbe(
-            Action probe, Situation situation, Primitive vm, Node node) {
-        var inventory = situation.inventory();
-        Duration migration =
-                OperationOptions.of(
-                                inventory, vm, Task.MIGRATE_TO, Interval.ONCE, Optional.of(node))
-                        .timeout();
-        int failures = MigrationOptions.of(vm).attempts();
-        set(
-                probe,
-                configured(probe)
-                        + MigrationLimit.of(inventory.policy(), vm, migration, failures)
-                                .toMillis());
-        probe.setMeta("record-pending", "false");
     }
 
     /// @param chosen the actions of the transition. Only now it is certain which stops are clean-ups: a resource that

@@ -3,16 +3,19 @@ package io.systole.scheduler.probe;
 import static io.systole.scheduler.plan.ActionOrder.side;
 
 import io.systole.model.Behavior;
+import io.systole.model.Interval;
 import io.systole.model.Role;
 import io.systole.model.Task;
 import io.systole.scheduler.inventory.Bundle;
 import io.systole.scheduler.inventory.Clone;
 import io.systole.scheduler.inventory.Group;
 import io.systole.scheduler.inventory.Node;
+import io.systole.scheduler.inventory.OperationOptions;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.inventory.Resource;
 import io.systole.scheduler.inventory.ResourceDiscovery;
-import io.systole.scheduler.migration.MigrationTimeout;
+import io.systole.scheduler.migrationhistory.MigrationLimit;
+import io.systole.scheduler.migrationhistory.MigrationOptions;
 import io.systole.scheduler.migrationhistory.MigrationState;
 import io.systole.scheduler.placement.Assignment;
 import io.systole.scheduler.placement.DiscoveryLimits;
@@ -25,6 +28,7 @@ import io.systole.scheduler.planning.FencingRequests;
 import io.systole.scheduler.planning.Planning;
 import io.systole.scheduler.situation.NodeCondition;
 import io.systole.scheduler.situation.Situation;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -78,7 +82,7 @@ public final class Probes {
                     if (!assignment.of(node).isClean()) continue;
                     Action probe = probe(primitive, node);
                     if (state instanceof MigrationState.PossiblyCopying)
-                        MigrationTimeout.setOnQueuedProbe(probe, situation, primitive, node);
+                        queueBehindMigration(probe, primitive, node);
                 }
                 for (Node node : arrivals.withoutHistory(primitive))
                     if (discovery.isBlindSpot(primitive, node)) probe(primitive, node);
@@ -86,6 +90,27 @@ public final class Probes {
                     probeAfter(arrivals.hostsWithoutHistory(primitive), primitive, node);
             });
         }
+    }
+
+    /// The probe waits on its node for a migration that may be running, and the DC counts that time towards its timeout.
+    private void queueBehindMigration(Action probe, Primitive vm, Node node) {
+        Duration migration =
+                MigrationLimit.of(
+                        situation.inventory().policy(),
+                        vm,
+                        timeout(vm, Task.MIGRATE_TO, node),
+                        MigrationOptions.of(vm).attempts());
+        probe.setMeta(
+                "timeout",
+                Long.toString(migration.plus(timeout(vm, Task.MONITOR, node)).toMillis()));
+        // As a pending operation it would replace the only entry that shows the VM.
+        probe.setMeta("record-pending", "false");
+    }
+
+    private Duration timeout(Primitive vm, Task task, Node node) {
+        return OperationOptions.of(
+                        situation.inventory(), vm, task, Interval.ONCE, Optional.of(node))
+                .timeout();
     }
 
     /// If it still runs on a host that lost its history, a copy elsewhere is incomplete, although its agent calls it running.
