@@ -4,7 +4,7 @@ import io.systole.cib.status.HistoryEntry;
 import java.util.List;
 
 /// A new DC replaces each history by the results that the node's controller remembers. That erases the record of an operation
-/// that is still running, although the operation goes on. A probe there waits for it, and its result is recorded first.
+/// that is still running. A probe on that node is queued behind it, so the result of the operation is recorded first.
 public final class HiddenOperation {
     private HiddenOperation() {}
 

@@ -66,7 +66,7 @@ public sealed interface MigrationState {
     }
 
     /// A new DC has rewritten the history on its host, and with it any pending `migrate_to`. The guest may be on its way to any
-    /// node. A probe there tells, because it waits for a running operation.
+    /// node. A probe on the host resolves this, because it is queued behind a running operation.
     record PossiblyCopying(Node host, List<Node> otherNodes) implements MigrationState {
         public PossiblyCopying {
             otherNodes = List.copyOf(otherNodes);
