@@ -77,6 +77,11 @@ final class Controller {
         callSchedulerSoon();
     }
 
+    /// Whenever a host joins, the DC joins again itself. Its transition still waits for the steps whose records vanish.
+    void hostJoined() {
+        coordinator.map(cluster::host).ifPresent(operations::rewriteHistories);
+    }
+
     /// The next coordinator does not know the running transition.
     void coordinatorLost() {
         coordinator = Optional.empty();

@@ -11,7 +11,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /// What the controller of a host remembers of each resource. For stops: the parameters of the last start, reload or probe there
-/// that ended as expected. For a new DC: the last failure, and the last success of an operation that does not recur.
+/// that ended as expected. For a rewrite of its histories: the last failure, and the last success of an operation that does not recur.
 final class ControllerMemory {
     private final Map<String, Step> steps = new HashMap<>();
     private final Map<String, List<Element>> failures = new HashMap<>();

@@ -142,7 +142,7 @@ final class HostOperations {
         if (isKept) hosts.apply(node.name()).memory().rememberResult(name(step), entries, worked);
     }
 
-    /// A new DC replaces the histories of each member by what its controller remembers. Pending operations and cancelled monitors
+    /// Replaces the histories of a host by what its controller remembers. Pending operations and cancelled monitors
     /// vanish, and an entry that a failure has replaced comes back.
     void rewriteHistories(Host host) {
         document.write(

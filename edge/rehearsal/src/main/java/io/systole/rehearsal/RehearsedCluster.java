@@ -369,6 +369,7 @@ public final class RehearsedCluster implements Cluster {
     private void recordJoin(NodeName name) {
         var node = document.node(name);
         document.write(attributes.restored(NodeStates.joined(document.now(), node), node));
+        controller.hostJoined();
     }
 
     /// Requests a clean shutdown; the host is off after it has left the cluster.

@@ -280,6 +280,25 @@ class LongMigrationTest {
     }
 
     @Test
+    void aJoinErasesAMigrationFromTheDcWhichStillWaitsForIt() {
+        var cluster = cluster(true, "");
+        cluster.shutDown(N1);
+        runUntil(cluster, () -> cluster.coordinator().equals(Optional.of(N2)));
+        besideBig(cluster, document -> document);
+        int transitions = cluster.transitions();
+
+        cluster.boot(N1);
+        follow(cluster, 60, () -> {});
+
+        assertEquals(Optional.of(N2), cluster.coordinator());
+        assertTrue(cluster.host(N2).departure("big").isPresent());
+        assertEquals(List.of(), OperationHistories.of(cluster.document()).migrations("big"));
+        assertEquals(transitions, cluster.transitions());
+        follow(cluster, 600, () -> {});
+        assertEquals(Optional.of(N3), cluster.running().host("big"));
+    }
+
+    @Test
     void anotherMigrationIsFinished() {
         var cluster = cluster(true, "");
 
