@@ -93,10 +93,14 @@ export let Protection;
  *   protection: !Protection,
  *   hosts: !Array<!Host>,
  *   resources: !Array<!Resource>,
- *   loads: (!Array<!HostLoad>|undefined)
+ *   loads: (!Array<!HostLoad>|undefined),
+ *   failures: (!Array<!TaskFailure>|undefined)
  * }}
  */
 export let State;
+
+/** @typedef {{host: (string|undefined), task: string, problem: string, advice: string}} */
+export let TaskFailure;
 
 /**
  * Measured, in percent of the host's capacity.

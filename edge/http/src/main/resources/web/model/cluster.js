@@ -16,6 +16,7 @@ import {changed} from './changed.js';
  *   policy: string,
  *   protection: !api.Protection,
  *   loads: !Array<!api.HostLoad>,
+ *   failures: !Array<!api.TaskFailure>,
  *   hosts: !Map<string, !api.Host>,
  *   resources: !Map<string, !api.Resource>
  * }}
@@ -38,6 +39,7 @@ export function fromState(state) {
         policy: state.policy,
         protection: state.protection,
         loads: state.loads ?? [],
+        failures: state.failures ?? [],
         hosts: new Map(state.hosts.map((host) => [host.name, host])),
         resources: new Map(state.resources.map((resource) => [resource.id, resource])),
     };

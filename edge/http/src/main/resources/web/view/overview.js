@@ -45,9 +45,17 @@ export function overview(cluster, needs) {
     if (plan) said.facts.push(...besides(plan, cluster));
     if (!supposed && cluster.protection.level === 'protected') said.facts.push(...facts(cluster, isLarge));
     const hosts = isLarge ? skyline(cluster, needs, outlook) : hostColumns(cluster, outlook, isBusy);
-    return html`${statementPart(said, supposed ? nothing : remedy(cluster, isOpen))}
+    return html`${statementPart(said, supposed ? nothing : remedy(cluster, isOpen))}${cluster.failures.map(taskFailure)}
         <div class="overview ${isLarge ? 'large' : ''}"><div>${hosts}${stopped(cluster)}
             ${isBusy || isLarge ? nothing : lately()}</div>${isOpen && !isLarge ? nothing : rail(cluster)}</div>`;
+}
+
+/**
+ * @param {!api.TaskFailure} failure
+ * @return {!Object}
+ */
+function taskFailure({host, problem, advice}) {
+    return html`<p class="blocker"><span>${host ? html`<b>systoled on ${host}:</b> ` : nothing}${problem} ${advice}</span></p>`;
 }
 
 /**

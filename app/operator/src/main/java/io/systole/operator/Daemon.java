@@ -1,6 +1,7 @@
 package io.systole.operator;
 
 import io.systole.control.Snapshot;
+import io.systole.control.TaskStatus;
 import io.systole.control.history.CibUpdate;
 import io.systole.control.history.LossDelay;
 import io.systole.http.ServedCluster;
@@ -11,6 +12,7 @@ import io.systole.operator.peer.Peers;
 import io.systole.operator.settings.Settings;
 import io.systole.pacemaker.journal.Journal;
 import io.systole.pacemaker.journal.JournalReader;
+import io.systole.pacemaker.live.FailingTasks;
 import io.systole.pacemaker.live.LiveCluster;
 import io.systole.pacemaker.migration.CheckRunner;
 import io.systole.pacemaker.migration.DepartureReport;
@@ -42,13 +44,14 @@ final class Daemon {
     private static final Duration LONGEST_PAUSE = Duration.ofSeconds(15);
 
     private static final String BUG =
-            "%s on this host: %s. This is a bug in Systole, please report it. The cluster is not affected.";
+            "This is a bug in Systole, please report it. The cluster is not affected.";
 
     private final Settings settings;
     private final Consumer<String> log;
     private final InstantSource clock = InstantSource.system();
     private final PacemakerTools tools = new PacemakerTools(Programs.ofThisHost());
     private final ThisHost thisHost = new ThisHost(tools);
+    private final FailingTasks tasks;
     private final Trouble connection;
     private final HistoryWriter history;
     private final MissedHistory missed;
@@ -60,7 +63,8 @@ final class Daemon {
         this.log = log;
         Period kept = settings.keptHistory();
         connection = new Trouble(log);
-        history = new HistoryWriter(HISTORY, kept, clock, log);
+        tasks = new FailingTasks(log);
+        history = new HistoryWriter(HISTORY, kept, clock, tasks);
         missed =
                 new MissedHistory(
                         HISTORY, kept, thisHost, new Peers(tools), MissedHistory.PAUSES, log);
@@ -85,6 +89,7 @@ final class Daemon {
         start("xen", () -> watchDomains(cluster));
         start("checks", () -> runChecks(cluster));
         start("load", () -> measureAndBalance(cluster));
+        start("failures", () -> publishFailures(cluster));
         start("memory", Daemon::giveMemoryBack);
     }
 
@@ -140,7 +145,9 @@ final class Daemon {
                         thisHost.name().map(NodeName::value).orElse(""),
                         thisHost::name);
         Path state = HISTORY.resolveSibling("");
-        self = new Service(served, settings, state, Service.SOCKET, Service.PAUSE, log).start();
+        self =
+                new Service(served, settings, state, Service.SOCKET, Service.PAUSE, tasks, log)
+                        .start();
         // Now the others can be told how to ask this host.
         missed.look();
     }
@@ -157,6 +164,7 @@ final class Daemon {
         var report =
                 new DepartureReport(thisHost.awaitName(), tools, LocalHypervisor.ofThisHost(), log);
         repeat(
+                tasks.task("migrations", "Migrations are supervised again."),
                 "Migrations are not supervised",
                 Duration.ofSeconds(1),
                 () -> {
@@ -165,7 +173,13 @@ final class Daemon {
     }
 
     private void watchDomains(LiveCluster cluster) throws InterruptedException {
-        var watch = new DomainWatch(tools, cluster::document, clock, log);
+        var watch =
+                new DomainWatch(
+                        tools,
+                        cluster::document,
+                        clock,
+                        tasks.task("xen", "Xen's domains are listed again."),
+                        log);
         while (true) {
             Thread.sleep(Duration.ofSeconds(1));
             if (cluster.trouble().isEmpty()) thisHost.name().ifPresent(watch::update);
@@ -173,8 +187,14 @@ final class Daemon {
     }
 
     private void runChecks(LiveCluster cluster) throws InterruptedException {
-        var checks = new CheckRunner(thisHost.awaitName(), tools, () -> snapshot(cluster));
+        var checks =
+                new CheckRunner(
+                        thisHost.awaitName(),
+                        tools,
+                        () -> snapshot(cluster),
+                        tasks.task("checks", "Migrations are checked again."));
         repeat(
+                tasks.task("checks", "Migrations are checked again."),
                 "Migrations are not checked beforehand",
                 Duration.ofMillis(1500),
                 () -> {
@@ -186,35 +206,50 @@ final class Daemon {
     private void measureAndBalance(LiveCluster cluster) throws InterruptedException {
         var reporter = new LoadReporter(thisHost.awaitName(), tools);
         var balancer = new Balancer(cluster, thisHost::isCoordinator, clock, log);
-        var trouble = new Trouble(log);
+        var status = tasks.task("load", "The load of this host is measured again.");
         while (true) {
             try {
                 if (cluster.trouble().isEmpty()) {
                     reporter.update(snapshot(cluster));
                     balancer.step();
-                    trouble.isOver("The load of this host is measured again.");
+                    status.succeeded();
                 }
             } catch (IOException | ToolException failure) {
-                trouble.is(
-                        "The load of this host is unknown, so load balancing leaves it out: "
-                                + failure.getMessage());
+                status.failed(
+                        "The load is unknown (%s), so load balancing leaves this host out."
+                                .formatted(failure.getMessage()),
+                        "Check that the hypervisor answers the user hacluster.");
             } catch (RuntimeException fault) {
-                trouble.is(BUG.formatted("The load is not measured or balanced", fault));
+                status.failed("The load is not measured or balanced (%s).".formatted(fault), BUG);
             }
             Thread.sleep(reporter.pause());
         }
     }
 
-    /// A document on which the scheduler's code fails must not end the daemon again and again: the history would have a gap.
-    private void repeat(String consequence, Duration pause, Runnable step)
-            throws InterruptedException {
+    private void publishFailures(LiveCluster cluster) throws InterruptedException {
+        NodeName host = thisHost.awaitName();
         var trouble = new Trouble(log);
         while (true) {
             try {
+                if (cluster.trouble().isEmpty()) tasks.publish(host, tools);
+            } catch (ToolException failure) {
+                trouble.is(
+                        "`systole status` may not show this host's failures: "
+                                + failure.getMessage());
+            }
+            Thread.sleep(Duration.ofSeconds(5));
+        }
+    }
+
+    /// A document on which the scheduler's code fails must not end the daemon again and again: the history would have a gap.
+    private void repeat(TaskStatus status, String consequence, Duration pause, Runnable step)
+            throws InterruptedException {
+        while (true) {
+            try {
                 step.run();
-                trouble.isOver("Migrations are checked and supervised again.");
+                status.succeeded();
             } catch (RuntimeException fault) {
-                trouble.is(BUG.formatted(consequence, fault));
+                status.failed("%s (%s).".formatted(consequence, fault), BUG);
             }
             Thread.sleep(pause);
         }

@@ -1,16 +1,19 @@
 package io.systole.operator;
 
 import io.systole.control.CibDocument;
+import io.systole.control.TaskStatus;
 import io.systole.control.history.CibUpdate;
 import io.systole.pacemaker.journal.Journal;
+import io.systole.pacemaker.live.FailingTasks;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
+import java.nio.file.FileSystemException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.Period;
-import java.util.function.Consumer;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// Writes this host's journal. Where that can't be done there is a gap in the history, and nothing else.
@@ -21,16 +24,16 @@ final class HistoryWriter {
     private final Path folder;
     private final Period kept;
     private final InstantSource clock;
-    private final Trouble trouble;
+    private final TaskStatus status;
     private @Nullable Journal journal;
     private Instant nextAttempt = Instant.MIN;
 
     /// @param kept how long the history is kept
-    HistoryWriter(Path folder, Period kept, InstantSource clock, Consumer<String> log) {
+    HistoryWriter(Path folder, Period kept, InstantSource clock, FailingTasks tasks) {
         this.folder = folder;
         this.kept = kept;
         this.clock = clock;
-        this.trouble = new Trouble(log);
+        this.status = tasks.task("history", "The history is written again.");
     }
 
     /// Closes the files of earlier versions to other users, without waiting for Pacemaker.
@@ -55,13 +58,21 @@ final class HistoryWriter {
             }
             journal.write(now, update);
             nextAttempt = Instant.MIN;
-            trouble.isOver("The history is written again.");
+            status.succeeded();
         } catch (IOException failure) {
             nextAttempt = now.plus(PAUSE);
-            trouble.is(
-                    "The history can't be written (%s). %s Retrying every %d s; the cluster is not affected."
-                            .formatted(failure.getMessage(), remedy(failure), PAUSE.toSeconds()));
+            status.failed(
+                    "The history can't be written (%s).".formatted(cause(failure)),
+                    "%s Retrying every %d s; the cluster is not affected."
+                            .formatted(remedy(failure), PAUSE.toSeconds()));
         }
+    }
+
+    /// Without the name of the file, which may change with each attempt.
+    private static String cause(IOException failure) {
+        if (!(failure instanceof FileSystemException it))
+            return String.valueOf(failure.getMessage());
+        return Objects.requireNonNullElse(it.getReason(), it.getClass().getSimpleName());
     }
 
     private String remedy(IOException failure) {

@@ -1,5 +1,6 @@
 package io.systole.operator;
 
+import io.systole.control.TaskStatus;
 import io.systole.http.ApiServer;
 import io.systole.http.Listener;
 import io.systole.http.ServedCluster;
@@ -11,6 +12,7 @@ import io.systole.operator.peer.Peer;
 import io.systole.operator.settings.Settings;
 import io.systole.operator.settings.Settings.PemFiles;
 import io.systole.operator.signin.HostUsers;
+import io.systole.pacemaker.live.FailingTasks;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
@@ -37,6 +39,7 @@ final class Service {
     private final Path state;
     private final Path socket;
     private final Duration pause;
+    private final TaskStatus status;
     private final Consumer<String> log;
 
     /// @param state the folder for the certificate
@@ -47,12 +50,14 @@ final class Service {
             Path state,
             Path socket,
             Duration pause,
+            FailingTasks tasks,
             Consumer<String> log) {
         this.cluster = cluster;
         this.settings = settings;
         this.state = state;
         this.socket = socket;
         this.pause = pause;
+        this.status = tasks.task("api", "");
         this.log = log;
     }
 
@@ -73,14 +78,17 @@ final class Service {
     }
 
     private <T> T untilItWorks(String place, Attempt<T> attempt) throws InterruptedException {
-        var trouble = new Trouble(log);
         while (true) {
             try {
-                return attempt.make();
+                T result = attempt.make();
+                status.succeeded();
+                return result;
             } catch (GeneralSecurityException | IOException | RuntimeException refused) {
-                trouble.is(
-                        "The API and the web UI can't be served at %s: %s. Retrying every %d s."
-                                .formatted(place, reason(refused), pause.toSeconds()));
+                status.failed(
+                        "The API and the web UI can't be served at %s: %s."
+                                .formatted(place, reason(refused)),
+                        "Check the address and the certificate in %s. Retrying every %d s."
+                                .formatted(Settings.FILE, pause.toSeconds()));
             }
             Thread.sleep(pause);
         }

@@ -7,6 +7,7 @@ import io.systole.cib.xml.XmlTreeReader;
 import io.systole.control.history.CibUpdate;
 import io.systole.pacemaker.journal.Journal;
 import io.systole.pacemaker.journal.JournalReader;
+import io.systole.pacemaker.live.FailingTasks;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.file.Files;
@@ -46,7 +47,9 @@ class HistoryWriterTest {
     void whatCantBeWrittenIsToldOnceAndTheHistoryGoesOnLater() throws IOException {
         Path folder = state.resolve("journal");
         Files.createFile(folder);
-        var history = new HistoryWriter(folder, Journal.USUALLY_KEPT, () -> now, log::add);
+        var history =
+                new HistoryWriter(
+                        folder, Journal.USUALLY_KEPT, () -> now, new FailingTasks(log::add));
         for (int second = 0; second < 30; second++) {
             now = now.plusSeconds(1);
             history.write(update(second));
@@ -63,7 +66,9 @@ class HistoryWriterTest {
 
     @Test
     void theOldCopyThatPacemakerStartsWithIsNotWritten() throws IOException {
-        var history = new HistoryWriter(state, Journal.USUALLY_KEPT, () -> now, log::add);
+        var history =
+                new HistoryWriter(
+                        state, Journal.USUALLY_KEPT, () -> now, new FailingTasks(log::add));
         history.write(update(7));
         now = now.plusSeconds(60);
         history.write(update(5, ""));

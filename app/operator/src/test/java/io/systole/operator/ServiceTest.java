@@ -10,6 +10,7 @@ import io.systole.control.history.PastDocuments;
 import io.systole.http.ServedCluster;
 import io.systole.model.Policy;
 import io.systole.operator.settings.Settings;
+import io.systole.pacemaker.live.FailingTasks;
 import io.systole.rehearsal.RehearsedCluster;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -59,6 +60,7 @@ class ServiceTest {
                 folder,
                 folder.resolve("api.sock"),
                 Duration.ofMillis(100),
+                new FailingTasks(log::add),
                 log::add);
     }
 

@@ -53,7 +53,12 @@ public interface Cluster {
 
     /// To be asked as often as one likes; it may be some seconds old.
     default DaemonReports reports() {
-        return new DaemonReports(votes(), fencings(), checks());
+        return new DaemonReports(votes(), fencings(), checks(), failures());
+    }
+
+    /// The tasks that fail in the hosts' `systoled`.
+    default List<TaskFailure> failures() {
+        return List.of();
     }
 
     /// The results of the hosts' latest checks, which may be minutes old.

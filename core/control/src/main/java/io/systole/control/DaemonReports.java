@@ -10,9 +10,17 @@ import java.util.Optional;
 /// What Corosync, the fencer and the hosts know, and the document does not tell.
 ///
 /// @param fencings the latest first
-public record DaemonReports(Optional<Votes> votes, List<PastFencing> fencings, HostChecks checks) {
+public record DaemonReports(
+        Optional<Votes> votes,
+        List<PastFencing> fencings,
+        HostChecks checks,
+        List<TaskFailure> failures) {
     public static final DaemonReports NONE =
             new DaemonReports(Optional.empty(), List.of(), HostChecks.NONE);
+
+    public DaemonReports(Optional<Votes> votes, List<PastFencing> fencings, HostChecks checks) {
+        this(votes, fencings, checks, List.of());
+    }
 
     /// Keeps the reports of a cluster that is costly to ask, until a host comes or goes or they are old.
     public static final class Cache {
@@ -52,7 +60,12 @@ public record DaemonReports(Optional<Votes> votes, List<PastFencing> fencings, H
             Duration age = Duration.between(asked, now).abs();
             if (!present.equals(membership)
                     || age.compareTo(isAnyLost || isAnyRebooting ? WHILE_WAITING : AT_REST) > 0) {
-                reports = new DaemonReports(cluster.votes(), cluster.fencings(), cluster.checks());
+                reports =
+                        new DaemonReports(
+                                cluster.votes(),
+                                cluster.fencings(),
+                                cluster.checks(),
+                                cluster.failures());
                 membership = present;
                 asked = now;
             }

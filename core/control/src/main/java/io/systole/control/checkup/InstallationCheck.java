@@ -2,6 +2,7 @@ package io.systole.control.checkup;
 
 import io.systole.cib.document.Element;
 import io.systole.control.CibDocument;
+import io.systole.control.TaskFailure;
 import io.systole.model.NameList;
 import io.systole.model.NodeName;
 import io.systole.model.Policy;
@@ -9,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/// Whether all hosts have the same programs.
+/// Whether all hosts have the same programs, and whether these work.
 final class InstallationCheck {
     private InstallationCheck() {}
 
@@ -23,6 +24,13 @@ final class InstallationCheck {
                                         exchange.command(
                                                 CibDocument.isOnline(
                                                         cluster.document(), exchange.host())))));
+        for (TaskFailure failure : cluster.status().failures())
+            found.accept(
+                    Finding.of(
+                            Finding.Severity.WARNING,
+                            failure.summary(),
+                            failure.advice(),
+                            List.of()));
         schedulers(cluster, found);
         pacemaker(cluster, found);
         if (cluster.isRecorded().filter(isRecorded -> !isRecorded).isPresent())

@@ -46,6 +46,7 @@ public final class StatusTable {
         MaintenanceText.summary(view.document()).ifPresent(lines::add);
         status.hosts().forEach(host -> host.quorumNote().ifPresent(lines::add));
         status.troubles().forEach(trouble -> lines.add(trouble.sentence()));
+        status.failures().forEach(failure -> lines.add(failure.sentence()));
         // Those of a group are those of each member.
         status.resources().stream()
                 .flatMap(resource ->

@@ -7,6 +7,7 @@ import io.systole.control.ClusterView;
 import io.systole.control.DomainTrouble;
 import io.systole.control.MigrationProgress;
 import io.systole.control.Snapshot;
+import io.systole.control.TaskFailure;
 import io.systole.control.load.HostLoad;
 import io.systole.control.load.Loads;
 import io.systole.model.NodeName;
@@ -27,6 +28,7 @@ import java.util.stream.Collectors;
 /// @param settled nothing is under way, and nothing is to be done
 /// @param loads   of the hosts that report theirs
 /// @param troubles what failed migrations have left in the hypervisors
+/// @param failures what Systole itself can't do at present
 public record ClusterStatus(
         String index,
         Instant at,
@@ -39,7 +41,8 @@ public record ClusterStatus(
         List<HostStatus> hosts,
         List<PlacedResource> resources,
         List<DomainTrouble> troubles,
-        List<HostLoad> loads) {
+        List<HostLoad> loads,
+        List<TaskFailure> failures) {
     public static ClusterStatus of(
             Snapshot snapshot, ClusterView view, Map<String, MigrationProgress> migrations) {
         Element document = snapshot.document();
@@ -64,7 +67,8 @@ public record ClusterStatus(
                 hosts,
                 resources,
                 List.of(),
-                Loads.of(snapshot).loads());
+                Loads.of(snapshot).loads(),
+                snapshot.reports().failures());
     }
 
     /// The same with another name of the cluster.
@@ -81,7 +85,8 @@ public record ClusterStatus(
                 hosts,
                 resources,
                 troubles,
-                loads);
+                loads,
+                failures);
     }
 
     /// The same with what the hosts tell of their hypervisors.
@@ -98,7 +103,8 @@ public record ClusterStatus(
                 hosts,
                 resources,
                 told,
-                loads);
+                loads,
+                failures);
     }
 
     /// The virtual machines; in a cluster without any, the services.

@@ -11,6 +11,7 @@ import io.systole.control.FenceAction;
 import io.systole.control.HostChecks;
 import io.systole.control.MigrationProgress;
 import io.systole.control.PastFencing;
+import io.systole.control.TaskFailure;
 import io.systole.control.history.ConfigurationHistory;
 import io.systole.control.history.ConfigurationHistory.Change;
 import io.systole.control.history.PastDecisions;
@@ -261,6 +262,12 @@ public final class RemoteCluster implements Cluster, ClusterTime, AutoCloseable 
         } catch (RemoteException away) {
             return DaemonReports.NONE;
         }
+    }
+
+    @Override
+    public List<TaskFailure> failures() {
+        record State(List<TaskFailure> failures) {}
+        return server.get("/v1/state", State.class).failures();
     }
 
     // ---- Migrations.

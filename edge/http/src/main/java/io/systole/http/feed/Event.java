@@ -1,6 +1,7 @@
 package io.systole.http.feed;
 
 import io.systole.control.PastFencing;
+import io.systole.control.TaskFailure;
 import io.systole.control.load.HostLoad;
 import io.systole.control.status.ClusterStatus;
 import io.systole.control.status.HostStatus;
@@ -44,7 +45,8 @@ public sealed interface Event {
             boolean settled,
             Policy policy,
             Protection protection,
-            List<HostLoad> loads)
+            List<HostLoad> loads,
+            List<TaskFailure> failures)
             implements Event {
         static State of(ClusterStatus status) {
             return new State(
@@ -56,7 +58,8 @@ public sealed interface Event {
                     status.settled(),
                     status.policy(),
                     status.protection(),
-                    status.loads());
+                    status.loads(),
+                    status.failures());
         }
     }
 

@@ -11,6 +11,7 @@ import io.systole.control.FenceAction;
 import io.systole.control.HostChecks;
 import io.systole.control.MigrationProgress;
 import io.systole.control.PastFencing;
+import io.systole.control.TaskFailure;
 import io.systole.control.history.CibUpdate;
 import io.systole.control.quorum.Votes;
 import io.systole.model.NodeName;
@@ -254,6 +255,21 @@ public final class LiveCluster implements Cluster, AutoCloseable {
     @Override
     public HostChecks checks() {
         return checks.of(document());
+    }
+
+    @Override
+    public List<TaskFailure> failures() {
+        try {
+            return FailingTasks.reported(tools, document());
+        } catch (ToolException unknown) {
+            return List.of(
+                    new TaskFailure(
+                            Optional.empty(),
+                            "reports",
+                            "The hosts' reports of checks, load and failures can't be read (%s)."
+                                    .formatted(unknown.getMessage()),
+                            "Check Pacemaker on this host: systemctl status pacemaker"));
+        }
     }
 
     @Override

@@ -4,6 +4,7 @@ import io.systole.cib.document.Element;
 import io.systole.control.CibDocument;
 import io.systole.control.MigrationProblem;
 import io.systole.control.Snapshot;
+import io.systole.control.TaskStatus;
 import io.systole.control.migration.CheckResult;
 import io.systole.control.migration.Hypervisor.Guest;
 import io.systole.control.migration.Preflight;
@@ -59,22 +60,30 @@ public final class CheckRunner {
     private final PacemakerTools tools;
     private final RootHelper helper;
     private final Supplier<Snapshot> cluster;
+    private final TaskStatus status;
+    private volatile Optional<String> helperFailure = Optional.empty();
 
     private Subjects subjects = new Subjects(List.of(), List.of(), List.of());
     private @Nullable Element examined;
     private Instant examinedAt = Instant.EPOCH;
     private Optional<CheckReport> published = Optional.empty();
 
-    public CheckRunner(NodeName host, PacemakerTools tools, Supplier<Snapshot> cluster) {
-        this(host, tools, RootHelper.at(LocalHypervisor.HELPER_SOCKET), cluster);
+    public CheckRunner(
+            NodeName host, PacemakerTools tools, Supplier<Snapshot> cluster, TaskStatus status) {
+        this(host, tools, RootHelper.at(LocalHypervisor.HELPER_SOCKET), cluster, status);
     }
 
     CheckRunner(
-            NodeName host, PacemakerTools tools, RootHelper helper, Supplier<Snapshot> cluster) {
+            NodeName host,
+            PacemakerTools tools,
+            RootHelper helper,
+            Supplier<Snapshot> cluster,
+            TaskStatus status) {
         this.host = host;
         this.tools = tools;
         this.helper = helper;
         this.cluster = cluster;
+        this.status = status;
     }
 
     /// Pacemaker has been away, and has lost the report.
@@ -88,7 +97,11 @@ public final class CheckRunner {
         try {
             if (!CibDocument.hasJoined(now.document(), host)) forget();
             else update(now, CheckReport.highestRequest(tools));
-        } catch (ToolException | IOException absent) {
+        } catch (ToolException | IOException failure) {
+            status.failed(
+                    "The checks before migrations can't be reported (%s)."
+                            .formatted(failure.getMessage()),
+                    "Check `systemctl status pacemaker`.");
             forget();
         }
     }
@@ -105,9 +118,16 @@ public final class CheckRunner {
         examined = now.document();
         examinedAt = now.now();
         if (!isDue && subjects.equals(former)) return;
+        helperFailure = Optional.empty();
         var report = new CheckReport(now.now(), request, boot(), check(now));
         tools.setPrivateAttribute(CheckReport.ATTRIBUTE, report.format());
         published = Optional.of(report);
+        helperFailure.ifPresentOrElse(
+                cause ->
+                        status.failed(
+                                "The checks before migrations can't run (%s).".formatted(cause),
+                                "Check `systemctl status systole-migration.socket`."),
+                status::succeeded);
     }
 
     /// A host that is a container shares the kernel's id with its machine, so the start of process 1 is added, in clock ticks.
@@ -212,7 +232,8 @@ public final class CheckRunner {
     private Stream<String> ask(String request) {
         try {
             return helper.run("systole-migration.socket", request).lines();
-        } catch (IOException unknown) {
+        } catch (IOException failure) {
+            helperFailure = Optional.of(String.valueOf(failure.getMessage()));
             return Stream.empty();
         }
     }

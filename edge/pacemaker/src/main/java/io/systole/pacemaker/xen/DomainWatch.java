@@ -2,6 +2,7 @@ package io.systole.pacemaker.xen;
 
 import io.systole.cib.document.Element;
 import io.systole.control.DomainTrouble;
+import io.systole.control.TaskStatus;
 import io.systole.control.xen.Domain;
 import io.systole.control.xen.Removal;
 import io.systole.control.xen.Sighting;
@@ -27,6 +28,7 @@ public final class DomainWatch {
     private final PacemakerTools tools;
     private final Supplier<Element> document;
     private final InstantSource clock;
+    private final TaskStatus status;
     private final Consumer<String> log;
     private final LookSchedule schedule = new LookSchedule();
     private final String run = Long.toHexString(new Random().nextLong());
@@ -36,8 +38,9 @@ public final class DomainWatch {
             PacemakerTools tools,
             Supplier<Element> document,
             InstantSource clock,
+            TaskStatus status,
             Consumer<String> log) {
-        this(Xl.ofThisHost(), tools, document, clock, log);
+        this(Xl.ofThisHost(), tools, document, clock, status, log);
     }
 
     DomainWatch(
@@ -45,11 +48,13 @@ public final class DomainWatch {
             PacemakerTools tools,
             Supplier<Element> document,
             InstantSource clock,
+            TaskStatus status,
             Consumer<String> log) {
         this.xl = xl;
         this.tools = tools;
         this.document = document;
         this.clock = clock;
+        this.status = status;
         this.log = log;
     }
 
@@ -64,12 +69,17 @@ public final class DomainWatch {
             for (Sighting sighting : all)
                 if (thisHost.isSame(sighting.host().value()) && sighting.domain().isInTransit())
                     news.addAll(handle(sighting, all));
-        } catch (IOException blind) {
-            news.add(
-                    "Xen's domains can't be listed (%s), so leftovers of failed migrations are not seen on this host. If it runs Xen, check `xl list` and `systemctl status systole-xen.socket`."
-                            .formatted(blind.getMessage()));
-        } catch (ToolException unheard) {
-            news.add("Xen's domains can't be reported to the other hosts: " + unheard.getMessage());
+            status.succeeded();
+        } catch (IOException failure) {
+            status.failed(
+                    "Xen's domains can't be listed (%s), so leftovers of failed migrations are not seen."
+                            .formatted(failure.getMessage()),
+                    "If this host runs Xen, check `xl list` and `systemctl status systole-xen.socket`.");
+        } catch (ToolException failure) {
+            status.failed(
+                    "Xen's domains can't be reported to the other hosts (%s)."
+                            .formatted(failure.getMessage()),
+                    "Check `systemctl status pacemaker`.");
         }
         news.stream().filter(it -> !logged.contains(it)).distinct().forEach(log);
         logged = news;

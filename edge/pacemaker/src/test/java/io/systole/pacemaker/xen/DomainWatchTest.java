@@ -7,6 +7,7 @@ import io.systole.cib.document.Element;
 import io.systole.cib.xml.XmlTreeReader;
 import io.systole.control.DomainTrouble;
 import io.systole.model.NodeName;
+import io.systole.pacemaker.live.FailingTasks;
 import io.systole.pacemaker.tools.PacemakerTools;
 import io.systole.pacemaker.tools.Programs.Result;
 import java.io.IOException;
@@ -49,7 +50,13 @@ class DomainWatchTest {
         final String name;
         final PacemakerTools tools = new PacemakerTools((_, command) -> attrdUpdater(command));
         final DomainWatch watch =
-                new DomainWatch(new Xl(this::script), tools, () -> document, () -> now, log::add);
+                new DomainWatch(
+                        new Xl(this::script),
+                        tools,
+                        () -> document,
+                        () -> now,
+                        new FailingTasks(log::add).task("xen", "Listed again."),
+                        log::add);
         String domains;
         String senders = "";
         String end = "ok\n";

@@ -1,0 +1,96 @@
+package io.systole.pacemaker.live;
+
+import io.systole.cib.document.Element;
+import io.systole.control.CibDocument;
+import io.systole.control.TaskFailure;
+import io.systole.control.TaskStatus;
+import io.systole.model.NodeName;
+import io.systole.pacemaker.tools.PacemakerTools;
+import io.systole.pacemaker.tools.ToolException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+
+/// The failing tasks of this host's `systoled`. They are logged once, and published in a private attribute:
+/// `TASK PROBLEM => ADVICE|…`. Any thread may report; one thread publishes.
+public final class FailingTasks {
+    private static final String ATTRIBUTE = "systole-failures";
+    private static final Pattern ENTRY = Pattern.compile("(\\S+) (.+) => (.*)");
+    private static final int MAX_LENGTH = 500;
+
+    private final Consumer<String> log;
+    private final Map<TaskStatus, String> entries = new LinkedHashMap<>();
+    private boolean isWithdrawn;
+
+    public FailingTasks(Consumer<String> log) {
+        this.log = log;
+    }
+
+    /// Each result has a state of its own, even if the name is the same.
+    ///
+    /// @param name     one word
+    /// @param recovery logged when the task succeeds after a failure; empty if the task logs that itself
+    public TaskStatus task(String name, String recovery) {
+        return new TaskStatus() {
+            @Override
+            public void failed(String problem, String advice) {
+                String entry = name + " " + printable(problem) + " => " + printable(advice);
+                synchronized (entries) {
+                    if (entry.equals(entries.put(this, entry))) return;
+                }
+                log.accept(problem + " " + advice);
+            }
+
+            @Override
+            public void succeeded() {
+                synchronized (entries) {
+                    if (entries.remove(this) == null) return;
+                }
+                if (!recovery.isEmpty()) log.accept(recovery);
+            }
+        };
+    }
+
+    /// Writes only if the attribute differs, because all hosts log each change. It may differ without a change here: an earlier
+    /// run has left entries, or Pacemaker was restarted and has lost them.
+    public void publish(NodeName host, PacemakerTools tools) throws ToolException {
+        String text;
+        synchronized (entries) {
+            text = String.join("|", entries.values());
+        }
+        if (text.isEmpty() && isWithdrawn) return;
+        isWithdrawn = false;
+        if (!text.equals(tools.attribute(ATTRIBUTE).getOrDefault(host.value(), "")))
+            tools.setPrivateAttribute(ATTRIBUTE, text);
+        isWithdrawn = text.isEmpty();
+    }
+
+    /// Of all hosts that are online.
+    static List<TaskFailure> reported(PacemakerTools tools, Element document) throws ToolException {
+        Map<String, String> texts = tools.attribute(ATTRIBUTE);
+        var failures = new ArrayList<TaskFailure>();
+        for (NodeName host : CibDocument.clusterNodes(document).keySet()) {
+            if (!CibDocument.isOnline(document, host)) continue;
+            for (String text : texts.getOrDefault(host.value(), "").split("\\|", -1)) {
+                var entry = ENTRY.matcher(text.replaceAll("\\p{Cc}", " "));
+                if (entry.matches())
+                    failures.add(
+                            new TaskFailure(
+                                    Optional.of(host),
+                                    entry.group(1),
+                                    entry.group(2),
+                                    entry.group(3)));
+            }
+        }
+        return List.copyOf(failures);
+    }
+
+    private static String printable(String text) {
+        String line = text.replace('"', '\'').replaceAll("[|\\s\\p{Cc}]+", " ");
+        return line.length() > MAX_LENGTH ? line.substring(0, MAX_LENGTH) + "..." : line;
+    }
+}

@@ -1,0 +1,123 @@
+package io.systole.pacemaker.live;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.systole.cib.document.Element;
+import io.systole.cib.xml.XmlTreeReader;
+import io.systole.control.ClusterView;
+import io.systole.control.DaemonReports;
+import io.systole.control.HostChecks;
+import io.systole.control.Snapshot;
+import io.systole.control.TaskFailure;
+import io.systole.control.TaskStatus;
+import io.systole.control.checkup.Checkup;
+import io.systole.control.checkup.Examined;
+import io.systole.control.output.AnsiColors;
+import io.systole.control.output.StatusTable;
+import io.systole.control.status.ClusterStatus;
+import io.systole.model.NodeName;
+import io.systole.model.Policy;
+import io.systole.pacemaker.tools.PacemakerTools;
+import io.systole.pacemaker.tools.Programs.Result;
+import io.systole.pacemaker.tools.ToolException;
+import java.io.StringReader;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class FailingTasksTest {
+    private static final NodeName HOST = new NodeName("kvm1");
+    private static final String CIB =
+            """
+            <cib epoch="1" dc-uuid="1" have-quorum="1">
+              <configuration><crm_config/><nodes><node id="1" uname="kvm1"/></nodes><resources/><constraints/></configuration>
+              <status><node_state id="1" uname="kvm1" in_ccm="true" crmd="online" join="member" expected="member"/></status>
+            </cib>
+            """;
+    private static final Element DOCUMENT =
+            ((XmlTreeReader.Parsed.Tree) XmlTreeReader.parse(new StringReader(CIB), "a test"))
+                    .root();
+
+    private final List<String> log = new ArrayList<>();
+    private final FailingTasks tasks = new FailingTasks(log::add);
+    private final TaskStatus history = tasks.task("history", "Written again.");
+    private String attribute = "";
+    private int writes;
+    private final PacemakerTools tools =
+            new PacemakerTools((_, command) -> {
+                if (command.contains("--update")) {
+                    attribute = command.getLast();
+                    writes++;
+                }
+                return new Result(0, "name=\"a\" host=\"kvm1\" value=\"" + attribute + "\"", "");
+            });
+
+    private List<String> published() throws ToolException {
+        tasks.publish(HOST, tools);
+        return FailingTasks.reported(tools, DOCUMENT).stream().map(TaskFailure::sentence).toList();
+    }
+
+    @Test
+    void aHealthyHostWritesNothing() throws ToolException {
+        history.succeeded();
+        assertEquals(List.of(), published());
+        assertEquals(0, writes);
+        assertEquals(List.of(), log);
+    }
+
+    @Test
+    void aFailureIsLoggedAndWrittenOnceAndWithdrawnAfterASuccess() throws ToolException {
+        for (int attempt = 0; attempt < 3; attempt++) {
+            history.failed("No \"space\" |\nleft.", "See df.");
+            assertEquals(List.of("systoled on kvm1: No 'space' left. See df."), published());
+        }
+        assertEquals(1, writes);
+        assertEquals(1, log.size());
+        history.succeeded();
+        assertEquals(List.of(), published());
+        assertEquals("Written again.", log.getLast());
+    }
+
+    @Test
+    void aRestartedDaemonWithdrawsOldEntries() throws ToolException {
+        attribute = "load Unknown. => Wait.";
+        assertEquals(List.of(), published());
+    }
+
+    @Test
+    void aRestartedPacemakerGetsTheEntriesAgain() throws ToolException {
+        history.failed("Full.", "See df.");
+        tasks.task("load", "Measured again.").failed("Unknown.", "Start libvirt.");
+        assertEquals(2, published().size());
+        attribute = "";
+        assertEquals(2, published().size());
+    }
+
+    @Test
+    void statusAndDoctorShowTheCauseAndTheNextStep() throws ToolException {
+        history.failed("The disk is full.", "See df.");
+        tasks.publish(HOST, tools);
+        var reports =
+                new DaemonReports(
+                        Optional.empty(),
+                        List.of(),
+                        HostChecks.NONE,
+                        FailingTasks.reported(tools, DOCUMENT));
+        var snapshot = new Snapshot(DOCUMENT, Instant.EPOCH, _ -> Policy.CONTINUITY, reports);
+        var view = ClusterView.of(snapshot);
+        var status = ClusterStatus.of(snapshot, view, Map.of());
+        String text = StatusTable.of(status, view, AnsiColors.NONE);
+        assertTrue(text.contains("systoled on kvm1: The disk is full. See df."), text);
+        var examined =
+                new Examined(
+                        snapshot, status, List.of(), Optional.empty(), List.of(), Optional.empty());
+        assertTrue(
+                Checkup.of(examined).stream()
+                        .map(it -> it.what() + " " + it.why())
+                        .anyMatch("systoled on kvm1: The disk is full. See df."::equals));
+    }
+}
