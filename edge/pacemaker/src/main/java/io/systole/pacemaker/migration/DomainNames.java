@@ -1,0 +1,88 @@
+package io.systole.pacemaker.migration;
+
+import io.systole.control.migration.CheckResult;
+import io.systole.pacemaker.tools.PacemakerTools;
+import io.systole.pacemaker.tools.Programs;
+import io.systole.pacemaker.tools.ToolException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.regex.Pattern;
+
+/// The names of this host's libvirt domains. Often only root may read a domain's XML; then the name comes from this host's
+/// [CheckReport]. To be used by any thread.
+final class DomainNames {
+    private static final Pattern NAME = Pattern.compile("<name>\\s*([^<]*?)\\s*</name>");
+    private static final Duration MAX_AGE = Duration.ofSeconds(10);
+
+    sealed interface Name {
+        String value();
+
+        record Known(String value) implements Name {}
+
+        /// The name of the file, which is right for libvirt's own files. If libvirt has no such domain, report the [#problem].
+        record Guessed(String value, Path file) implements Name {
+            String problem() {
+                return "%s can't be read, and there is no domain '%s'".formatted(file, value);
+            }
+
+            String advice() {
+                return "Let the user hacluster read that file, or name it after its domain.";
+            }
+        }
+    }
+
+    private final PacemakerTools tools;
+    private final InstantSource clock;
+
+    /// By resource. A name is kept if a later report leaves out its VM.
+    private final Map<String, String> reported = new HashMap<>();
+
+    private Instant askedAt = Instant.EPOCH;
+
+    DomainNames(Programs programs) {
+        this(programs, InstantSource.system());
+    }
+
+    DomainNames(Programs programs, InstantSource clock) {
+        this.tools = new PacemakerTools(programs);
+        this.clock = clock;
+    }
+
+    /// @param file the resource's parameter `config`
+    Name of(String resource, Path file) {
+        try {
+            var name = NAME.matcher(Files.readString(file));
+            return name.find() ? new Name.Known(name.group(1)) : withoutFile(resource, file);
+        } catch (IOException unreadable) {
+            return withoutFile(resource, file);
+        }
+    }
+
+    private synchronized Name withoutFile(String resource, Path file) {
+        if (Duration.between(askedAt, clock.instant()).abs().compareTo(MAX_AGE) > 0) readReport();
+        String name = reported.get(resource);
+        return name != null
+                ? new Name.Known(name)
+                : new Name.Guessed(
+                        String.valueOf(file.getFileName()).replaceFirst("\\.xml$", ""), file);
+    }
+
+    private void readReport() {
+        try {
+            String text = tools.attribute(CheckReport.ATTRIBUTE).getOrDefault(tools.thisNode(), "");
+            for (var report : CheckReport.parse(text).stream().toList())
+                for (CheckResult result : report.results())
+                    if (result instanceof CheckResult.Defined it && !it.domain().isEmpty())
+                        reported.put(it.resource(), it.domain());
+        } catch (ToolException unavailable) {
+            // The names known so far remain, and the others are marked as guessed.
+        }
+        askedAt = clock.instant();
+    }
+}
