@@ -7,6 +7,7 @@ import static io.systole.hosts.cluster.Software.GUESTS;
 import static io.systole.hosts.cluster.Software.LIBVIRT;
 import static io.systole.hosts.cluster.Software.SYSTEMD;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.hosts.cluster.ClusterSetup;
 import io.systole.hosts.cluster.Needs;
@@ -54,6 +55,11 @@ class LibvirtTest {
             until(
                     "big has filled its memory",
                     () -> from.attempt("test -s /serial/big").succeeded());
+            String refusal =
+                    from.attempt("runuser -u hacluster -- virsh -c qemu:///system list").output();
+            assertTrue(
+                    refusal.contains("polkit"),
+                    "libvirt has its default authentication: " + refusal);
             from.run("virsh migrate-setspeed big 1");
             try (var daemon = Systoled.on(from);
                     var observer = Operator.on(to)) {

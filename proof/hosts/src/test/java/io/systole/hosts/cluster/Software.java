@@ -14,7 +14,9 @@ public enum Software {
             "corosync pacemaker pacemaker-cli-utils resource-agents iproute2 iputils-ping psmisc kmod procps python3"),
     /// A guest's boot sector is compiled on its host.
     GUESTS("qemu-system-x86_64 gcc", "qemu-system-x86 gcc"),
-    LIBVIRT("libvirtd virsh", "libvirt-daemon libvirt-daemon-driver-qemu libvirt-clients"),
+    LIBVIRT(
+            "libvirtd virsh dbus-daemon pkaction",
+            "libvirt-daemon libvirt-daemon-driver-qemu libvirt-clients dbus polkitd"),
     IPMI("fence_ipmilan ipmi_sim ipmitool", "fence-agents openipmi ipmitool"),
     SYSTEMD("systemctl systemd-socket-activate", "systemd"),
     CURL("curl", "curl"),
