@@ -1,5 +1,6 @@
 package io.systole.http;
 
+import java.util.concurrent.TimeoutException;
 import io.javalin.Javalin;
 import io.javalin.config.JavalinConfig;
 import io.javalin.http.HandlerType;
@@ -147,10 +148,20 @@ public final class ApiServer implements AutoCloseable {
         throw new IllegalStateException("the server listens on no port");
     }
 
+    /// Requests get a moment to end. Then their connections are closed.
     @Override
     public void close() {
         feed.close();
         questions.close();
-        javalin.stop();
+        try {
+            // Javalin's own method logs a stack trace and throws if that moment is too short.
+            javalin.jettyServer().server().stop();
+        } catch (TimeoutException slow) {
+            // Jetty has stopped all the same.
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+        } catch (Exception failure) {
+            throw new IllegalStateException("the server can't be stopped", failure);
+        }
     }
 }

@@ -121,8 +121,11 @@ final class FakeCluster implements Cluster, PastDocuments {
                 worked);
     }
 
+    volatile Runnable duringCleanUp = () -> {};
+
     @Override
     public Optional<String> cleanUp(String resource) {
+        duringCleanUp.run();
         deeds.add("clean up " + resource);
         return Optional.empty();
     }
