@@ -23,7 +23,6 @@ import io.systole.pacemaker.tools.PacemakerTools;
 import io.systole.pacemaker.tools.Programs;
 import io.systole.pacemaker.tools.ToolException;
 import io.systole.pacemaker.xen.DomainWatch;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -204,9 +203,13 @@ final class Daemon {
     }
 
     private void measureAndBalance(LiveCluster cluster) throws InterruptedException {
-        var reporter = new LoadReporter(thisHost.awaitName(), tools);
+        var reporter =
+                new LoadReporter(
+                        thisHost.awaitName(),
+                        tasks.task("load", "The load of this host is measured again."),
+                        tasks.task("load", "The load of each VM is measured again."));
         var balancer = new Balancer(cluster, thisHost::isCoordinator, clock, log);
-        var status = tasks.task("load", "The load of this host is measured again.");
+        var status = tasks.task("balance", "The load is measured and balanced again.");
         while (true) {
             try {
                 if (cluster.trouble().isEmpty()) {
@@ -214,11 +217,6 @@ final class Daemon {
                     balancer.step();
                     status.succeeded();
                 }
-            } catch (IOException | ToolException failure) {
-                status.failed(
-                        "The load is unknown (%s), so load balancing leaves this host out."
-                                .formatted(failure.getMessage()),
-                        "Check that the hypervisor answers the user hacluster.");
             } catch (RuntimeException fault) {
                 status.failed("The load is not measured or balanced (%s).".formatted(fault), BUG);
             }

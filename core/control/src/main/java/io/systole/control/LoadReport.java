@@ -21,6 +21,13 @@ public record LoadReport(
     public static final String ATTRIBUTE = "systole-load";
 
     private static final Duration MAX_AGE = Duration.ofMinutes(3);
+
+    /// With a sample each minute, every second one is published: a minute before the last would be too old.
+    private static final Duration RENEWAL_AGE = Duration.ofSeconds(90);
+
+    /// Of the host's capacity. It is well below the least gain for which a VM is moved.
+    private static final double NOTABLE_CHANGE = 0.02;
+
     private static final String AMOUNT = "\\d{1,6}(\\.\\d{1,3})? \\d{1,12}";
     private static final Pattern HEAD =
             Pattern.compile("\\d{1,11} \\d{1,9} " + AMOUNT + " " + AMOUNT);
@@ -36,6 +43,10 @@ public record LoadReport(
 
         public Amount minus(Amount other) {
             return new Amount(cores - other.cores, memory - other.memory);
+        }
+
+        private Amount distance(Amount other) {
+            return new Amount(Math.abs(cores - other.cores), Math.abs(memory - other.memory));
         }
 
         private String format() {
@@ -55,6 +66,23 @@ public record LoadReport(
     /// The clocks of two hosts may differ in either direction.
     public boolean isFresh(Instant now) {
         return Duration.between(at, now).abs().compareTo(MAX_AGE) <= 0;
+    }
+
+    /// Whether readers can do without the newer report of the same host.
+    public boolean standsFor(LoadReport newer) {
+        if (Duration.between(at, newer.at).abs().compareTo(RENEWAL_AGE) > 0
+                || newer.minutes < minutes
+                || !capacity.equals(newer.capacity)
+                || !resources().equals(newer.resources())) return false;
+        Amount change = other.distance(newer.other);
+        for (int i = 0; i < vms.size(); i++)
+            change = change.plus(vms.get(i).demand().distance(newer.vms.get(i).demand()));
+        return change.cores() < NOTABLE_CHANGE * capacity.cores()
+                && change.memory() < NOTABLE_CHANGE * capacity.memory();
+    }
+
+    private List<String> resources() {
+        return vms.stream().map(Vm::resource).toList();
     }
 
     public String format() {

@@ -16,6 +16,15 @@ public final class LoadMeter {
     /// A sample of one minute weighs a thirtieth.
     private static final double MEAN_SECONDS = 1800;
 
+    /// A mean over less time is replaced by the next sample. It stems from the start of the daemon, when the host is busy.
+    private static final double PROVISIONAL_SECONDS = 30;
+
+    /// The most that a sample can show, in multiples of the host's cores. The times of samples are not exact.
+    private static final double MAX_OTHER = 1.1;
+
+    /// The same for a VM, whose vCPUs may all wait for a core.
+    private static final double MAX_VM = 4;
+
     /// How long a VM that has left stays in the report.
     private static final Duration HANDOVER = Duration.ofMinutes(3);
 
@@ -31,13 +40,14 @@ public final class LoadMeter {
     private record Mean(double cores, double seconds) {
         static final Mean NONE = new Mean(0, 0);
 
-        /// A counter that has fallen was reset.
-        Mean with(Counter before, Counter now, double elapsed) {
-            if (now.cpuSeconds() < before.cpuSeconds() || elapsed <= 0) return this;
+        /// A counter that has fallen was reset. One that has risen by more than is possible counts something else now.
+        Mean with(Counter before, Counter now, double elapsed, double maxCores) {
+            if (elapsed <= 0) return this;
+            double used = (now.cpuSeconds() - before.cpuSeconds()) / elapsed;
+            if (used < 0 || used > maxCores) return this;
+            if (seconds < PROVISIONAL_SECONDS) return new Mean(used, elapsed);
             double weight = Math.min(1, elapsed / Math.min(MEAN_SECONDS, seconds + elapsed));
-            return new Mean(
-                    cores + weight * ((now.cpuSeconds() - before.cpuSeconds()) / elapsed - cores),
-                    seconds + elapsed);
+            return new Mean(cores + weight * (used - cores), seconds + elapsed);
         }
     }
 
@@ -57,7 +67,8 @@ public final class LoadMeter {
     public Optional<LoadReport> add(Sample sample, List<LoadReport> reports) {
         Sample before = previous.orElse(sample);
         double elapsed = Duration.between(before.at(), sample.at()).toMillis() / 1000.0;
-        other = other.with(before.other(), sample.other(), elapsed);
+        double cores = sample.capacity().cores();
+        other = other.with(before.other(), sample.other(), elapsed, MAX_OTHER * cores);
         sample.vms()
                 .forEach((resource, counter) -> {
                     Counter earlier = before.vms().get(resource);
@@ -70,7 +81,12 @@ public final class LoadMeter {
                             new Tracked(
                                     earlier == null
                                             ? known.mean()
-                                            : known.mean().with(earlier, counter, elapsed),
+                                            : known.mean()
+                                                    .with(
+                                                            earlier,
+                                                            counter,
+                                                            elapsed,
+                                                            MAX_VM * cores),
                                     counter.memory(),
                                     known.arrived(),
                                     sample.at()));

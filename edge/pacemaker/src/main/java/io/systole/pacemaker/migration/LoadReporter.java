@@ -4,8 +4,10 @@ import io.systole.cib.document.Element;
 import io.systole.control.CibDocument;
 import io.systole.control.LoadReport;
 import io.systole.control.Snapshot;
+import io.systole.control.TaskStatus;
 import io.systole.control.load.LoadMeter;
 import io.systole.model.NodeName;
+import io.systole.pacemaker.migration.DomainNames.Name;
 import io.systole.pacemaker.tools.PacemakerTools;
 import io.systole.pacemaker.tools.Programs;
 import io.systole.pacemaker.tools.ToolException;
@@ -15,6 +17,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
 
 /// Measures the load of this host and its VMs, and publishes it as a private attribute. To be used by one thread.
 public final class LoadReporter {
@@ -25,22 +29,88 @@ public final class LoadReporter {
 
     private final NodeName host;
     private final PacemakerTools tools;
-    private final LoadSampler sampler = new LoadSampler(Programs.ofThisHost(), Path.of("/proc"));
+    private final LoadSampler sampler;
     private final LoadMeter meter;
+    private final TaskStatus hostStatus;
+    private final TaskStatus vmStatus;
+    private Set<String> notFound = Set.of();
     private boolean hasReported;
 
-    public LoadReporter(NodeName host, PacemakerTools tools) {
+    /// @param hostStatus of measuring and publishing the host's load
+    /// @param vmStatus   of finding the domain of each VM
+    public LoadReporter(NodeName host, TaskStatus hostStatus, TaskStatus vmStatus) {
+        this(host, Programs.ofThisHost(), Path.of("/proc"), hostStatus, vmStatus);
+    }
+
+    LoadReporter(
+            NodeName host,
+            Programs programs,
+            Path proc,
+            TaskStatus hostStatus,
+            TaskStatus vmStatus) {
         this.host = host;
-        this.tools = tools;
+        this.tools = new PacemakerTools(programs);
+        this.sampler = new LoadSampler(programs, proc);
         this.meter = new LoadMeter(host);
+        this.hostStatus = hostStatus;
+        this.vmStatus = vmStatus;
     }
 
     /// If this fails, the report ages, and the load counts as unknown.
-    public void update(Snapshot cluster) throws IOException, ToolException {
-        Optional<LoadReport> report =
-                meter.add(sampler.sample(cluster, host), reports(tools, cluster.document()));
-        if (report.isEmpty()) return;
-        tools.setPrivateAttribute(LoadReport.ATTRIBUTE, report.get().format());
+    public void update(Snapshot cluster) {
+        LoadSampler.Reading reading;
+        try {
+            reading = sampler.read(cluster, host);
+        } catch (IOException | ToolException failure) {
+            failed(
+                    failure,
+                    "Check that `virsh --readonly list` works for the user hacluster, or for Xen `systemctl status systole-xen.socket`.");
+            return;
+        }
+        report(reading.notFound());
+        try {
+            publish(reading.sample(), read(tools, cluster.document()));
+            hostStatus.succeeded();
+        } catch (ToolException failure) {
+            failed(failure, "Check `systemctl status pacemaker`.");
+        }
+    }
+
+    private void failed(Exception failure, String advice) {
+        hostStatus.failed(
+                "The load is unknown (%s), so load balancing leaves this host out."
+                        .formatted(failure.getMessage()),
+                advice);
+    }
+
+    /// A VM must be missing twice in a row, because it may just have left.
+    private void report(SortedMap<String, Name.Guessed> missing) {
+        var lasting =
+                missing.entrySet().stream().filter(it -> notFound.contains(it.getKey())).toList();
+        notFound = missing.keySet();
+        if (lasting.isEmpty()) {
+            vmStatus.succeeded();
+            return;
+        }
+        var first = lasting.getFirst();
+        vmStatus.failed(
+                "The load of %s%s is unknown and counts as the host's own: %s."
+                        .formatted(
+                                first.getKey(),
+                                lasting.size() > 1
+                                        ? " and %d more".formatted(lasting.size() - 1)
+                                        : "",
+                                first.getValue().problem()),
+                first.getValue().advice());
+    }
+
+    /// All hosts log each change of the attribute, so a report that tells nothing new is left out.
+    private void publish(LoadMeter.Sample sample, List<LoadReport> published) throws ToolException {
+        Optional<LoadReport> measured = meter.add(sample, published);
+        if (measured.isEmpty()) return;
+        LoadReport report = measured.get();
+        if (published.stream().noneMatch(it -> it.host().equals(host) && it.standsFor(report)))
+            tools.setPrivateAttribute(LoadReport.ATTRIBUTE, report.format());
         hasReported = true;
     }
 
@@ -49,13 +119,18 @@ public final class LoadReporter {
         return hasReported ? INTERVAL : FIRST_INTERVAL;
     }
 
+    private static List<LoadReport> read(PacemakerTools tools, Element document)
+            throws ToolException {
+        Map<String, String> texts = tools.attribute(LoadReport.ATTRIBUTE);
+        return CibDocument.clusterNodes(document).keySet().stream()
+                .flatMap(it -> LoadReport.parse(it, texts.getOrDefault(it.value(), "")).stream())
+                .toList();
+    }
+
+    /// The load of a host without a report is unknown.
     static List<LoadReport> reports(PacemakerTools tools, Element document) {
         try {
-            Map<String, String> texts = tools.attribute(LoadReport.ATTRIBUTE);
-            return CibDocument.clusterNodes(document).keySet().stream()
-                    .flatMap(
-                            it -> LoadReport.parse(it, texts.getOrDefault(it.value(), "")).stream())
-                    .toList();
+            return read(tools, document);
         } catch (ToolException unknown) {
             return List.of();
         }

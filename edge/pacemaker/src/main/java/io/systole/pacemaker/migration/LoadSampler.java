@@ -6,67 +6,99 @@ import io.systole.control.Snapshot;
 import io.systole.control.load.LoadMeter;
 import io.systole.control.load.LoadMeter.Counter;
 import io.systole.model.NodeName;
+import io.systole.pacemaker.migration.DomainNames.Name;
 import io.systole.pacemaker.tools.Programs;
 import io.systole.pacemaker.tools.ToolException;
 import io.systole.pacemaker.xen.GuestNames;
 import io.systole.pacemaker.xen.XenLoad;
+import io.systole.scheduler.observe.PrimitiveState;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
+import java.util.stream.Collectors;
 
-/// Reads the counters of this host and its guests from libvirt or Xen, and from `/proc`.
-record LoadSampler(Programs programs, Path proc) {
+/// Reads the counters of this host and its guests from libvirt or Xen, and from `/proc`. The CPU time of this program is left out:
+/// it is small, except after its start. To be used by one thread.
+final class LoadSampler {
     private static final Duration LIMIT = Duration.ofSeconds(20);
     private static final Pattern STATISTIC = Pattern.compile("(?m)^ +([\\w.]+)=(\\d{1,19})$");
-    private static final Pattern MEMORY =
-            Pattern.compile("(?m)^(MemTotal|MemAvailable): +(\\d+) kB$");
-    private static final double TICKS_PER_SECOND = 100;
+    private static final Pattern MEMORY = Pattern.compile("(?m)^(\\w+): +(\\d+) kB$");
 
-    LoadMeter.Sample sample(Snapshot cluster, NodeName host) throws IOException, ToolException {
+    /// @param notFound the VMs that run here and whose domain name is unknown, by resource. They count as fixed load
+    record Reading(LoadMeter.Sample sample, SortedMap<String, Name.Guessed> notFound) {}
+
+    private final Programs programs;
+    private final Path proc;
+    private final DomainNames names;
+    private ProcessTimes processes = ProcessTimes.NONE;
+    private long otherTicks;
+
+    LoadSampler(Programs programs, Path proc) {
+        this.programs = programs;
+        this.proc = proc;
+        this.names = new DomainNames(programs);
+    }
+
+    Reading read(Snapshot cluster, NodeName host) throws IOException, ToolException {
+        Set<String> running =
+                cluster.observe().primitives().stream()
+                        .filter(it -> it.nodes().contains(host))
+                        .map(PrimitiveState::id)
+                        .collect(Collectors.toSet());
         var libvirt = new TreeMap<String, Map<String, String>>();
         var xen = new TreeMap<String, String>();
+        var guessed = new TreeMap<String, Name.Guessed>();
         for (String vm : ConfiguredResources.of(cluster.cib()).machines()) {
             Map<String, String> parameters = cluster.observe().parameters(vm, host);
             if (parameters.containsKey("xmfile")) xen.put(GuestNames.of(vm, parameters), vm);
-            else if (parameters.containsKey("config"))
+            else if (parameters.containsKey("config")) {
+                Name name = names.of(vm, Path.of(parameters.get("config")));
+                if (name instanceof Name.Guessed it && running.contains(vm)) guessed.put(vm, it);
                 libvirt.computeIfAbsent(
                                 parameters.getOrDefault("hypervisor", ""), _ -> new TreeMap<>())
-                        .put(Libvirt.domain(Path.of(parameters.get("config"))), vm);
+                        .put(name.value(), vm);
+            }
         }
-        return xen.isEmpty()
-                ? ofLibvirt(cluster.now(), libvirt)
-                : XenLoad.sample(cluster.now(), xen, memory("MemTotal") - memory("MemAvailable"));
+        if (!xen.isEmpty()) return new Reading(ofXen(cluster.now(), xen), new TreeMap<>());
+        LoadMeter.Sample sample = ofLibvirt(cluster.now(), libvirt, running);
+        guessed.keySet().removeAll(sample.vms().keySet());
+        return new Reading(sample, guessed);
+    }
+
+    private LoadMeter.Sample ofXen(Instant now, Map<String, String> resources) throws IOException {
+        var all = XenLoad.sample(now, resources, memory("MemTotal") - memory("MemAvailable"));
+        double own = ProcessTimes.read(proc).ownTicks() / ProcessTimes.TICKS_PER_SECOND;
+        var other = new Counter(all.other().cpuSeconds() - own, all.other().memory());
+        return new LoadMeter.Sample(now, all.capacity(), other, all.vms());
     }
 
     /// @param resources by connection URI and domain name
-    LoadMeter.Sample ofLibvirt(Instant now, Map<String, Map<String, String>> resources)
+    /// @param running   the resources that the CIB shows on this host
+    LoadMeter.Sample ofLibvirt(
+            Instant now, Map<String, Map<String, String>> resources, Set<String> running)
             throws IOException, ToolException {
+        ProcessTimes present = ProcessTimes.read(proc);
         var vms = new TreeMap<String, Counter>();
         long resident = 0;
-        for (var connection : resources.entrySet())
+        for (var connection : resources.entrySet()) {
+            Map<String, String> byDomain = connection.getValue();
+            // Asking would start a libvirt that has been stopped.
+            if (Collections.disjoint(running, byDomain.values())
+                    && !present.runsAny(byDomain.keySet())) continue;
             for (String block : statistics(connection.getKey()).split("(?m)^Domain: '")) {
-                String resource = connection.getValue().get(block.split("'\n", 2)[0]);
+                String resource = byDomain.get(block.split("'\n", 2)[0]);
                 if (resource == null) continue;
-                var facts = new HashMap<String, Double>();
-                // The time that all vCPUs have waited for a core counts as demand, too.
-                STATISTIC
-                        .matcher(block)
-                        .results()
-                        .forEach(it ->
-                                facts.merge(
-                                        it.group(1)
-                                                .replaceFirst("^vcpu\\.\\d+\\.delay$", "cpu.time"),
-                                        Double.valueOf(it.group(2)),
-                                        Double::sum));
+                Map<String, Double> facts = facts(block);
                 double memory = facts.getOrDefault("balloon.current", 0.0);
                 vms.put(
                         resource,
@@ -74,17 +106,41 @@ record LoadSampler(Programs programs, Path proc) {
                                 facts.getOrDefault("cpu.time", 0.0) / 1e9, (long) memory / 1024));
                 resident += (long) (facts.getOrDefault("balloon.rss", memory) / 1024);
             }
+        }
+        Set<String> domains =
+                resources.values().stream()
+                        .flatMap(it -> it.keySet().stream())
+                        .collect(Collectors.toSet());
+        otherTicks += present.otherTicksSince(processes, domains);
+        processes = present;
         long total = memory("MemTotal");
-        long cores =
-                Files.readAllLines(proc.resolve("stat")).stream()
-                        .filter(it -> it.matches("cpu\\d+ .*"))
-                        .count();
-        var domains = resources.values().stream().flatMap(it -> it.keySet().stream()).toList();
+        // Huge pages are never available, and are no part of a guest's resident memory.
+        long otherMemory = total - memory("MemAvailable") - memory("Hugetlb") - resident;
         return new LoadMeter.Sample(
                 now,
-                new Amount((double) cores, total),
-                new Counter(otherSeconds(domains), total - memory("MemAvailable") - resident),
+                new Amount((double) cores(), total),
+                new Counter(otherTicks / ProcessTimes.TICKS_PER_SECOND, otherMemory),
                 vms);
+    }
+
+    /// The time that all vCPUs have waited for a core is added to `cpu.time`: it is demand, too.
+    private static Map<String, Double> facts(String block) {
+        var facts = new HashMap<String, Double>();
+        STATISTIC
+                .matcher(block)
+                .results()
+                .forEach(it ->
+                        facts.merge(
+                                it.group(1).replaceFirst("^vcpu\\.\\d+\\.delay$", "cpu.time"),
+                                Double.valueOf(it.group(2)),
+                                Double::sum));
+        return facts;
+    }
+
+    private long cores() throws IOException {
+        return Files.readAllLines(proc.resolve("stat")).stream()
+                .filter(it -> it.matches("cpu\\d+ .*"))
+                .count();
     }
 
     /// In MiB.
@@ -96,6 +152,7 @@ record LoadSampler(Programs programs, Path proc) {
                 .sum();
     }
 
+    /// Without `--nowait` libvirt waits 30 s for each domain that is arriving or hung.
     private String statistics(String uri) throws IOException, ToolException {
         var answer =
                 programs.run(
@@ -106,6 +163,7 @@ record LoadSampler(Programs programs, Path proc) {
                                 "--connect",
                                 uri.isEmpty() ? "qemu:///system" : uri,
                                 "domstats",
+                                "--nowait",
                                 "--list-active",
                                 "--cpu-total",
                                 "--vcpu",
@@ -115,34 +173,5 @@ record LoadSampler(Programs programs, Path proc) {
                     "`virsh domstats` fails: "
                             + answer.errors().lines().findFirst().orElse("no message"));
         return answer.output();
-    }
-
-    /// The CPU time of all processes but the guests', with that of their ended children. Unlike the kernel's total, this is also
-    /// right for a host in a container.
-    private double otherSeconds(List<String> domains) throws IOException {
-        long ticks = 0;
-        try (var processes = Files.newDirectoryStream(proc, "[0-9]*")) {
-            for (Path process : processes) ticks += ticks(process, domains);
-        }
-        return ticks / TICKS_PER_SECOND;
-    }
-
-    private static long ticks(Path process, List<String> domains) {
-        try {
-            String stat = Files.readString(process.resolve("stat"), StandardCharsets.ISO_8859_1);
-            if (stat.contains("(qemu")) {
-                String command =
-                        Files.readString(process.resolve("cmdline"), StandardCharsets.ISO_8859_1);
-                if (domains.stream().anyMatch(it -> command.contains("guest=" + it + ",")))
-                    return 0;
-            }
-            return Stream.of(stat.substring(stat.lastIndexOf(')') + 2).split(" "))
-                    .skip(11)
-                    .limit(4)
-                    .mapToLong(Long::parseLong)
-                    .sum();
-        } catch (IOException ended) {
-            return 0;
-        }
     }
 }

@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -41,12 +42,12 @@ class LoadSamplerTest {
             Path process = Files.createDirectory(proc.resolve(Integer.toString(guest.length())));
             Files.writeString(
                     process.resolve("stat"),
-                    "1 (qemu-system-x86) S 1 1 1 0 -1 0 0 0 0 0 500 200 0 0 20");
+                    "1 (qemu-system-x86) S 1 1 1 0 -1 0 0 0 0 0 500 200 0 0 20 0 1 0 77");
             Files.writeString(
                     process.resolve("cmdline"), "qemu -name guest=" + guest + ",debug-threads=on");
         }
         return new LoadSampler((_, _) -> answer, proc)
-                .ofLibvirt(Instant.EPOCH, Map.of("", Map.of("guest", "db")));
+                .ofLibvirt(Instant.EPOCH, Map.of("", Map.of("guest", "db")), Set.of("db"));
     }
 
     @Test
