@@ -31,7 +31,8 @@ export let Drain;
 export let Host;
 
 /**
- * The live migration that is under way. `rate` is in bytes a second, `left` in seconds. It times out `limit` seconds
+ * The live migration that is under way. `rate` is in bytes a second, `left` in seconds. After the first pass over the memory
+ * it has a `round`, and perhaps a `throttle` in percent. It times out `limit` seconds
  * after `began`.
  *
  * @typedef {{
@@ -41,7 +42,9 @@ export let Host;
  *   share: (number|undefined),
  *   rate: (number|undefined),
  *   left: (number|undefined),
- *   limit: (number|undefined)
+ *   limit: (number|undefined),
+ *   round: (number|undefined),
+ *   throttle: (number|undefined)
  * }}
  */
 export let Migration;

@@ -105,16 +105,16 @@ function withHost(hosts, host) {
 
 /**
  * @param {!Cluster} cluster
- * @param {!Iterable<{resource: string, share: (number|undefined), rate: (number|undefined), left: (number|undefined)}>}
- *     reports the latest of each migration
+ * @param {!Iterable<{resource: string, share: (number|undefined), rate: (number|undefined), left: (number|undefined),
+ *     round: (number|undefined), throttle: (number|undefined)}>} reports the latest of each migration
  * @return {!Cluster}
  */
 export function withProgress(cluster, reports) {
     const resources = new Map(cluster.resources);
-    for (const {resource: id, share, rate, left} of reports) {
+    for (const {resource: id, share, rate, left, round, throttle} of reports) {
         const resource = resources.get(id);
         if (!resource?.migration) continue;
-        resources.set(id, changed(resource, {migration: changed(resource.migration, {share, rate, left})}));
+        resources.set(id, changed(resource, {migration: changed(resource.migration, {share, rate, left, round, throttle})}));
     }
     return changed(cluster, {resources});
 }

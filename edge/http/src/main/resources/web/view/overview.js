@@ -161,7 +161,7 @@ function maintenanceLink({hosts}) {
  */
 function moveUnderWay({id, migration}) {
     const move = /** @type {!api.Migration} */ (migration);
-    const {to, share, rate: speed, left, limit} = move;
+    const {to, share, rate: speed, left, limit, round, throttle} = move;
     const rest = cutOff(move, now());
     const end = rest !== undefined ? `times out in ${clock(rest)}`
         : left !== undefined ? `${clock(left)} left`
@@ -170,9 +170,10 @@ function moveUnderWay({id, migration}) {
         share === undefined ? '' : `${Math.floor(share * 100)} %`,
         speed === undefined ? '' : `at ${rate(speed)}`,
     ].filter(Boolean).join(' ');
+    const effort = [round === undefined ? '' : `round ${round}`, throttle === undefined ? '' : `throttled by ${throttle} %`];
     return html`<li>${id} migrates to ${to}${share === undefined ? nothing
         : html`<span class="bar" ${vars({'--share': share})}></span>`}
-        <span class="when">${[said, end].filter(Boolean).join(', ')}</span></li>`;
+        <span class="when">${[said, ...effort, end].filter(Boolean).join(', ')}</span></li>`;
 }
 
 /**

@@ -441,8 +441,13 @@ public final class RehearsedCluster implements Cluster {
                             .filter(this::isMember)
                             .filter(name -> host(name).isUp())
                             .findFirst()
-                            .ifPresent(controller::elected);
+                            .ifPresent(this::elect);
                 });
+    }
+
+    private void elect(NodeName host) {
+        document.write(document.now().with("dc-uuid", document.node(host).id()));
+        controller.elected(host);
     }
 
     private boolean isMember(NodeName name) {

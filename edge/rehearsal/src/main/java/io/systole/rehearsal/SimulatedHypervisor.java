@@ -1,5 +1,7 @@
 package io.systole.rehearsal;
 
+import io.systole.control.MigrationProgress;
+import java.util.OptionalLong;
 import io.systole.control.migration.Hypervisor;
 import java.time.Duration;
 import java.util.Map;
@@ -7,12 +9,19 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/// The hypervisor of a simulated host. A calm guest needs one round, a busy one a round each second after that.
+/// The hypervisor of a simulated host. It counts rounds as QEMU 10 does: one for each pass, and after the first one more every 5 s.
+///
+/// The first pass takes two thirds of the migration. Then the backlog of a calm guest falls steadily; that of a busy one stays.
 final class SimulatedHypervisor implements Hypervisor {
     /// How long a request takes to have its effect. A migration may end meanwhile.
     private static final Duration REACTION = Duration.ofMillis(300);
 
     private static final Duration CALM_PAUSE = Duration.ofMillis(80);
+
+    /// In bytes per millisecond.
+    private static final long RATE = 100_000;
+
+    private static final long ROUND_MILLIS = 5000;
 
     private final Host host;
     private final SimulatedTime time;
@@ -39,22 +48,33 @@ final class SimulatedHypervisor implements Hypervisor {
     }
 
     @Override
-    public Optional<Job> job(Guest guest) {
-        return copying(guest)
-                .map(call ->
-                        new Job(
-                                call.progress(time.now()),
-                                1
-                                        + Math.max(
-                                                0,
-                                                Duration.between(call.due(), time.now())
-                                                        .toSeconds()),
-                                neededPause(call),
-                                0));
+    public Job job(Guest guest) {
+        return copying(guest).<Job>map(this::job).orElseGet(Idle::new);
+    }
+
+    private Copying job(Host.Call call) {
+        long whole = Duration.between(call.began(), call.due()).toMillis();
+        long elapsed = Duration.between(call.began(), time.now()).toMillis();
+        long afterFirstPass = elapsed - whole * 2 / 3;
+        long backlog = Math.max(neededPause(call).toMillis(), (whole - elapsed) * 2 / 3);
+        long passes = Math.max(0, elapsed - whole) / Math.max(1, backlog);
+        MigrationProgress progress = call.progress(time.now());
+        return new Copying(
+                new MigrationProgress(
+                        progress.share(),
+                        OptionalLong.of(RATE * 1000),
+                        progress.left(),
+                        afterFirstPass < 0
+                                ? OptionalLong.empty()
+                                : OptionalLong.of(2 + passes + afterFirstPass / ROUND_MILLIS),
+                        OptionalLong.empty()),
+                backlog * RATE,
+                elapsed * RATE,
+                Duration.ofMillis(backlog));
     }
 
     @Override
-    public Optional<String> allowPause(Guest guest, Duration pause) {
+    public Reply allowPause(Guest guest, Duration pause) {
         return act(
                 guest,
                 call -> {
@@ -65,16 +85,16 @@ final class SimulatedHypervisor implements Hypervisor {
     }
 
     @Override
-    public Optional<String> abort(Guest guest) {
+    public Reply abort(Guest guest) {
         return act(guest, host::abort);
     }
 
-    private Optional<String> act(Guest guest, Consumer<Host.Call> effect) {
+    private Reply act(Guest guest, Consumer<Host.Call> effect) {
         Optional<Host.Call> call = copying(guest);
         call.ifPresent(it -> time.after(REACTION, () -> effect.accept(it)));
         return call.isPresent()
-                ? Optional.empty()
-                : Optional.of("libvirt reports no outgoing migration");
+                ? new Accepted()
+                : new Refused("libvirt reports no outgoing migration");
     }
 
     @Override

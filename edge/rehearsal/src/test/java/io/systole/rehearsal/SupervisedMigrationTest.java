@@ -1,5 +1,8 @@
 package io.systole.rehearsal;
 
+import io.systole.cib.status.OperationHistories;
+import io.systole.control.request.CancelMigration;
+import io.systole.control.request.ChangePlan;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -207,6 +210,64 @@ class SupervisedMigrationTest {
         assertArrivesIn(1);
     }
 
+    // ---- A host joins, which erases the record of a migration from the DC.
+
+    private void migrateAndJoin() {
+        cluster =
+                cluster(
+                        DOCUMENT.replace("</nodes>", "<node id='4' uname='n4'/></nodes>")
+                                .replace("<op id='to'", "<op id='bm' name='monitor' interval='10s'/><op id='to'"),
+                        true);
+        var joining = new NodeName("n4");
+        cluster.shutDown(joining);
+        pass(60);
+        migrate();
+        cluster.boot(joining);
+        pass(60);
+        assertEquals(List.of(), OperationHistories.of(cluster.document()).migrations("big"));
+        assertTrue(cluster.migrations().containsKey("big"), "big is still migrating");
+    }
+
+    @Test
+    void afterAJoinARecoveryStillAbortsIt() {
+        migrateAndJoin();
+        cluster.crash("small");
+        pass(30);
+        assertEquals(Optional.of(N3), cluster.running().host("small"));
+        assertArrivesIn(2);
+    }
+
+    @Test
+    void afterAJoinItCanStillBeCancelled() {
+        migrateAndJoin();
+        var cancel = new CancelMigration("big");
+        assertEquals(Optional.empty(), cancel.objection(cluster.document()));
+        var plan = ChangePlan.of(now(), cancel);
+        assertEquals(Optional.empty(), cancel.refusal(plan));
+        cluster.change(cluster.document(), plan.changed());
+        pass(10);
+        assertEquals(Map.of(), cluster.migrations());
+        pass(700);
+        assertEquals(Optional.of(N1), cluster.running().host("big"));
+        assertEquals(1, attempts.size());
+    }
+
+    @Test
+    void afterAJoinItIsStillAbortedBeforeItsTimeout() {
+        firstAttempts.add(new Fault.Slow(Duration.ofHours(1)));
+        migrateAndJoin();
+        pass(1200);
+        assertTold("it would not finish within its timeout of 1200 s");
+    }
+
+    @Test
+    void afterAJoinAMigrationFromAHostThatShutsDownIsStillNeverAborted() {
+        migrateAndJoin();
+        cluster.shutDown(N1);
+        cluster.crash("small");
+        assertArrivesIn(1);
+    }
+
     // ---- Busy guests.
 
     @Test
@@ -240,9 +301,9 @@ class SupervisedMigrationTest {
     void aGuestThatNeedsALongerPauseIsGivenUpEarly() {
         firstAttempts.add(new Fault.Busy(Duration.ofMillis(2150)));
         migrate();
-        pass(60);
+        pass(90);
         String error =
-                "the guest is too busy: it needs a pause of 2.2 s, and migration-max-pause allows 1.0 s";
+                "the guest is too busy: it needs a pause of 2.2 s, and migration-max-pause allows 1.0 s (set migration-max-pause=3s)";
         assertTold(error);
         assertEquals(error, ((Movement.Result.Failed) results().getFirst()).reason());
         assertEquals(1, attempts.size(), "it is a failure, with a backoff");
@@ -260,6 +321,25 @@ class SupervisedMigrationTest {
         migrate();
         pass(1175);
         assertTold("it would not finish within its timeout of 1200 s");
+    }
+
+    @Test
+    void aGuestThatVirshWillPauseIsNotGivenUp() {
+        cluster = cluster(DOCUMENT.replace("value=''", "value='--timeout 300'"), true);
+        firstAttempts.add(new Fault.Busy(Duration.ofSeconds(5)));
+        migrate();
+        pass(280);
+        assertEquals(1, attempts.size());
+        assertTrue(cluster.migrations().containsKey("big"), "big is still migrating");
+    }
+
+    @Test
+    void theAdviceNamesASpeedLimit() {
+        cluster = cluster(DOCUMENT.replace("migrate_options' value=''", "migration_speed' value='4'"), true);
+        firstAttempts.add(new Fault.Busy(Duration.ofMillis(4100)));
+        migrate();
+        pass(100);
+        assertTold("(set migration-max-pause=5s, or raise migration_speed)");
     }
 
     // ---- The cluster.

@@ -1,5 +1,10 @@
 package io.systole.cli.live;
 
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.time.Duration;
+import io.systole.rehearsal.Fault;
+import io.systole.model.Task;
+import io.systole.model.NodeName;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -42,6 +47,62 @@ class CancelTest extends RehearsedCommands {
         assertFalse(out.contains("stays on xen1"), out);
         assertEquals(2, cluster.running().measured("domU1", cluster.now()).migrations());
         assertNothingStopped();
+    }
+
+    @Test
+    void aVmThatArrivesDuringADrainAllTheSameIsAnError() {
+        cluster = started(document -> withoutHomes(withAgent(document, "VirtualDomain")), _ -> {});
+        begin("drain xen1");
+        assertEquals(12, type("cancel domU1"), () -> out + err);
+        assertTold("could not be cancelled: domU1 has left xen1, and runs on xen2.");
+    }
+
+    /// libvirt keeps copying after the agent has been killed.
+    @Test
+    void aVmInDoubtIsReportedAsSuchAndMigratesBack() {
+        var isFirst = new AtomicBoolean(true);
+        cluster =
+                new RehearsedCluster(
+                        withoutHomes(withPeerToPeer(withAgent(cluster.document(), "VirtualDomain"))),
+                        RehearsedCluster.Setup.usual(1)
+                                .with((call, _) ->
+                                        Optional.<Fault>of(new Fault.Slow(Duration.ofMinutes(22)))
+                                                .filter(_ -> call.is(Task.MIGRATE_TO) && isFirst.getAndSet(false))));
+        cluster.powerOn();
+        cluster.runTo(cluster.now().plusSeconds(300));
+        NodeName source = host("domU1").orElseThrow();
+        begin("migrate domU1");
+
+        assertEquals(0, type("cancel domU1"), () -> out + err);
+
+        assertTold("is in doubt");
+        assertTold("domU1 runs on %s.".formatted(source));
+        cluster.runTo(cluster.now().plusSeconds(600));
+        assertEquals(Optional.of(source), host("domU1"));
+        assertEquals(2, cluster.running().measured("domU1", cluster.now()).migrations());
+        assertNothingStopped();
+    }
+
+    @Test
+    void itDoesNotAskAboutTheOutagesOfTheDrain() {
+        Element state =
+                Element.of("clone", "id", "states")
+                        .adding(Element.of("meta_attributes", "id", "meta")
+                                .adding(Element.of("nvpair", "id", "p", "name", "promotable", "value", "true")))
+                        .adding(Element.of("primitive", "id", "state", "class", "ocf", "provider", "pacemaker", "type", "Stateful"));
+        Element home = Element.of("rsc_location", "id", "promoted", "rsc", "states", "role", "Promoted", "node", "xen1", "score", "1000");
+        cluster =
+                started(document ->
+                        withAgent(document, "VirtualDomain").changingChild("configuration", it ->
+                            it.changingChild("resources", all -> all.adding(state))
+                              .changingChild("constraints", all -> all.adding(home))));
+        begin("drain xen1 --yes");
+
+        assertEquals(0, type("cancel domU1"), () -> out + err);
+
+        assertTold("1 outage");
+        assertEquals(1, out.split("domU1 stays on xen1", -1).length - 1, out);
+        assertEquals(Optional.of(XEN1), host("domU1"));
     }
 
     @Test
@@ -137,6 +198,15 @@ class CancelTest extends RehearsedCommands {
         made.change(made.document(), withoutHomes(made.document()));
         made.runTo(made.now().plusSeconds(60));
         return made;
+    }
+
+    private static Element withPeerToPeer(Element element) {
+        if (element.is("status")) return Element.of("status");
+        return element.is("primitive") && element.id().equals("domU1")
+                ? element.adding(
+                        Element.of("instance_attributes", "id", "p2p")
+                                .adding(Element.of("nvpair", "id", "p2p-on", "name", "migrate_options", "value", "--p2p")))
+                : element.withChildren(element.children().stream().map(CancelTest::withPeerToPeer).toList());
     }
 
     private static Element withAgent(Element element, String type) {

@@ -1,5 +1,8 @@
 package io.systole.control.migration;
 
+import io.systole.cib.document.Element;
+import io.systole.model.NodeName;
+import io.systole.scheduler.migrationhistory.HiddenOperation;
 import io.systole.cib.status.OperationHistories;
 import io.systole.control.CibDocument;
 import io.systole.control.Drain;
@@ -23,9 +26,8 @@ public final class Abort {
     ///
     /// @param before the cluster just before the migration began
     /// @param aborts how often the migration of this VM has been aborted for urgent work
-    public static Optional<AbortReason> reason(
+    static Optional<AbortReason> reason(
             RunningMigration migration, Snapshot before, Snapshot now, int aborts) {
-        if (!isPossible(migration, before, now)) return Optional.empty();
         if (isCancelled(migration, now) && !isCancelled(migration, before))
             return Optional.of(new AbortReason.Cancelled());
         List<UrgentWork> due =
@@ -41,10 +43,16 @@ public final class Abort {
     }
 
     /// A new DC does not wait for the operations of the former one, and may use another scheduler.
-    static boolean isPossible(RunningMigration migration, Snapshot before, Snapshot now) {
+    static boolean hasSameDc(Snapshot before, Snapshot now) {
         return CibDocument.coordinator(now.document())
-                        .equals(CibDocument.coordinator(before.document()))
-                && obstacle(migration, now).isEmpty();
+                .equals(CibDocument.coordinator(before.document()));
+    }
+
+    /// Whether the host is the DC, and may still wait for a `migrate_to` whose record it has erased when another host joined.
+    public static boolean mayBeHiddenOn(NodeName host, String resource, Element document) {
+        return CibDocument.coordinator(document).filter(host::equals).isPresent()
+                && HiddenOperation.isPossible(
+                        OperationHistories.of(document).entries(host.value(), resource));
     }
 
     public static Optional<Obstacle> obstacle(RunningMigration migration, Snapshot now) {
@@ -58,9 +66,12 @@ public final class Abort {
     }
 
     public static boolean isCancelled(RunningMigration migration, Snapshot cluster) {
-        return Migration.isRequested(cluster.document(), migration.resource(), migration.source())
-                || Drain.cancelled(cluster.document(), migration.source())
-                        .contains(migration.resource());
+        return isCancelled(migration.resource(), migration.source(), cluster.document());
+    }
+
+    public static boolean isCancelled(String primitive, NodeName source, Element document) {
+        return Migration.isRequested(document, primitive, source)
+                || Drain.cancelled(document, source).contains(primitive);
     }
 
     /// The migrations whose `migrate_to` is running, in the order of the document.

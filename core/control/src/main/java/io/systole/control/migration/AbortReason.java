@@ -10,7 +10,9 @@ public sealed interface AbortReason {
 
     record Delays(UrgentWork work) implements AbortReason {}
 
-    record NeedsPause(Duration needed, Duration allowed) implements AbortReason {}
+    /// @param isSpeedLimited the parameter `migration_speed` limits the bandwidth
+    record NeedsPause(Duration needed, Duration allowed, boolean isSpeedLimited)
+            implements AbortReason {}
 
     record OutOfTime(Duration timeout) implements AbortReason {}
 
@@ -29,9 +31,13 @@ public sealed interface AbortReason {
         return switch (this) {
             case Cancelled() -> "it was cancelled";
             case Delays(var work) -> work.describe() + " waits for it";
-            case NeedsPause(var needed, var allowed) ->
-                    "the guest is too busy: it needs a pause of %s, and migration-max-pause allows %s"
-                            .formatted(seconds(needed), seconds(allowed));
+            case NeedsPause(var needed, var allowed, var isSpeedLimited) ->
+                    "the guest is too busy: it needs a pause of %s, and migration-max-pause allows %s (set migration-max-pause=%ds%s)"
+                            .formatted(
+                                    seconds(needed),
+                                    seconds(allowed),
+                                    Math.ceilDiv(needed.toMillis() * 6 / 5, 1000),
+                                    isSpeedLimited ? ", or raise migration_speed" : "");
             case OutOfTime(var timeout) ->
                     "it would not finish within its timeout of %d s".formatted(timeout.toSeconds());
         };

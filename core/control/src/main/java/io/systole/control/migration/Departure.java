@@ -1,5 +1,9 @@
 package io.systole.control.migration;
 
+import org.jspecify.annotations.Nullable;
+import io.systole.cib.status.RecordedMigration;
+import io.systole.control.MigrationProgress;
+import io.systole.model.LenientParser;
 import io.systole.control.Snapshot;
 import io.systole.scheduler.observe.RunningMigration;
 import java.time.Duration;
@@ -17,7 +21,11 @@ final class Departure {
     /// At its timeout the agent is killed, after which libvirt may go on copying and Xen may leave the guest suspended.
     private static final Duration BEFORE_TIMEOUT = Duration.ofSeconds(10);
 
+    /// libvirt doesn't answer during the final pause, and doesn't know the guest once it has left.
+    private static final Duration USUAL_SILENCE = Duration.ofSeconds(15);
+
     private final String key;
+    private final boolean wasPlannedByContinuity;
     private final RunningMigration migration;
     private final Snapshot before;
     private final Hypervisor.Guest guest;
@@ -31,18 +39,20 @@ final class Departure {
     private Optional<AbortReason> demand = Optional.empty();
     private Optional<Instant> demandedAt = Optional.empty();
     private Optional<AbortReason> aborted = Optional.empty();
+    private Optional<String> problem = Optional.empty();
+    private @Nullable Instant answeredAt;
 
-    /// @param key    the transition key of the operation
     /// @param before the cluster just before it began
     Departure(
-            String key,
+            RecordedMigration operation,
             RunningMigration migration,
             Snapshot before,
             Hypervisor.Guest guest,
             Hypervisor hypervisor,
             Reports reports,
             Consumer<String> log) {
-        this.key = key;
+        this.key = operation.transitionKey();
+        this.wasPlannedByContinuity = operation.isPlannedByContinuity();
         this.migration = migration;
         this.before = before;
         this.guest = guest;
@@ -60,41 +70,89 @@ final class Departure {
         return aborted.orElse(null) instanceof AbortReason.Delays;
     }
 
+    /// Whenever a host joins, the DC rewrites its own history, which erases the record of a running operation. It still waits for
+    /// the result, and plans nothing meanwhile.
+    boolean isHidden(Snapshot now) {
+        return Abort.hasSameDc(before, now)
+                && Abort.mayBeHiddenOn(migration.source(), resource(), now.document());
+    }
+
     /// @param aborts how often earlier attempts have yielded
     void changed(Snapshot now, int aborts) {
-        var present = now.observe().runningMigration(resource());
-        mayAbort = present.filter(it -> Abort.isPossible(it, before, now)).isPresent();
-        demand = present.flatMap(it -> Abort.reason(it, before, now, aborts));
+        mayAbort =
+                Abort.hasSameDc(before, now)
+                        && wasPlannedByContinuity
+                        && (isHidden(now) || now.observe().runningMigration(resource()).isPresent())
+                        && now.observe().abortObstacle(resource(), migration.source()).isEmpty();
+        demand = mayAbort ? Abort.reason(migration, before, now, aborts) : Optional.empty();
     }
 
-    void update(Optional<Hypervisor.Job> job, Instant now) {
-        if (aborted.isPresent()) return;
-        job.flatMap(steering::update)
-                .flatMap(pause -> hypervisor.allowPause(guest, pause))
-                .ifPresent(refusal ->
-                        logOnce(
-                                "pause",
-                                "Can't raise the allowed pause of %s: %s. If it does not end, run `virsh migrate-setmaxdowntime DOMAIN %d`."
-                                        .formatted(
-                                                name(), refusal, migration.maxPause().toMillis())));
-        if (!mayAbort) return;
-        demand.filter(it -> it instanceof AbortReason.Cancelled || !isInGrace(job, now))
-                .or(() -> job.flatMap(steering::verdict))
-                .or(() -> outOfTime(job, now))
-                .ifPresent(this::abort);
+    /// @return the progress, if the hypervisor reports it
+    Optional<MigrationProgress> update(Instant now) {
+        Optional<Hypervisor.Copying> job = job(now);
+        if (aborted.isEmpty()) {
+            job.flatMap(it -> steering.update(it, now)).ifPresent(this::allow);
+            if (mayAbort)
+                demand.filter(it -> it instanceof AbortReason.Cancelled || !isInGrace(job, now))
+                        .or(() -> job.filter(it -> steering.isHopeless(it, now)).map(this::tooBusy))
+                        .or(() -> outOfTime(job, now))
+                        .ifPresent(this::abort);
+        }
+        return job.map(Hypervisor.Copying::progress);
     }
 
-    private boolean isInGrace(Optional<Hypervisor.Job> job, Instant now) {
+    private Optional<Hypervisor.Copying> job(Instant now) {
+        if (answeredAt == null) answeredAt = now;
+        problem = Optional.empty();
+        return switch (hypervisor.job(guest)) {
+            case Hypervisor.Copying copying -> {
+                answeredAt = now;
+                yield Optional.of(copying);
+            }
+            case Hypervisor.Idle _ -> {
+                answeredAt = now;
+                yield Optional.empty();
+            }
+            case Hypervisor.Unknown(var cause) -> {
+                if (now.isAfter(answeredAt.plus(USUAL_SILENCE))) problem = Optional.of(cause);
+                yield Optional.empty();
+            }
+        };
+    }
+
+    /// Why the hypervisor has not answered for longer than is usual.
+    Optional<String> problem() {
+        return problem;
+    }
+
+    private void allow(Duration pause) {
+        switch (hypervisor.allowPause(guest, pause)) {
+            case Hypervisor.Accepted _ -> steering.allowed(pause);
+            case Hypervisor.Refused(var cause) ->
+                    logOnce(
+                            "pause",
+                            "Can't raise the allowed pause of %s: %s. If it does not end, run `virsh migrate-setmaxdowntime DOMAIN %d`."
+                                    .formatted(name(), cause, migration.maxPause().toMillis()));
+        }
+    }
+
+    private boolean isInGrace(Optional<Hypervisor.Copying> job, Instant now) {
         if (demandedAt.isEmpty()) demandedAt = Optional.of(now);
         return now.isBefore(demandedAt.get().plus(GRACE))
-                && job.filter(it -> Steering.endsWithin(it, GRACE)).isPresent();
+                && job.filter(it -> steering.endsWithin(it, GRACE)).isPresent();
     }
 
-    private Optional<AbortReason> outOfTime(Optional<Hypervisor.Job> job, Instant now) {
+    private AbortReason tooBusy(Hypervisor.Copying job) {
+        String speed = guest.parameters().getOrDefault("migration_speed", "0");
+        return new AbortReason.NeedsPause(
+                job.pause(), migration.maxPause(), LenientParser.atLeast(speed, 0) > 0);
+    }
+
+    private Optional<AbortReason> outOfTime(Optional<Hypervisor.Copying> job, Instant now) {
         Duration left = Duration.between(now, migration.since().plus(migration.timeout()));
         boolean isLate =
                 left.compareTo(BEFORE_TIMEOUT) <= 0
-                        && job.filter(it -> Steering.endsWithin(it, left.minus(GRACE))).isEmpty();
+                        && job.filter(it -> steering.endsWithin(it, left.minus(GRACE))).isEmpty();
         return isLate
                 ? Optional.of(new AbortReason.OutOfTime(migration.timeout()))
                 : Optional.empty();
@@ -104,24 +162,22 @@ final class Departure {
     /// begun to copy yet.
     private void abort(AbortReason reason) {
         reports.publish(reason.report(key));
-        Optional<String> refusal = hypervisor.abort(guest);
-        if (refusal.isEmpty()) {
-            aborted = Optional.of(reason);
-            log.accept("Aborted %s, because %s.".formatted(name(), reason.describe()));
-        } else
-            logOnce(
-                    "abort",
-                    "Can't abort %s yet, although %s: %s. Retrying every second."
-                            .formatted(name(), reason.describe(), refusal.get()));
+        switch (hypervisor.abort(guest)) {
+            case Hypervisor.Accepted _ -> {
+                aborted = Optional.of(reason);
+                log.accept("Aborted %s, because %s.".formatted(name(), reason.describe()));
+            }
+            case Hypervisor.Refused(var cause) ->
+                    logOnce(
+                            "abort",
+                            "Can't abort %s yet, although %s: %s. Retrying every second."
+                                    .formatted(name(), reason.describe(), cause));
+        }
     }
 
     /// Whether the result of the operation is due to an abort.
     boolean wasAborted() {
         return aborted.isPresent();
-    }
-
-    Hypervisor.Guest guest() {
-        return guest;
     }
 
     private String name() {

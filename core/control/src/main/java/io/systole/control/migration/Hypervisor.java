@@ -19,25 +19,46 @@ public interface Hypervisor {
         }
     }
 
-    /// An outgoing migration that is copying memory.
-    ///
-    /// @param round    counts the passes over the memory, from 1
-    /// @param pause    how long the guest would stand still if the migration ended now
-    /// @param throttle by how many percent its CPUs are slowed down
-    record Job(MigrationProgress progress, long round, Duration pause, long throttle) {}
+    /// What is known of the outgoing migration of a guest.
+    sealed interface Job {}
 
-    /// Empty if nothing is being copied, or the hypervisor doesn't report it.
-    Optional<Job> job(Guest guest);
+    /// Its memory is being copied.
+    ///
+    /// @param remaining the bytes that are known to be left
+    /// @param sent      the bytes that have been sent
+    /// @param pause     how long the guest would stand still if the migration ended now
+    record Copying(MigrationProgress progress, long remaining, long sent, Duration pause)
+            implements Job {
+        boolean isFirstPass() {
+            return progress.round().isEmpty();
+        }
+
+        /// The bytes that were left when QEMU last looked for changed pages. `remaining` falls to zero between two looks.
+        long backlog() {
+            return Math.max(remaining, pause.toMillis() * progress.rate().orElse(0) / 1000);
+        }
+    }
+
+    /// Nothing is being copied, or this kind of hypervisor reports no progress.
+    record Idle() implements Job {}
+
+    /// The hypervisor could not be asked. That is normal for some seconds at the end of a migration.
+    record Unknown(String cause) implements Job {}
+
+    /// The answer to a command.
+    sealed interface Reply {}
+
+    record Accepted() implements Reply {}
+
+    record Refused(String cause) implements Reply {}
+
+    Job job(Guest guest);
 
     /// Lets the running migration end with a pause of this length.
-    ///
-    /// @return why it was refused, if it was
-    Optional<String> allowPause(Guest guest, Duration pause);
+    Reply allowPause(Guest guest, Duration pause);
 
     /// Makes the running migration fail. The guest keeps running here.
-    ///
-    /// @return why it was refused, if it was
-    Optional<String> abort(Guest guest);
+    Reply abort(Guest guest);
 
     /// How long a guest that has arrived here stood still.
     Optional<Duration> lastPause(Guest guest);

@@ -60,12 +60,14 @@ public final class MigrationSupervisor {
         // Queued migrations would have to wait for the longest running one.
         else if (!isAnyMigrating) reports.publishDeferred();
         var progress = new TreeMap<String, MigrationProgress>();
-        for (Departure departure : departures.values()) {
-            Optional<Hypervisor.Job> job = hypervisor.job(departure.guest());
-            job.ifPresent(it -> progress.put(departure.resource(), it.progress()));
-            departure.update(job, now.now());
-        }
+        for (Departure departure : departures.values())
+            departure.update(now.now()).ifPresent(it -> progress.put(departure.resource(), it));
         return progress;
+    }
+
+    /// Why the hypervisor can't be asked about a running migration, as of the last update.
+    public Optional<String> problem() {
+        return departures.values().stream().flatMap(it -> it.problem().stream()).findFirst();
     }
 
     /// Whether time alone may give it something to do.
@@ -90,24 +92,26 @@ public final class MigrationSupervisor {
             if (!it.isPending()
                     && ended.add(it.transitionKey())
                     && last != null
+                    && !it.entry().isRewritten()
                     && it.isPlannedByContinuity()) report(it, now);
-        Set<String> keys =
-                own.stream().map(RecordedMigration::transitionKey).collect(Collectors.toSet());
-        ended.retainAll(keys);
-        reports.retain(keys);
         followDepartures(
                 own.stream().filter(it -> it.isDeparture() && it.isPending()).toList(), now);
+        var keys = new HashSet<>(departures.keySet());
+        own.forEach(it -> keys.add(it.transitionKey()));
+        ended.retainAll(keys);
+        reports.retain(keys);
         last = now;
     }
 
     private void followDepartures(List<RecordedMigration> pending, Snapshot now) {
-        Set<String> keys =
-                pending.stream().map(RecordedMigration::transitionKey).collect(Collectors.toSet());
+        var running = new HashSet<String>();
+        pending.forEach(it -> running.add(it.transitionKey()));
         departures.forEach((key, it) -> {
-            if (!keys.contains(key) && it.hasYielded())
+            if (it.isHidden(now)) running.add(key);
+            if (!running.contains(key) && it.hasYielded())
                 yields.add(new Yield(it.resource(), now.now()));
         });
-        departures.keySet().retainAll(keys);
+        departures.keySet().retainAll(running);
         yields.removeIf(it -> it.at().plus(MEMORY).isBefore(now.now()));
         for (RecordedMigration it : pending)
             if (!departures.containsKey(it.transitionKey()))
@@ -117,7 +121,7 @@ public final class MigrationSupervisor {
                                 departures.put(
                                         it.transitionKey(),
                                         new Departure(
-                                                it.transitionKey(),
+                                                it,
                                                 migration,
                                                 last == null ? now : last,
                                                 guest(it, now),

@@ -1,69 +1,60 @@
 package io.systole.control.migration;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 
 /// Helps one migration of a busy guest to end, and finds out early if it can't.
 ///
-/// Calm guests are gone after two rounds. From the third on, each round doubles the allowed pause, up to `migration-max-pause`.
-/// QEMU meanwhile raises its throttle. When neither can grow, three rounds without progress end the attempt.
+/// Each pass that hardly shrinks the [Backlog] doubles the allowed pause, up to `migration-max-pause`. QEMU meanwhile raises its
+/// throttle. The attempt is given up only when neither can grow and the backlog has stalled. Otherwise it may run to its timeout.
 final class Steering {
     /// QEMU's default.
     private static final Duration FIRST_PAUSE = Duration.ofMillis(300);
 
-    private static final int FIRST_SLOW_ROUND = 3;
-    private static final int STALLED_ROUNDS = 3;
     private static final int MAX_THROTTLE = 99;
 
-    /// A round makes progress if the pause that the guest needs falls below this share of the lowest so far.
-    private static final double PROGRESS = 0.9;
-
     private final Duration limit;
+    private final Backlog backlog = new Backlog();
     private Duration allowed = FIRST_PAUSE;
-    private long round;
-    private long shortestMillis = Long.MAX_VALUE;
-    private int stalled;
+    private Duration wanted;
 
     /// @param limit zero switches the steering off
     Steering(Duration limit) {
         this.limit = limit;
+        this.wanted = limit.isZero() ? allowed : capped(allowed);
     }
 
-    /// The pause to allow from now on, if it changes.
-    Optional<Duration> update(Hypervisor.Job job) {
+    /// The pause to allow from now on, until [#allowed] confirms it.
+    Optional<Duration> update(Hypervisor.Copying job, Instant now) {
+        boolean needsHelp = backlog.add(job, now) && !backlog.shrinksQuickly();
         if (limit.isZero()) return Optional.empty();
-        if (allowed.compareTo(limit) > 0) return allow(limit);
-        if (job.round() <= round || job.round() < FIRST_SLOW_ROUND) return Optional.empty();
-        round = job.round();
-        boolean hasProgressed = job.pause().toMillis() < PROGRESS * shortestMillis;
-        if (hasProgressed) shortestMillis = job.pause().toMillis();
-        if (allowed.compareTo(limit) < 0)
-            return allow(Collections.min(List.of(allowed.multipliedBy(2), limit)));
-        boolean mayThrottleMore = job.throttle() > 0 && job.throttle() < MAX_THROTTLE;
-        stalled =
-                hasProgressed || mayThrottleMore || job.pause().compareTo(limit) <= 0
-                        ? 0
-                        : stalled + 1;
-        return Optional.empty();
+        if (needsHelp) wanted = capped(allowed.multipliedBy(2));
+        long throttle = job.progress().throttle().orElse(0);
+        boolean mayHelpMore = !allowed.equals(limit) || (throttle > 0 && throttle < MAX_THROTTLE);
+        if (mayHelpMore) backlog.restart(now);
+        return Optional.of(wanted).filter(it -> !it.equals(allowed));
     }
 
-    private Optional<Duration> allow(Duration pause) {
+    private Duration capped(Duration pause) {
+        return Collections.min(List.of(pause, limit));
+    }
+
+    /// The hypervisor has accepted this pause.
+    void allowed(Duration pause) {
         allowed = pause;
-        return Optional.of(pause);
     }
 
-    /// Present if the migration will not end.
-    Optional<AbortReason> verdict(Hypervisor.Job job) {
-        return stalled >= STALLED_ROUNDS
-                ? Optional.of(new AbortReason.NeedsPause(job.pause(), limit))
-                : Optional.empty();
+    /// Whether the migration will not end.
+    boolean isHopeless(Hypervisor.Copying job, Instant now) {
+        return !limit.isZero() && backlog.isStalled(now) && job.pause().compareTo(limit) > 0;
     }
 
-    /// In later rounds the estimate covers only the current one.
-    static boolean endsWithin(Hypervisor.Job job, Duration time) {
-        return job.round() < FIRST_SLOW_ROUND
+    /// The hypervisor's estimate ignores what the guest writes meanwhile.
+    boolean endsWithin(Hypervisor.Copying job, Duration time) {
+        return backlog.shrinksQuickly()
                 && job.progress().left().orElse(Long.MAX_VALUE) <= time.toSeconds();
     }
 }

@@ -1,5 +1,7 @@
 package io.systole.control.output;
 
+import java.util.List;
+import java.util.ArrayList;
 import io.systole.control.DomainTrouble;
 import io.systole.control.status.ClusterStatus;
 import io.systole.control.status.PlacedResource;
@@ -14,7 +16,7 @@ import java.util.Optional;
 /// @param target where it migrates to
 /// @param share  how much of the migration is done, in percent, if known
 /// @param lasted how long the migration has lasted, if known
-/// @param limit  after how many seconds the migration times out, if known
+/// @param details of the migration, such as its timeout
 public record MachineLine(
         String name,
         Optional<NodeName> host,
@@ -23,7 +25,7 @@ public record MachineLine(
         Optional<Integer> share,
         Optional<String> note,
         Optional<Duration> lasted,
-        Optional<Long> limit,
+        List<String> details,
         boolean isSuspended) {
     public MachineLine(
             String name,
@@ -39,7 +41,7 @@ public record MachineLine(
                 share,
                 Optional.empty(),
                 Optional.empty(),
-                Optional.empty(),
+                List.of(),
                 false);
     }
 
@@ -77,7 +79,15 @@ public record MachineLine(
                 machine.migration().flatMap(Migration::share).map(share -> (int) (share * 100)),
                 note,
                 lasted,
-                machine.migration().flatMap(Migration::limit),
+                machine.migration().map(MachineLine::details).orElse(List.of()),
                 isSuspended);
+    }
+
+    private static List<String> details(Migration migration) {
+        var details = new ArrayList<String>();
+        migration.round().ifPresent(it -> details.add("round " + it));
+        migration.throttle().ifPresent(it -> details.add("throttled by %d %%".formatted(it)));
+        migration.limit().ifPresent(it -> details.add("timeout %d s".formatted(it)));
+        return details;
     }
 }

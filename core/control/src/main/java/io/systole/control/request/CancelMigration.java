@@ -1,5 +1,6 @@
 package io.systole.control.request;
 
+import io.systole.scheduler.observe.RunningMigration.Obstacle;
 import io.systole.cib.document.Element;
 import io.systole.cib.status.OperationHistories;
 import io.systole.cib.status.RecordedMigration;
@@ -22,7 +23,18 @@ import java.util.Optional;
 /// Ends a migration that is running or waiting. `systoled` on the source aborts a running one when it sees the change.
 ///
 /// In a drain the host notes the VM, which then stays. Otherwise a request to migrate to the source replaces the earlier request.
-public record CancelMigration(String resource) implements ResourceRequest {
+///
+/// @param origin where the VM was when the request was made
+public record CancelMigration(String resource, Optional<NodeName> origin) implements ResourceRequest {
+    public CancelMigration(String resource) {
+        this(resource, Optional.empty());
+    }
+
+    @Override
+    public Request madeIn(Element document) {
+        return new CancelMigration(resource, source(document));
+    }
+
     @Override
     public Element in(Element document, Instant now) {
         Optional<NodeName> drained = source(document).filter(it -> Drain.isOn(document, it));
@@ -48,34 +60,43 @@ public record CancelMigration(String resource) implements ResourceRequest {
                         .isPresent();
         boolean isRequested =
                 Migration.isUnderWay(document, movable(document)) && source(document).isPresent();
-        if (running(document).isPresent() || isLeaving || isRequested) return Optional.empty();
-        return hiddenOn(document)
-                .map(this::afterElection)
-                .or(() -> Optional.of(resource + " is not being migrated."));
+        return running(document).isPresent() || isLeaving || isRequested || hiddenOn(document).isPresent()
+                ? Optional.empty()
+                : Optional.of(resource + " is not being migrated.");
     }
 
     @Override
     public Optional<String> refusal(ChangePlan plan) {
-        return running(plan.before().document())
-                .flatMap(it -> obstacle(it, plan))
-                .map(why -> "The migration of %s can't be cancelled: %s.".formatted(resource, why))
-                .or(() -> possiblyCopyingFrom(plan.before()).map(this::afterElection));
+        Snapshot cluster = plan.before();
+        Element document = cluster.document();
+        Optional<String> obstacle = running(document).flatMap(it -> obstacle(it, plan));
+        Optional<NodeName> hidden = hiddenOn(document).filter(_ -> mayBeCopying(cluster));
+        if (hidden.isPresent()) {
+            NodeName host = hidden.get();
+            if (!Abort.mayBeHiddenOn(host, resource, document))
+                return Optional.of(
+                        "The new DC can't see whether %s is migrating. If it is, end that with `virsh domjobabort DOMAIN` on %s."
+                                .formatted(resource, host));
+            obstacle = cluster.observe().abortObstacle(resource, host).map(Obstacle::reason)
+                    .or(() -> pin(host, plan));
+        }
+        return obstacle.map(why -> "The migration of %s can't be cancelled: %s.".formatted(resource, why));
     }
 
-    private String afterElection(NodeName host) {
-        return "The new DC can't see whether %s is migrating. If it is, end that with `virsh domjobabort DOMAIN` on %s."
-                .formatted(resource, host);
+    @Override
+    public List<String> notes(ChangePlan plan) {
+        Element document = plan.before().document();
+        return hiddenOn(document).filter(it -> mayBeCopying(plan.before()) && Abort.mayBeHiddenOn(it, resource, document))
+                .map(host -> "The record of a running migration of %s was erased when a host joined. systoled on %s still aborts it, unless it has been restarted since.".formatted(resource, host))
+                .stream().toList();
     }
 
-    private Optional<NodeName> possiblyCopyingFrom(Snapshot cluster) {
-        List<String> parts = Names.parts(cluster.document(), resource);
-        for (PrimitiveState state : cluster.observe().primitives())
-            if (parts.contains(state.id())
-                    && state.migration() instanceof MigrationState.PossiblyCopying)
-                return state.doubt().map(Doubt::node);
-        return Optional.empty();
+    private boolean mayBeCopying(Snapshot cluster) {
+        return cluster.observe().primitives().stream()
+                .anyMatch(it -> it.id().equals(resource) && it.migration() instanceof MigrationState.PossiblyCopying);
     }
 
+    /// The host whose history has been rewritten, and that has not answered since.
     private Optional<NodeName> hiddenOn(Element document) {
         var histories = OperationHistories.of(document);
         return ActiveOnHost.hosts(document, resource).stream()
@@ -89,21 +110,33 @@ public record CancelMigration(String resource) implements ResourceRequest {
         var migration = cluster.observe().runningMigration(attempt.resource());
         if (migration.isEmpty()) return Optional.of("it is unclear how far it has come");
         var obstacle = Abort.obstacle(migration.get(), cluster);
-        if (obstacle.isPresent()) return obstacle.map(RunningMigration.Obstacle::reason);
-        return Abort.isCancelled(migration.get(), cluster.with(plan.changed()))
+        if (obstacle.isPresent()) return obstacle.map(Obstacle::reason);
+        return pin(migration.get().source(), plan);
+    }
+
+    private Optional<String> pin(NodeName source, ChangePlan plan) {
+        boolean isCancelled = Names.parts(plan.changed(), resource).stream().anyMatch(it -> Abort.isCancelled(it, source, plan.changed()));
+        return isCancelled
                 ? Optional.empty()
                 : Optional.of(
                         "it is pinned. Run `systole unpin %s` first"
-                                .formatted(movable(cluster.document())));
+                                .formatted(movable(plan.changed())));
     }
 
     @Override
     public Progress progress(ClusterView view) {
         Element document = view.document();
+        Optional<Progress> inDoubt = Progress.ofDoubt(view, resource);
+        if (inDoubt.isPresent()) return inDoubt.get();
         if (Migration.isUnderWay(document, movable(document)) || !view.isSettled(resource))
             return new Progress.UnderWay("");
+        Optional<NodeName> host = source(document);
+        if (origin.isPresent() && host.isPresent() && !host.equals(origin))
+            return new Progress.Blocked(
+                    "The migration could not be cancelled: %s has left %s, and runs on %s."
+                            .formatted(resource, origin.get(), host.get()));
         Progress running = StartResource.running(view, resource);
-        Optional<NodeName> drained = source(document).filter(it -> Drain.isOn(document, it));
+        Optional<NodeName> drained = host.filter(it -> Drain.isOn(document, it));
         return running instanceof Progress.Done(var sentence) && drained.isPresent()
                 ? new Progress.Done(
                         "%s To move it after all: systole drain %s"

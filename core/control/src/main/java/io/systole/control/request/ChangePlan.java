@@ -74,11 +74,9 @@ public record ChangePlan(Snapshot before, Element changed, Schedule schedule, Im
                         .filter(it ->
                                 !(it instanceof Live live && aborted.contains(live.resource())))
                         .toList();
+        var stays = impact.stays().stream().filter(it -> !aborted.contains(it.resource())).toList();
         return new ChangePlan(
-                before,
-                changed,
-                schedule,
-                new ImpactReport(remaining, impact.stays(), impact.doubts()));
+                before, changed, schedule, new ImpactReport(remaining, stays, impact.doubts()));
     }
 
     /// The running migrations that the change cancels. Only `systoled` can abort them; the scheduler would finish them.
@@ -117,7 +115,7 @@ public record ChangePlan(Snapshot before, Element changed, Schedule schedule, Im
         return impact.planned();
     }
 
-    /// The resources whose outage needs the operator's consent.
+    /// The resources whose outage needs the operator's consent. Not those that an earlier request interrupts anyway.
     public List<String> needingConsent(Request request) {
         List<String> requested =
                 request.isConsent()
@@ -125,10 +123,17 @@ public record ChangePlan(Snapshot before, Element changed, Schedule schedule, Im
                                 .flatMap(it -> Names.parts(changed, it).stream())
                                 .toList()
                         : List.of();
-        return outages().stream()
-                .map(Outage::resource)
-                .filter(name -> !requested.contains(InstanceName.base(name)))
-                .toList();
+        var interrupted = new ArrayList<>(outages());
+        interrupted.removeIf(it -> requested.contains(InstanceName.base(it.resource())));
+        if (!interrupted.isEmpty()) {
+            List<Outage> due = before.schedule().impact().planned();
+            interrupted.removeIf(it -> due.stream().anyMatch(other -> isSame(it, other)));
+        }
+        return interrupted.stream().map(Outage::resource).toList();
+    }
+
+    private static boolean isSame(Outage one, Outage other) {
+        return one.resource().equals(other.resource()) && one.kind() == other.kind();
     }
 
     /// Whether a part of the resource migrates away from the host, or is stopped there.

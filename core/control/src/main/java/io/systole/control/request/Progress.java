@@ -1,5 +1,8 @@
 package io.systole.control.request;
 
+import java.util.Optional;
+import io.systole.control.ClusterView;
+import io.systole.scheduler.migrationhistory.Doubt;
 import io.systole.control.text.HostStateText;
 
 /// The progress of a request.
@@ -14,6 +17,15 @@ public sealed interface Progress {
 
     /// The hosts are empty, but not all of them may be shut down.
     record MustStayOn(String sentence) implements Progress {}
+
+    /// Present while it is unclear where a part of the resource runs.
+    static Optional<Progress> ofDoubt(ClusterView view, String resource) {
+        for (Doubt doubt : view.doubts(resource)) {
+            if (doubt.endsByItself()) return Optional.of(new UnderWay(doubt.tell()));
+            if (view.isSettled(resource)) return Optional.of(new Blocked(doubt.tell()));
+        }
+        return Optional.empty();
+    }
 
     static Progress notJoined() {
         return new UnderWay("Wait a minute: " + HostStateText.NOT_JOINED + ".");

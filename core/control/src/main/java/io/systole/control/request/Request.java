@@ -38,6 +38,11 @@ public sealed interface Request
         return in(cluster.document(), cluster.now());
     }
 
+    /// The same request, with what it must remember of the cluster to judge its outcome.
+    default Request madeIn(Element document) {
+        return this;
+    }
+
     /// What else the operator should know of its plan, as sentences.
     default List<String> notes(ChangePlan plan) {
         return List.of();
@@ -370,10 +375,8 @@ public sealed interface Request
 
         @Override
         public Progress progress(ClusterView view) {
-            for (Doubt doubt : view.doubts(resource)) {
-                if (doubt.endsByItself()) return new Progress.UnderWay(doubt.tell());
-                if (view.isSettled(resource)) return new Progress.Blocked(doubt.tell());
-            }
+            Optional<Progress> inDoubt = Progress.ofDoubt(view, resource);
+            if (inDoubt.isPresent()) return inDoubt.get();
             if (Migration.isUnderWay(view.document(), resource) || !view.isSettled(resource))
                 return new Progress.UnderWay("");
             if (Migration.isThere(view.document(), resource, target))

@@ -64,6 +64,8 @@ public record PlacedResource(
     /// @param rate  in bytes per second
     /// @param left  estimated seconds to its end
     /// @param limit seconds after `began` at which the copying times out
+    /// @param round QEMU's iteration, after the first pass over the memory
+    /// @param throttle by how many percent the guest's CPUs are slowed down
     public record Migration(
             NodeName from,
             NodeName to,
@@ -71,7 +73,7 @@ public record PlacedResource(
             Optional<Double> share,
             OptionalLong rate,
             OptionalLong left,
-            Optional<Long> limit) {
+            Optional<Long> limit, OptionalLong round, OptionalLong throttle) {
         static Optional<Migration> of(
                 Optional<Route> route, Instant began, Optional<Duration> limit) {
             return route.map(it ->
@@ -82,7 +84,7 @@ public record PlacedResource(
                             Optional.empty(),
                             OptionalLong.empty(),
                             OptionalLong.empty(),
-                            limit.map(Duration::toSeconds)));
+                            limit.map(Duration::toSeconds), OptionalLong.empty(), OptionalLong.empty()));
         }
 
         Migration with(MigrationProgress progress) {
@@ -93,7 +95,7 @@ public record PlacedResource(
                     Optional.of(progress.share()),
                     progress.rate(),
                     progress.left(),
-                    limit);
+limit, progress.round(), progress.throttle());
         }
     }
 

@@ -21,8 +21,10 @@ public record Convergence(boolean throttles, Duration maxPause) {
     public static Convergence of(Policy policy, Primitive vm, Map<String, String> parameters) {
         if (!policy.has(Behavior.CONVERGE_BUSY_GUESTS) || !isQemu(vm, parameters))
             return new Convergence(false, Duration.ZERO);
+        // After its --timeout virsh pauses the guest, which then arrives.
         boolean hasOwnPause =
-                LenientParser.atLeast(parameters.getOrDefault("migration_downtime", "0"), 0) > 0;
+                LenientParser.atLeast(parameters.getOrDefault("migration_downtime", "0"), 0) > 0
+                        || parameters.getOrDefault("migrate_options", "").contains("--timeout");
         return new Convergence(
                 vm.meta("migration-throttle").flatMap(LenientParser::bool).orElse(true),
                 hasOwnPause || Transfer.of(parameters) == Transfer.POST_COPY

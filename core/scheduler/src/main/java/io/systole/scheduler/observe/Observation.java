@@ -131,6 +131,16 @@ public final class Observation {
                 .flatMap(it -> RunningMigration.of((Primitive) it, situation));
     }
 
+    /// Why a migration of the primitive from this host must not be aborted, also if its record has been erased.
+    public synchronized Optional<RunningMigration.Obstacle> abortObstacle(
+            String resourceName, NodeName source) {
+        var inventory = situation.inventory();
+        return inventory.resource(resourceName).orElse(null) instanceof Primitive vm
+                        && inventory.node(source.value()).orElse(null) instanceof Node node
+                ? RunningMigration.obstacle(vm, node, situation)
+                : Optional.of(RunningMigration.Obstacle.NOT_HEALTHY);
+    }
+
     public List<AlarmState> alarms() {
         return situation.alarms().stream().map(AlarmState::of).toList();
     }

@@ -67,7 +67,7 @@ public record RunningMigration(
                         obstacle(vm, source, situation)));
     }
 
-    private static Optional<Obstacle> obstacle(Primitive vm, Node source, Situation situation) {
+    static Optional<Obstacle> obstacle(Primitive vm, Node source, Situation situation) {
         var inventory = situation.inventory();
         if (!inventory.policy().has(Behavior.PROBE_AFTER_FAILED_MIGRATION))
             return Optional.of(Obstacle.POLICY);

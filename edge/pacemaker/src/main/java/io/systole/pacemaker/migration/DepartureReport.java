@@ -1,5 +1,9 @@
 package io.systole.pacemaker.migration;
 
+import io.systole.control.TaskStatus;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Set;
 import io.systole.cib.status.MigrationReport;
 import io.systole.control.MigrationProgress;
 import io.systole.control.Snapshot;
@@ -13,29 +17,46 @@ import java.util.function.Consumer;
 
 /// Supervises the VMs that leave this host, and publishes their progress. To be used by one thread.
 ///
-/// The progress is a private node attribute, which lies in the memory of the hosts only and has nothing decided anew.
+/// The progress is a private node attribute, which is not in the CIB and causes no transition.
 public final class DepartureReport {
     static final String ATTRIBUTE = "systole-migrations";
 
+    /// Every host logs each change of an attribute.
+    private static final Duration INTERVAL = Duration.ofSeconds(5);
+
     private final PacemakerTools tools;
+    private final TaskStatus status;
     private final MigrationSupervisor supervisor;
-    private boolean isSomethingTold;
+    private Set<String> published = Set.of();
+    private Instant publishedAt = Instant.EPOCH;
 
     public DepartureReport(
-            NodeName thisHost, PacemakerTools tools, Hypervisor hypervisor, Consumer<String> log) {
+            NodeName thisHost, PacemakerTools tools, Hypervisor hypervisor, TaskStatus status, Consumer<String> log) {
         this.tools = tools;
+        this.status = status;
         this.supervisor = new MigrationSupervisor(thisHost, hypervisor, this::publish, log);
     }
 
     /// To be called every second while the document is up to date.
     public void update(Snapshot now) {
         Map<String, MigrationProgress> progress = supervisor.update(now);
-        if (!isSomethingTold && progress.isEmpty()) return;
+        supervisor
+                .problem()
+                .ifPresentOrElse(
+                        cause ->
+                                status.failed(
+                                        "libvirt can't be asked about running migrations: %s. They continue, but a busy guest gets no longer pause."
+                                                .formatted(cause),
+                                        "Check that `virsh --readonly list` works for the user hacluster."),
+                        status::succeeded);
+        boolean isRecent = Duration.between(publishedAt, now.now()).abs().compareTo(INTERVAL) < 0;
+        if (progress.keySet().equals(published) && (progress.isEmpty() || isRecent)) return;
         try {
             tools.setPrivateAttribute(ATTRIBUTE, ProgressText.write(progress));
-            isSomethingTold = !progress.isEmpty();
-        } catch (ToolException unheard) {
-            // The next one will be heard, or there is no cluster that wants to hear it.
+            published = progress.keySet();
+            publishedAt = now.now();
+        } catch (ToolException failure) {
+            // The next update tries again. Until then `status` shows no percentage.
         }
     }
 

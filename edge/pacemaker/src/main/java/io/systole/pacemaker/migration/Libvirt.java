@@ -1,5 +1,6 @@
 package io.systole.pacemaker.migration;
 
+import org.jspecify.annotations.Nullable;
 import io.systole.control.MigrationProgress;
 import io.systole.control.migration.Hypervisor;
 import io.systole.pacemaker.tools.Programs;
@@ -16,49 +17,67 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.regex.Pattern;
 
-/// What the libvirt of this host knows of its live migrations. Its socket for reading is open to all users.
+/// What the libvirt of this host knows of its live migrations. By default polkit lets every user read that.
 final class Libvirt {
+    static final String NO_ANSWER = "virsh does not answer";
+
     private static final Duration LIMIT = Duration.ofSeconds(5);
     private static final Pattern STATISTIC = Pattern.compile("(?m)^(\\w+): *(\\d{1,18})");
-    private static final Pattern DOMAIN_NAME = Pattern.compile("<name>\\s*(\\S+)\\s*</name>");
 
     private final Programs programs;
+    private final DomainNames names;
 
     Libvirt(Programs programs) {
         this.programs = programs;
+ this.names = new DomainNames(programs);
     }
 
-    /// Empty if nothing is copied at present. It blocks during the guest's final pause.
-    Optional<Hypervisor.Job> job(Hypervisor.Guest guest) {
-        Map<String, Long> facts = statistics(guest);
+    /// It blocks during the guest's final pause.
+    Hypervisor.Job job(Hypervisor.Guest guest) {
+        Map<String, Long> facts;
+        try {
+            facts = statistics(guest);
+        } catch (ToolException failure) {
+            return new Hypervisor.Unknown(
+                    failure.reason() == ToolException.Reason.TIMEOUT ? NO_ANSWER : String.valueOf(failure.getMessage()).replaceFirst("\\.$", ""));
+        }
         long total = facts.getOrDefault("memory_total", 0L);
-        if (total == 0) return Optional.empty();
+        if (total == 0) return new Hypervisor.Idle();
         long remaining = Math.min(total, facts.getOrDefault("memory_remaining", total));
-        long rate = facts.getOrDefault("memory_bps", 0L);
-        var progress =
+        OptionalLong rate = above(0, facts.get("memory_bps"));
+        return new Hypervisor.Copying(
                 new MigrationProgress(
                         1 - (double) remaining / total,
-                        rate > 0 ? OptionalLong.of(rate) : OptionalLong.empty(),
-                        rate > 0 ? OptionalLong.of(remaining / rate) : OptionalLong.empty());
-        return Optional.of(
-                new Hypervisor.Job(
-                        progress,
-                        facts.getOrDefault("memory_iteration", 1L),
-                        Duration.ofMillis(facts.getOrDefault("downtime", 0L)),
-                        facts.getOrDefault("auto_converge_throttle", 0L)));
+                        rate,
+                        rate.stream().map(it -> remaining / it).findFirst(),
+                        above(1, facts.get("memory_iteration")),
+                        above(0, facts.get("auto_converge_throttle"))),
+                remaining,
+                facts.getOrDefault("memory_processed", 0L),
+                Duration.ofMillis(facts.getOrDefault("downtime", 0L)));
     }
 
-    /// libvirt measures it with the clocks of both hosts.
+    private static OptionalLong above(long limit, @Nullable Long value) {
+        return value != null && value > limit ? OptionalLong.of(value) : OptionalLong.empty();
+    }
+
+    /// libvirt measures it with the clocks of both hosts. Where it is unknown, the history shows no pause.
     Optional<Duration> lastPause(Hypervisor.Guest guest) {
-        return Optional.ofNullable(
-                        statistics(guest, "--completed", "--keep-completed").get("downtime"))
-                .map(Duration::ofMillis);
+        try {
+            return Optional.ofNullable(
+                            statistics(guest, "--completed", "--keep-completed").get("downtime"))
+                    .map(Duration::ofMillis);
+        } catch (ToolException unknown) {
+            return Optional.empty();
+        }
     }
 
     /// Empty if the guest is not one of libvirt.
-    private Map<String, Long> statistics(Hypervisor.Guest guest, String... options) {
+    private Map<String, Long> statistics(Hypervisor.Guest guest, String... options)
+            throws ToolException {
         String config = guest.parameters().get("config");
         if (config == null) return Map.of();
+        DomainNames.Name domain = names.of(guest.resource(), Path.of(config));
         String uri = guest.parameters().getOrDefault("hypervisor", "");
         var command =
                 new ArrayList<>(
@@ -68,29 +87,21 @@ final class Libvirt {
                                 "--connect",
                                 uri.isEmpty() ? "qemu:///system" : uri,
                                 "domjobinfo",
-                                domain(Path.of(config)),
+                                domain.value(),
                                 "--rawstats"));
         command.addAll(List.of(options));
+        Programs.Result answer = programs.run(LIMIT, command);
+        if (answer.exitCode() != 0)
+            throw new ToolException(
+                    ToolException.Reason.FAILED,
+                    "`virsh domjobinfo` fails (%s)%s"
+                            .formatted(answer.errors().strip().replaceAll("\\s+", " "),
+                            domain instanceof DomainNames.Name.Guessed it ? "; the name is a guess, because %s can't be read".formatted(it.file()) : ""));
         var facts = new HashMap<String, Long>();
-        try {
-            STATISTIC
-                    .matcher(programs.run(LIMIT, command).output())
-                    .results()
-                    .forEach(it -> facts.put(it.group(1), Long.valueOf(it.group(2))));
-        } catch (ToolException absent) {
-            // Nothing is known.
-        }
+        STATISTIC
+                .matcher(answer.output())
+                .results()
+                .forEach(it -> facts.put(it.group(1), Long.valueOf(it.group(2))));
         return facts;
-    }
-
-    /// libvirt names its own files, which only root may read, after their domains.
-    static String domain(Path configuration) {
-        try {
-            var name = DOMAIN_NAME.matcher(Files.readString(configuration));
-            if (name.find()) return name.group(1);
-        } catch (IOException unreadable) {
-            // as if it were libvirt's own
-        }
-        return String.valueOf(configuration.getFileName()).replaceFirst("\\.xml$", "");
     }
 }

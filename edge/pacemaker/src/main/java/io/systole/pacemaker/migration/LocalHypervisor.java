@@ -25,7 +25,7 @@ public final class LocalHypervisor implements Hypervisor {
     private final Path log;
 
     /// The queries that have taken longer than that, by resource.
-    private final Map<String, CompletableFuture<Optional<Job>>> slowQueries = new HashMap<>();
+    private final Map<String, CompletableFuture<Job>> slowQueries = new HashMap<>();
 
     LocalHypervisor(Programs programs, RootHelper helper, Path log) {
         this.libvirt = new Libvirt(programs);
@@ -39,39 +39,38 @@ public final class LocalHypervisor implements Hypervisor {
     }
 
     @Override
-    public Optional<Job> job(Guest guest) {
+    public Job job(Guest guest) {
         var query =
                 slowQueries.computeIfAbsent(
                         guest.resource(),
                         _ ->
                                 CompletableFuture.supplyAsync(
                                         () -> libvirt.job(guest), Thread::startVirtualThread));
-        query.copy()
-                .completeOnTimeout(Optional.empty(), PATIENCE.toMillis(), TimeUnit.MILLISECONDS)
-                .join();
-        if (!query.isDone()) return Optional.empty();
+        Job late = new Unknown(Libvirt.NO_ANSWER);
+        query.copy().completeOnTimeout(late, PATIENCE.toMillis(), TimeUnit.MILLISECONDS).join();
+        if (!query.isDone()) return late;
         slowQueries.remove(guest.resource(), query);
         return query.join();
     }
 
     @Override
-    public Optional<String> allowPause(Guest guest, Duration pause) {
-        return refusal("pause %s %d".formatted(guest.resource(), pause.toMillis()));
+    public Reply allowPause(Guest guest, Duration pause) {
+        return send("pause %s %d".formatted(guest.resource(), pause.toMillis()));
     }
 
     @Override
-    public Optional<String> abort(Guest guest) {
-        return refusal("abort " + guest.resource());
+    public Reply abort(Guest guest) {
+        return send("abort " + guest.resource());
     }
 
-    private Optional<String> refusal(String request) {
+    private Reply send(String request) {
         try {
             helper.run("systole-migration.socket", request);
-            return Optional.empty();
+            return new Accepted();
         } catch (SocketException unreachable) {
-            return Optional.of("systole-migration.socket does not answer");
+            return new Refused("systole-migration.socket does not answer");
         } catch (IOException refused) {
-            return Optional.of(String.valueOf(refused.getMessage()));
+            return new Refused(String.valueOf(refused.getMessage()));
         }
     }
 

@@ -8,7 +8,7 @@ import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/// The progress of several migrations in one short line: `vm1 0.34 125000000 12,vm2 0.50 - -`.
+/// The progress of several migrations in one short line: `vm1 0.34 125000000 12 3 20,vm2 0.50 - - - -`.
 final class ProgressText {
     private ProgressText() {}
 
@@ -21,11 +21,13 @@ final class ProgressText {
     private static String write(String resource, MigrationProgress progress) {
         return String.format(
                 Locale.ROOT,
-                "%s %.2f %s %s",
+                "%s %.2f %s %s %s %s",
                 resource,
                 progress.share(),
                 write(progress.rate()),
-                write(progress.left()));
+                write(progress.left()),
+ write(progress.round()),
+ write(progress.throttle()));
     }
 
     private static String write(OptionalLong number) {
@@ -36,14 +38,16 @@ final class ProgressText {
     static Map<String, MigrationProgress> read(String text) {
         var migrations = new TreeMap<String, MigrationProgress>();
         for (String each : text.split(",")) {
-            String[] words = each.split(" ");
-            if (words.length < 4 || !words[1].matches("[01]\\.\\d+")) continue;
+            String[] words = (each + " - -").split(" ");
+            if (words.length < 6 || !words[1].matches("[01]\\.\\d+")) continue;
             migrations.put(
                     words[0],
                     new MigrationProgress(
                             Double.parseDouble(words[1]),
                             LenientParser.integer(words[2]),
-                            LenientParser.integer(words[3])));
+                            LenientParser.integer(words[3]),
+LenientParser.integer(words[4]),
+LenientParser.integer(words[5])));
         }
         return migrations;
     }

@@ -1,5 +1,7 @@
 package io.systole.pacemaker.migration;
 
+import io.systole.control.TaskStatus;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.systole.cib.status.MigrationReport;
@@ -41,17 +43,22 @@ class DepartureReportTest {
     private final List<String> calls = new CopyOnWriteArrayList<>();
     private final List<String> requests = new ArrayList<>();
     private final Map<String, String> attributes = new HashMap<>();
-    private String jobInfo = "memory_total: 4000\nmemory_remaining: 3000\nmemory_bps: 500\n";
+    private volatile String jobInfo = "memory_total: 4000\nmemory_remaining: 3000\nmemory_bps: 500\n";
     private boolean hasLibvirt = true;
+    private volatile String virshError = "";
+    private String failure = "";
+    private int seconds = 1;
 
     private Programs.Result run(Duration limit, List<String> command) throws ToolException {
         calls.add(command.getFirst());
         if (command.getFirst().equals("virsh")) {
             if (!hasLibvirt) throw new ToolException(Reason.NOT_INSTALLED, "no virsh");
+            if (!virshError.isEmpty()) return new Programs.Result(1, "", virshError);
             boolean isRight =
                     command.get(3).equals("qemu+unix:///system") && command.get(5).equals("www");
             return new Programs.Result(0, isRight ? jobInfo : "", "");
         }
+        if (command.getFirst().equals("crm_node")) return new Programs.Result(0, "xen1\n", "");
         String name = command.get(command.indexOf("--name") + 1);
         if (command.contains("--update")) attributes.put(name, command.getLast());
         return new Programs.Result(
@@ -71,10 +78,21 @@ class DepartureReportTest {
                 XEN1,
                 new PacemakerTools(this::run),
                 new LocalHypervisor(this::run, helper, folder.resolve("pacemaker.log")),
+                new TaskStatus() {
+                    @Override
+                    public void failed(String problem, String advice) {
+                        failure = problem;
+                    }
+
+                    @Override
+                    public void succeeded() {
+                        failure = "";
+                    }
+                },
                 _ -> {});
     }
 
-    private static Snapshot cluster(String host, int status, int exitCode) {
+    private Snapshot cluster(String host, int status, int exitCode) {
         var text =
                 """
                 <cib have-quorum='1' dc-uuid='1'><configuration><nodes><node id='1' uname='xen1'/><node id='2' uname='xen2'/></nodes>
@@ -101,10 +119,10 @@ class DepartureReportTest {
         var root =
                 ((XmlTreeReader.Parsed.Tree) XmlTreeReader.parse(new StringReader(text), "a test"))
                         .root();
-        return new Snapshot(root, BEGAN.plusSeconds(1), _ -> Policy.CONTINUITY);
+        return new Snapshot(root, BEGAN.plusSeconds(seconds), _ -> Policy.CONTINUITY);
     }
 
-    private static Snapshot migrating() {
+    private Snapshot migrating() {
         return cluster("1", -1, 193);
     }
 
@@ -148,14 +166,49 @@ class DepartureReportTest {
     @Test
     void withoutLibvirtNothingIsTold() {
         hasLibvirt = false;
-        updateUntil(report(), migrating(), () -> !calls.isEmpty());
-        assertEquals(Set.of("virsh"), Set.copyOf(calls));
+        updateUntil(report(), migrating(), () -> calls.contains("virsh"));
+        assertEquals(Map.of(), attributes);
     }
 
     @Test
-    void theThirdRoundRaisesThePause() {
-        jobInfo += "memory_iteration: 3\ndowntime: 900\n";
-        updateUntil(report(), migrating(), () -> !requests.isEmpty());
+    void aFailingVirshIsReportedUnlessTheMigrationIsJustEnding() {
+        virshError = "error: authentication unavailable: no polkit agent available\n";
+        var report = report();
+        report.update(migrating());
+        seconds = 10;
+        report.update(migrating());
+        assertEquals("", failure);
+        seconds = 17;
+        updateUntil(report, migrating(), () -> failure.contains("polkit"));
+        assertTrue(failure.contains("no polkit agent available"), failure);
+
+        virshError = "";
+        updateUntil(report, migrating(), () -> failure.isEmpty());
+        assertEquals("", failure);
+    }
+
+    @Test
+    void theProgressIsPublishedEveryFiveSecondsWithRoundAndThrottle() {
+        var report = report();
+        updateUntil(report, migrating(), () -> !attributes.isEmpty());
+        jobInfo += "memory_iteration: 10\nauto_converge_throttle: 50\n";
+        seconds = 5;
+        report.update(migrating());
+        assertEquals("web 0.25 500 6 - -", attributes.get("systole-migrations"));
+        seconds = 6;
+        updateUntil(report, migrating(), () -> attributes.containsValue("web 0.25 500 6 10 50"));
+        assertEquals(
+                new MigrationProgress(0.25, OptionalLong.of(500), OptionalLong.of(6), OptionalLong.of(10), OptionalLong.of(50)),
+                seen(migrating()).get("web"));
+    }
+
+    @Test
+    void aBacklogThatStaysRaisesThePause() {
+        var report = report();
+        for (int pass = 0; pass < 30 && requests.isEmpty(); pass++) {
+            jobInfo = "memory_total: 4000\nmemory_remaining: 3000\nmemory_iteration: 2\nmemory_processed: %d\n".formatted(3000 * pass);
+            report.update(migrating());
+        }
         assertEquals(List.of("pause web 600"), requests);
     }
 
