@@ -161,7 +161,13 @@ final class Daemon {
 
     private void superviseMigrations(LiveCluster cluster) throws InterruptedException {
         var report =
-                new DepartureReport(thisHost.awaitName(), tools, LocalHypervisor.ofThisHost(), tasks.task("hypervisor", "No running migration lacks its progress any more."), log);
+                new DepartureReport(
+                        thisHost.awaitName(),
+                        tools,
+                        LocalHypervisor.ofThisHost(),
+                        tasks.task(
+                                "hypervisor", "No running migration lacks its progress any more."),
+                        log);
         repeat(
                 tasks.task("migrations", "Migrations are supervised again."),
                 "Migrations are not supervised",

@@ -36,7 +36,9 @@ public final class FollowUp {
             // At once, before the backoff ends. The failure has ended the transition anyway.
             if (hasFailed(view, resource, target))
                 return Optional.of(TemporaryRule.removed(document, resource));
-            boolean isThere = Drain.movableOn(document, target).contains(resource) && view.doubts(resource).isEmpty();
+            boolean isThere =
+                    Drain.movableOn(document, target).contains(resource)
+                            && view.doubts(resource).isEmpty();
             // A host that is being refilled gets no change before all have arrived.
             if ((isThere || TemporaryRule.isExpired(document, resource, view.now()))
                     && view.isSettled(resource)

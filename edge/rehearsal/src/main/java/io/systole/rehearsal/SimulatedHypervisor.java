@@ -1,12 +1,12 @@
 package io.systole.rehearsal;
 
 import io.systole.control.MigrationProgress;
-import java.util.OptionalLong;
 import io.systole.control.migration.Hypervisor;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.Consumer;
 
 /// The hypervisor of a simulated host. It counts rounds as QEMU 10 does: one for each pass, and after the first one more every 5 s.

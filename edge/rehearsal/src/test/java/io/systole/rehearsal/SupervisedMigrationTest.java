@@ -1,13 +1,11 @@
 package io.systole.rehearsal;
 
-import io.systole.cib.status.OperationHistories;
-import io.systole.control.request.CancelMigration;
-import io.systole.control.request.ChangePlan;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.cib.document.Element;
+import io.systole.cib.status.OperationHistories;
 import io.systole.cib.xml.CibReader;
 import io.systole.cib.xml.ReadResult;
 import io.systole.control.ClusterView;
@@ -19,6 +17,8 @@ import io.systole.control.history.ClusterEvents;
 import io.systole.control.history.Entry;
 import io.systole.control.history.HistoryPass;
 import io.systole.control.history.Movement;
+import io.systole.control.request.CancelMigration;
+import io.systole.control.request.ChangePlan;
 import io.systole.control.status.ClusterStatus;
 import io.systole.model.NodeName;
 import io.systole.model.Policy;
@@ -216,7 +216,9 @@ class SupervisedMigrationTest {
         cluster =
                 cluster(
                         DOCUMENT.replace("</nodes>", "<node id='4' uname='n4'/></nodes>")
-                                .replace("<op id='to'", "<op id='bm' name='monitor' interval='10s'/><op id='to'"),
+                                .replace(
+                                        "<op id='to'",
+                                        "<op id='bm' name='monitor' interval='10s'/><op id='to'"),
                         true);
         var joining = new NodeName("n4");
         cluster.shutDown(joining);
@@ -335,7 +337,10 @@ class SupervisedMigrationTest {
 
     @Test
     void theAdviceNamesASpeedLimit() {
-        cluster = cluster(DOCUMENT.replace("migrate_options' value=''", "migration_speed' value='4'"), true);
+        cluster =
+                cluster(
+                        DOCUMENT.replace("migrate_options' value=''", "migration_speed' value='4'"),
+                        true);
         firstAttempts.add(new Fault.Busy(Duration.ofMillis(4100)));
         migrate();
         pass(100);

@@ -22,7 +22,7 @@ import java.util.List;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 
-/// `big` migrates so slowly that it would arrive only after minutes. Meanwhile `small` fails on the third host.
+/// `big` migrates so slowly that it would arrive only after minutes. Meanwhile a host joins, or `small` fails on another host.
 @RealHosts({GUESTS, LIBVIRT, SYSTEMD})
 @Order(RealHosts.LONG)
 class AbortedMigrationTest {
@@ -55,9 +55,9 @@ class AbortedMigrationTest {
             Host two = others.getFirst();
             Host third = others.getLast();
             cluster.move("big", one);
-            cluster.move("small", third);
+            cluster.move("small", two);
             cluster.untilOn("big", one);
-            cluster.untilOn("small", third);
+            cluster.untilOn("small", two);
             cluster.clearConstraints();
             cluster.untilIdle();
 
@@ -66,15 +66,29 @@ class AbortedMigrationTest {
                 until(
                         "the daemons follow the cluster",
                         () -> first.isConnected() && second.isConnected());
-                cancel(cluster, one, two, second);
+                String monitor = "the repetition of the failed monitor of small";
+                cancel(cluster, one, two, second, () -> {});
+
+                leave(cluster, third);
+                cancel(cluster, one, two, second, () -> join(third, one));
+                leave(cluster, third);
                 duringMigration(
                         cluster,
                         one,
                         two,
-                        "the repetition of the failed monitor of small",
-                        () -> third.run("kill -KILL $(cat /run/libvirt/qemu/small.pid)"));
+                        monitor,
+                        () -> {
+                            join(third, one);
+                            crash(two);
+                        });
+
+                cluster.move("small", third);
+                cluster.untilOn("small", third);
+                cluster.clearConstraints();
+                cluster.untilIdle();
+                duringMigration(cluster, two, one, monitor, () -> crash(third));
                 assertEquals(third.name(), cluster.where("small"));
-                duringMigration(cluster, two, one, "the fencing of " + third, third::cutPower);
+                duringMigration(cluster, one, two, "the fencing of " + third, third::cutPower);
             }
             assertHelperRefuses(one, "abort big", "no outgoing migration");
             assertHelperRefuses(one, "abort vip", "not a VM of this cluster");
@@ -87,11 +101,31 @@ class AbortedMigrationTest {
         }
     }
 
-    private static void cancel(Cluster cluster, Host from, Host to, Systoled onTarget) {
+    private static void crash(Host ofSmall) {
+        ofSmall.run("kill -KILL $(cat /run/libvirt/qemu/small.pid)");
+    }
+
+    private static void leave(Cluster cluster, Host host) {
+        host.run("kill $(pidof pacemakerd); while pidof pacemakerd; do sleep 0.2; done");
+        cluster.untilIdle();
+    }
+
+    /// The DC then rewrites its own history.
+    private static void join(Host host, Host dc) {
+        host.run("sed '/xl receive/d; /^corosync /d' /etc/at-boot | bash");
+        until(
+                "the record of the migration is gone",
+                () -> !dc.run("cibadmin --query --scope status").contains("op-status=\"-1\""));
+        dc.run("test -e /run/crawling");
+    }
+
+    private static void cancel(
+            Cluster cluster, Host from, Host to, Systoled onTarget, Runnable meanwhile) {
         var watch = cluster.watch();
         cluster.nextTime("migrate_to", "big", CRAWL);
         onTarget.systole("migrate big %s --no-wait".formatted(to));
         until("big is being copied", () -> from.attempt("test -e /run/crawling").succeeded());
+        meanwhile.run();
         String answer = onTarget.systole("cancel big");
         System.out.println(answer);
         assertTrue(answer.contains("big runs on " + from), answer);
@@ -112,8 +146,8 @@ class AbortedMigrationTest {
         cluster.nextTime("migrate_to", "big", CRAWL);
         cluster.move("big", to);
         until("big is being copied", () -> from.attempt("test -e /run/crawling").succeeded());
-        Instant struck = Instant.now();
         fault.run();
+        Instant struck = Instant.now();
 
         until("small runs again", () -> !watch.operations("start", "small").isEmpty());
         Instant recovered = watch.operations("start", "small").getFirst().at();

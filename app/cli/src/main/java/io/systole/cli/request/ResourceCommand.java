@@ -34,6 +34,7 @@ public final class ResourceCommand extends ClusterCommand {
         var cluster = connect();
         String name =
                 known("VM", resource.given().orElseThrow(), Names.startable(cluster.document()));
-        return new RequestExecution(cluster, change, this).run(request.apply(name).madeIn(cluster.document()));
+        return new RequestExecution(cluster, change, this)
+                .run(request.apply(name).madeIn(cluster.document()));
     }
 }

@@ -1,10 +1,5 @@
 package io.systole.cli.live;
 
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.time.Duration;
-import io.systole.rehearsal.Fault;
-import io.systole.model.Task;
-import io.systole.model.NodeName;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -12,9 +7,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.systole.cib.document.Element;
 import io.systole.cib.status.OperationHistories;
 import io.systole.control.CibDocument;
+import io.systole.model.NodeName;
+import io.systole.model.Task;
+import io.systole.rehearsal.Fault;
 import io.systole.rehearsal.RehearsedCluster;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -63,11 +63,14 @@ class CancelTest extends RehearsedCommands {
         var isFirst = new AtomicBoolean(true);
         cluster =
                 new RehearsedCluster(
-                        withoutHomes(withPeerToPeer(withAgent(cluster.document(), "VirtualDomain"))),
+                        withoutHomes(
+                                withPeerToPeer(withAgent(cluster.document(), "VirtualDomain"))),
                         RehearsedCluster.Setup.usual(1)
                                 .with((call, _) ->
                                         Optional.<Fault>of(new Fault.Slow(Duration.ofMinutes(22)))
-                                                .filter(_ -> call.is(Task.MIGRATE_TO) && isFirst.getAndSet(false))));
+                                                .filter(_ ->
+                                                        call.is(Task.MIGRATE_TO)
+                                                                && isFirst.getAndSet(false))));
         cluster.powerOn();
         cluster.runTo(cluster.now().plusSeconds(300));
         NodeName source = host("domU1").orElseThrow();
@@ -87,15 +90,53 @@ class CancelTest extends RehearsedCommands {
     void itDoesNotAskAboutTheOutagesOfTheDrain() {
         Element state =
                 Element.of("clone", "id", "states")
-                        .adding(Element.of("meta_attributes", "id", "meta")
-                                .adding(Element.of("nvpair", "id", "p", "name", "promotable", "value", "true")))
-                        .adding(Element.of("primitive", "id", "state", "class", "ocf", "provider", "pacemaker", "type", "Stateful"));
-        Element home = Element.of("rsc_location", "id", "promoted", "rsc", "states", "role", "Promoted", "node", "xen1", "score", "1000");
+                        .adding(
+                                Element.of("meta_attributes", "id", "meta")
+                                        .adding(
+                                                Element.of(
+                                                        "nvpair",
+                                                        "id",
+                                                        "p",
+                                                        "name",
+                                                        "promotable",
+                                                        "value",
+                                                        "true")))
+                        .adding(
+                                Element.of(
+                                        "primitive",
+                                        "id",
+                                        "state",
+                                        "class",
+                                        "ocf",
+                                        "provider",
+                                        "pacemaker",
+                                        "type",
+                                        "Stateful"));
+        Element home =
+                Element.of(
+                        "rsc_location",
+                        "id",
+                        "promoted",
+                        "rsc",
+                        "states",
+                        "role",
+                        "Promoted",
+                        "node",
+                        "xen1",
+                        "score",
+                        "1000");
         cluster =
                 started(document ->
-                        withAgent(document, "VirtualDomain").changingChild("configuration", it ->
-                            it.changingChild("resources", all -> all.adding(state))
-                              .changingChild("constraints", all -> all.adding(home))));
+                        withAgent(document, "VirtualDomain")
+                                .changingChild(
+                                        "configuration",
+                                        it ->
+                                                it.changingChild(
+                                                                "resources",
+                                                                all -> all.adding(state))
+                                                        .changingChild(
+                                                                "constraints",
+                                                                all -> all.adding(home))));
         begin("drain xen1 --yes");
 
         assertEquals(0, type("cancel domU1"), () -> out + err);
@@ -205,8 +246,17 @@ class CancelTest extends RehearsedCommands {
         return element.is("primitive") && element.id().equals("domU1")
                 ? element.adding(
                         Element.of("instance_attributes", "id", "p2p")
-                                .adding(Element.of("nvpair", "id", "p2p-on", "name", "migrate_options", "value", "--p2p")))
-                : element.withChildren(element.children().stream().map(CancelTest::withPeerToPeer).toList());
+                                .adding(
+                                        Element.of(
+                                                "nvpair",
+                                                "id",
+                                                "p2p-on",
+                                                "name",
+                                                "migrate_options",
+                                                "value",
+                                                "--p2p")))
+                : element.withChildren(
+                        element.children().stream().map(CancelTest::withPeerToPeer).toList());
     }
 
     private static Element withAgent(Element element, String type) {

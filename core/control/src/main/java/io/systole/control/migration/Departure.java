@@ -1,10 +1,9 @@
 package io.systole.control.migration;
 
-import org.jspecify.annotations.Nullable;
 import io.systole.cib.status.RecordedMigration;
 import io.systole.control.MigrationProgress;
-import io.systole.model.LenientParser;
 import io.systole.control.Snapshot;
+import io.systole.model.LenientParser;
 import io.systole.scheduler.observe.RunningMigration;
 import java.time.Duration;
 import java.time.Instant;
@@ -12,6 +11,7 @@ import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /// Supervises one `migrate_to` that runs on this host.
 final class Departure {

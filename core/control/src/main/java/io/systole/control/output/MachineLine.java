@@ -1,7 +1,5 @@
 package io.systole.control.output;
 
-import java.util.List;
-import java.util.ArrayList;
 import io.systole.control.DomainTrouble;
 import io.systole.control.status.ClusterStatus;
 import io.systole.control.status.PlacedResource;
@@ -9,6 +7,8 @@ import io.systole.control.status.PlacedResource.Migration;
 import io.systole.control.status.PlacedResource.State;
 import io.systole.model.NodeName;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 
 /// What `StatusTable` shows of a virtual machine.

@@ -189,7 +189,9 @@ public final class StatusTable {
             case MIGRATING ->
                     ink.busy("migrating" + target(machine))
                             + share(machine)
-                            + machine.details().stream().map(", "::concat).collect(Collectors.joining());
+                            + machine.details().stream()
+                                    .map(", "::concat)
+                                    .collect(Collectors.joining());
             case STARTING -> ink.busy("starting");
             case STOPPING -> ink.bad("stopping");
             case FAILED -> ink.bad("failed");

@@ -1,6 +1,5 @@
 package io.systole.control.request;
 
-import io.systole.scheduler.observe.RunningMigration.Obstacle;
 import io.systole.cib.document.Element;
 import io.systole.cib.status.OperationHistories;
 import io.systole.cib.status.RecordedMigration;
@@ -11,11 +10,9 @@ import io.systole.control.Migration;
 import io.systole.control.Snapshot;
 import io.systole.control.migration.Abort;
 import io.systole.model.NodeName;
-import io.systole.scheduler.migrationhistory.Doubt;
 import io.systole.scheduler.migrationhistory.HiddenOperation;
 import io.systole.scheduler.migrationhistory.MigrationState;
-import io.systole.scheduler.observe.PrimitiveState;
-import io.systole.scheduler.observe.RunningMigration;
+import io.systole.scheduler.observe.RunningMigration.Obstacle;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -25,7 +22,8 @@ import java.util.Optional;
 /// In a drain the host notes the VM, which then stays. Otherwise a request to migrate to the source replaces the earlier request.
 ///
 /// @param origin where the VM was when the request was made
-public record CancelMigration(String resource, Optional<NodeName> origin) implements ResourceRequest {
+public record CancelMigration(String resource, Optional<NodeName> origin)
+        implements ResourceRequest {
     public CancelMigration(String resource) {
         this(resource, Optional.empty());
     }
@@ -60,7 +58,10 @@ public record CancelMigration(String resource, Optional<NodeName> origin) implem
                         .isPresent();
         boolean isRequested =
                 Migration.isUnderWay(document, movable(document)) && source(document).isPresent();
-        return running(document).isPresent() || isLeaving || isRequested || hiddenOn(document).isPresent()
+        return running(document).isPresent()
+                        || isLeaving
+                        || isRequested
+                        || hiddenOn(document).isPresent()
                 ? Optional.empty()
                 : Optional.of(resource + " is not being migrated.");
     }
@@ -77,23 +78,34 @@ public record CancelMigration(String resource, Optional<NodeName> origin) implem
                 return Optional.of(
                         "The new DC can't see whether %s is migrating. If it is, end that with `virsh domjobabort DOMAIN` on %s."
                                 .formatted(resource, host));
-            obstacle = cluster.observe().abortObstacle(resource, host).map(Obstacle::reason)
-                    .or(() -> pin(host, plan));
+            obstacle =
+                    cluster.observe()
+                            .abortObstacle(resource, host)
+                            .map(Obstacle::reason)
+                            .or(() -> pin(host, plan));
         }
-        return obstacle.map(why -> "The migration of %s can't be cancelled: %s.".formatted(resource, why));
+        return obstacle.map(
+                why -> "The migration of %s can't be cancelled: %s.".formatted(resource, why));
     }
 
     @Override
     public List<String> notes(ChangePlan plan) {
         Element document = plan.before().document();
-        return hiddenOn(document).filter(it -> mayBeCopying(plan.before()) && Abort.mayBeHiddenOn(it, resource, document))
-                .map(host -> "The record of a running migration of %s was erased when a host joined. systoled on %s still aborts it, unless it has been restarted since.".formatted(resource, host))
-                .stream().toList();
+        return hiddenOn(document)
+                .filter(it ->
+                        mayBeCopying(plan.before()) && Abort.mayBeHiddenOn(it, resource, document))
+                .map(host ->
+                        "The record of a running migration of %s was erased when a host joined. systoled on %s still aborts it, unless it has been restarted since."
+                                .formatted(resource, host))
+                .stream()
+                .toList();
     }
 
     private boolean mayBeCopying(Snapshot cluster) {
         return cluster.observe().primitives().stream()
-                .anyMatch(it -> it.id().equals(resource) && it.migration() instanceof MigrationState.PossiblyCopying);
+                .anyMatch(it ->
+                        it.id().equals(resource)
+                                && it.migration() instanceof MigrationState.PossiblyCopying);
     }
 
     /// The host whose history has been rewritten, and that has not answered since.
@@ -115,7 +127,9 @@ public record CancelMigration(String resource, Optional<NodeName> origin) implem
     }
 
     private Optional<String> pin(NodeName source, ChangePlan plan) {
-        boolean isCancelled = Names.parts(plan.changed(), resource).stream().anyMatch(it -> Abort.isCancelled(it, source, plan.changed()));
+        boolean isCancelled =
+                Names.parts(plan.changed(), resource).stream()
+                        .anyMatch(it -> Abort.isCancelled(it, source, plan.changed()));
         return isCancelled
                 ? Optional.empty()
                 : Optional.of(

@@ -1,9 +1,9 @@
 package io.systole.control.request;
 
-import java.util.Optional;
 import io.systole.control.ClusterView;
-import io.systole.scheduler.migrationhistory.Doubt;
 import io.systole.control.text.HostStateText;
+import io.systole.scheduler.migrationhistory.Doubt;
+import java.util.Optional;
 
 /// The progress of a request.
 public sealed interface Progress {

@@ -73,7 +73,9 @@ public record PlacedResource(
             Optional<Double> share,
             OptionalLong rate,
             OptionalLong left,
-            Optional<Long> limit, OptionalLong round, OptionalLong throttle) {
+            Optional<Long> limit,
+            OptionalLong round,
+            OptionalLong throttle) {
         static Optional<Migration> of(
                 Optional<Route> route, Instant began, Optional<Duration> limit) {
             return route.map(it ->
@@ -84,7 +86,9 @@ public record PlacedResource(
                             Optional.empty(),
                             OptionalLong.empty(),
                             OptionalLong.empty(),
-                            limit.map(Duration::toSeconds), OptionalLong.empty(), OptionalLong.empty()));
+                            limit.map(Duration::toSeconds),
+                            OptionalLong.empty(),
+                            OptionalLong.empty()));
         }
 
         Migration with(MigrationProgress progress) {
@@ -95,7 +99,9 @@ public record PlacedResource(
                     Optional.of(progress.share()),
                     progress.rate(),
                     progress.left(),
-limit, progress.round(), progress.throttle());
+                    limit,
+                    progress.round(),
+                    progress.throttle());
         }
     }
 

@@ -294,7 +294,12 @@ public final class RemoteCluster implements Cluster, ClusterTime, AutoCloseable 
 
     @Override
     public Map<String, MigrationProgress> migrations() {
-        record Copying(Optional<Double> share, OptionalLong rate, OptionalLong left, OptionalLong round, OptionalLong throttle) {
+        record Copying(
+                Optional<Double> share,
+                OptionalLong rate,
+                OptionalLong left,
+                OptionalLong round,
+                OptionalLong throttle) {
             Optional<MigrationProgress> progress() {
                 return share.map(it -> new MigrationProgress(it, rate, left, round, throttle));
             }

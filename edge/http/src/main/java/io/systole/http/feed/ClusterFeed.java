@@ -227,7 +227,12 @@ public final class ClusterFeed implements AutoCloseable {
                 .forEach((resource, it) ->
                         progress.add(
                                 new Event.Progress(
-                                        resource, Optional.of(it.share()), it.rate(), it.left(), it.round(), it.throttle())));
+                                        resource,
+                                        Optional.of(it.share()),
+                                        it.rate(),
+                                        it.left(),
+                                        it.round(),
+                                        it.throttle())));
         if (!progress.isEmpty()) events.add(latest.index(), progress);
     }
 }

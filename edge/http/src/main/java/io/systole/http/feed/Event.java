@@ -84,6 +84,12 @@ public sealed interface Event {
     record News(Instant at, String sentence) implements Event {}
 
     /// A live migration goes on. It is soon outdated, so nobody is told of it later.
-    record Progress(String resource, Optional<Double> share, OptionalLong rate, OptionalLong left, OptionalLong round, OptionalLong throttle)
+    record Progress(
+            String resource,
+            Optional<Double> share,
+            OptionalLong rate,
+            OptionalLong left,
+            OptionalLong round,
+            OptionalLong throttle)
             implements Event {}
 }

@@ -1,18 +1,18 @@
 package io.systole.pacemaker.migration;
 
-import io.systole.control.TaskStatus;
-import java.time.Duration;
-import java.time.Instant;
-import java.util.Set;
 import io.systole.cib.status.MigrationReport;
 import io.systole.control.MigrationProgress;
 import io.systole.control.Snapshot;
+import io.systole.control.TaskStatus;
 import io.systole.control.migration.Hypervisor;
 import io.systole.control.migration.MigrationSupervisor;
 import io.systole.model.NodeName;
 import io.systole.pacemaker.tools.PacemakerTools;
 import io.systole.pacemaker.tools.ToolException;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /// Supervises the VMs that leave this host, and publishes their progress. To be used by one thread.
@@ -31,7 +31,11 @@ public final class DepartureReport {
     private Instant publishedAt = Instant.EPOCH;
 
     public DepartureReport(
-            NodeName thisHost, PacemakerTools tools, Hypervisor hypervisor, TaskStatus status, Consumer<String> log) {
+            NodeName thisHost,
+            PacemakerTools tools,
+            Hypervisor hypervisor,
+            TaskStatus status,
+            Consumer<String> log) {
         this.tools = tools;
         this.status = status;
         this.supervisor = new MigrationSupervisor(thisHost, hypervisor, this::publish, log);

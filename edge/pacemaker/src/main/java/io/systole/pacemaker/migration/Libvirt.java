@@ -1,12 +1,9 @@
 package io.systole.pacemaker.migration;
 
-import org.jspecify.annotations.Nullable;
 import io.systole.control.MigrationProgress;
 import io.systole.control.migration.Hypervisor;
 import io.systole.pacemaker.tools.Programs;
 import io.systole.pacemaker.tools.ToolException;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -16,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /// What the libvirt of this host knows of its live migrations. By default polkit lets every user read that.
 final class Libvirt {
@@ -29,7 +27,7 @@ final class Libvirt {
 
     Libvirt(Programs programs) {
         this.programs = programs;
- this.names = new DomainNames(programs);
+        this.names = new DomainNames(programs);
     }
 
     /// It blocks during the guest's final pause.
@@ -39,7 +37,9 @@ final class Libvirt {
             facts = statistics(guest);
         } catch (ToolException failure) {
             return new Hypervisor.Unknown(
-                    failure.reason() == ToolException.Reason.TIMEOUT ? NO_ANSWER : String.valueOf(failure.getMessage()).replaceFirst("\\.$", ""));
+                    failure.reason() == ToolException.Reason.TIMEOUT
+                            ? NO_ANSWER
+                            : String.valueOf(failure.getMessage()).replaceFirst("\\.$", ""));
         }
         long total = facts.getOrDefault("memory_total", 0L);
         if (total == 0) return new Hypervisor.Idle();
@@ -95,8 +95,12 @@ final class Libvirt {
             throw new ToolException(
                     ToolException.Reason.FAILED,
                     "`virsh domjobinfo` fails (%s)%s"
-                            .formatted(answer.errors().strip().replaceAll("\\s+", " "),
-                            domain instanceof DomainNames.Name.Guessed it ? "; the name is a guess, because %s can't be read".formatted(it.file()) : ""));
+                            .formatted(
+                                    answer.errors().strip().replaceAll("\\s+", " "),
+                                    domain instanceof DomainNames.Name.Guessed it
+                                            ? "; the name is a guess, because %s can't be read"
+                                                    .formatted(it.file())
+                                            : ""));
         var facts = new HashMap<String, Long>();
         STATISTIC
                 .matcher(answer.output())

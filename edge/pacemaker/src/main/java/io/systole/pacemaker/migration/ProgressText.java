@@ -26,8 +26,8 @@ final class ProgressText {
                 progress.share(),
                 write(progress.rate()),
                 write(progress.left()),
- write(progress.round()),
- write(progress.throttle()));
+                write(progress.round()),
+                write(progress.throttle()));
     }
 
     private static String write(OptionalLong number) {
@@ -46,8 +46,8 @@ final class ProgressText {
                             Double.parseDouble(words[1]),
                             LenientParser.integer(words[2]),
                             LenientParser.integer(words[3]),
-LenientParser.integer(words[4]),
-LenientParser.integer(words[5])));
+                            LenientParser.integer(words[4]),
+                            LenientParser.integer(words[5])));
         }
         return migrations;
     }

@@ -1,13 +1,13 @@
 package io.systole.pacemaker.migration;
 
-import io.systole.control.TaskStatus;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.cib.status.MigrationReport;
 import io.systole.cib.xml.XmlTreeReader;
 import io.systole.control.MigrationProgress;
 import io.systole.control.Snapshot;
+import io.systole.control.TaskStatus;
 import io.systole.model.NodeName;
 import io.systole.model.Policy;
 import io.systole.pacemaker.tools.PacemakerTools;
@@ -26,7 +26,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
-import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
@@ -43,7 +42,8 @@ class DepartureReportTest {
     private final List<String> calls = new CopyOnWriteArrayList<>();
     private final List<String> requests = new ArrayList<>();
     private final Map<String, String> attributes = new HashMap<>();
-    private volatile String jobInfo = "memory_total: 4000\nmemory_remaining: 3000\nmemory_bps: 500\n";
+    private volatile String jobInfo =
+            "memory_total: 4000\nmemory_remaining: 3000\nmemory_bps: 500\n";
     private boolean hasLibvirt = true;
     private volatile String virshError = "";
     private String failure = "";
@@ -198,7 +198,12 @@ class DepartureReportTest {
         seconds = 6;
         updateUntil(report, migrating(), () -> attributes.containsValue("web 0.25 500 6 10 50"));
         assertEquals(
-                new MigrationProgress(0.25, OptionalLong.of(500), OptionalLong.of(6), OptionalLong.of(10), OptionalLong.of(50)),
+                new MigrationProgress(
+                        0.25,
+                        OptionalLong.of(500),
+                        OptionalLong.of(6),
+                        OptionalLong.of(10),
+                        OptionalLong.of(50)),
                 seen(migrating()).get("web"));
     }
 
@@ -206,7 +211,9 @@ class DepartureReportTest {
     void aBacklogThatStaysRaisesThePause() {
         var report = report();
         for (int pass = 0; pass < 30 && requests.isEmpty(); pass++) {
-            jobInfo = "memory_total: 4000\nmemory_remaining: 3000\nmemory_iteration: 2\nmemory_processed: %d\n".formatted(3000 * pass);
+            jobInfo =
+                    "memory_total: 4000\nmemory_remaining: 3000\nmemory_iteration: 2\nmemory_processed: %d\n"
+                            .formatted(3000 * pass);
             report.update(migrating());
         }
         assertEquals(List.of("pause web 600"), requests);

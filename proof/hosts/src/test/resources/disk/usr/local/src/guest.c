@@ -15,6 +15,8 @@
  *
  * With BIG it first writes to each page of 256 MiB, which then take minutes to migrate at 1 MiB/s. Empty pages take no time.
  *
+ * With STEADY it then keeps writing to them in turn, at 0.4 MiB/s.
+ *
  * `make-guest` compiles it.
  */
 
@@ -62,10 +64,13 @@ static void sleep(unsigned sweeps) {
     }
     FLUSH;
 #endif
+#ifdef STEADY
+    for (unsigned i = 0; i < 6; i++) *(volatile unsigned *)(0x100000 + (6 * sweeps + i) % 0x10000 * 4096) = sweeps + 2;
+#endif
 }
 
 void live(void) {
-#ifdef BIG
+#if defined BIG || defined STEADY
     for (volatile unsigned *page = (unsigned *)0x100000; page < (unsigned *)0x10100000; page += 1024) *page = 1;
 #endif
     disk(READ);
