@@ -269,7 +269,8 @@ export let FenceDevice;
  *   enabled: boolean,
  *   devices: !Array<!FenceDevice>,
  *   hosts: !Array<!HostFencing>,
- *   history: !Array<!Fencing>
+ *   history: !Array<!Fencing>,
+ *   historyUnknown: (string|undefined)
  * }}
  */
 export let Fencings;

@@ -49,9 +49,9 @@ function quorum(cluster) {
  * @param {!api.Fencings} fencings
  * @return {!Object}
  */
-function devices({enabled, hosts}) {
+function devices({enabled, hosts, historyUnknown}) {
     const without = hosts.filter((it) => !it.devices.length).map((it) => it.host);
-    const untried = hosts.find((it) => it.devices.length && !it.proof);
+    const untried = !historyUnknown && hosts.find((it) => it.devices.length && !it.proof);
     const heading = !enabled ? html`<span class="bad">Fencing is disabled</span>`
         : without.length ? html`<span class="warn">${list(without, 3)} can’t be switched off</span>` : 'Every host can be switched off';
     return html`<section><h2>${heading}</h2>
@@ -59,7 +59,7 @@ function devices({enabled, hosts}) {
             : 'The VMs of such a host stay down when it fails, or may run twice.'}</p>
         <table class="facts"><thead><tr><th>Host</th><th>Device</th><th>Last proven</th></tr></thead><tbody>${hosts.map((it) => html`<tr>
             <th scope="row">${it.host}</th><td>${list(it.devices) || html`<span class="warn">none</span>`}</td>
-            <td>${it.proof ? `${when(Date.parse(it.proof.at), now())}, by ${it.proof.by}` : 'not yet'}</td></tr>`)}</tbody></table>
+            <td>${it.proof ? `${when(Date.parse(it.proof.at), now())}, by ${it.proof.by}` : historyUnknown ? 'unknown' : 'not yet'}</td></tr>`)}</tbody></table>
         ${enabled && untried ? html`<p>A test proves it, while the host is drained.
             ${command(commandLine('fence', 'test', untried.host))}</p>` : nothing}</section>`;
 }
@@ -117,10 +117,10 @@ function recovery(back) {
  * @param {!api.Fencings} fencings
  * @return {!Object}
  */
-function past({history}) {
+function past({history, historyUnknown}) {
     return html`<section class="whole"><h2>Hosts that were fenced</h2>${history.length ? html`<table class="facts"><thead><tr>
         <th>When</th><th>Host</th><th>How</th><th>Result</th></tr></thead><tbody>${history.slice(0, 20).map(({at, host, action, worked}) =>
             html`<tr><td>${when(Date.parse(at), now())}</td><th scope="row">${host}</th><td>${action}</td>
                 <td>${worked ? 'worked' : html`<span class="bad">failed</span>`}</td></tr>`)}</tbody></table>`
-        : html`<p>None.</p>`}</section>`;
+        : html`<p>${historyUnknown ? `Unknown: ${historyUnknown}` : 'None.'}</p>`}</section>`;
 }

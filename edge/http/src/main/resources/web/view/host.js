@@ -117,7 +117,7 @@ function recovery(name) {
     const fencings = /** @type {?api.Fencings} */ (ask('fencings').value);
     const isReached = fencings?.devices.some((device) => device.hosts.includes(name));
     return html`<section class="blocker"><p><b>Its VMs start elsewhere as soon as it is known to be off.</b> ${isReached
-            ? 'Fencing makes sure of that.' : 'No fence device can switch it off.'}</p>
+            ? 'Fencing makes sure of that.' : fencings ? 'No fence device can switch it off.' : 'Its fence devices are not known yet.'}</p>
         ${isReached ? action(`Fence ${name}`, () => fence(name), commandLine('fence', name), true) : nothing}
         <p>${isReached ? 'If that fails, look' : 'Look'} at the machine yourself. A VM that still runs there would run twice.</p>
         ${action(`I have seen that ${name} is off`, () => change('POST', `fencings/${encodeURIComponent(name)}/confirm`),

@@ -74,7 +74,12 @@ final class Daemon {
         history.open();
         LiveCluster cluster = connect();
         log.accept("Connected to the cluster. Its history is written to %s.".formatted(HISTORY));
-        var driver = new RequestDriver(cluster, thisHost::isCoordinator, clock, log);
+        var driver =
+                new RequestDriver(
+                        cluster,
+                        thisHost::isCoordinator,
+                        clock,
+                        tasks.task("requests", "Operator requests continue."));
         start(
                 "requests",
                 () -> {

@@ -5,10 +5,10 @@ import io.systole.control.Cluster;
 import io.systole.control.ClusterView;
 import io.systole.control.FollowUp;
 import io.systole.control.Snapshot;
+import io.systole.control.TaskStatus;
 import io.systole.model.Policy;
 import java.time.InstantSource;
 import java.util.Optional;
-import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /// Sees operator requests through to their end: maintenance runs go on, and rules and notes that have done their work are removed.
@@ -19,24 +19,36 @@ final class RequestDriver {
     private final Cluster cluster;
     private final Predicate<Element> isCoordinator;
     private final InstantSource clock;
-    private final Trouble refusal;
+    private final TaskStatus status;
 
     /// @param isCoordinator whether this host coordinates the cluster, by its document
     RequestDriver(
             Cluster cluster,
             Predicate<Element> isCoordinator,
             InstantSource clock,
-            Consumer<String> log) {
+            TaskStatus status) {
         this.cluster = cluster;
         this.isCoordinator = isCoordinator;
         this.clock = clock;
-        this.refusal = new Trouble(log);
+        this.status = status;
     }
 
     /// Takes the next step, if one is due. To be called after each change, and from time to time.
     void step() {
+        takeStep()
+                .ifPresentOrElse(
+                        reason ->
+                                status.failed(
+                                        "The next step for an operator request was refused (%s)."
+                                                .formatted(reason),
+                                        "It will be retried; `systole maintenance status` shows where a run stands."),
+                        status::succeeded);
+    }
+
+    /// @return why it was refused, if it was
+    private Optional<String> takeStep() {
         Element document = cluster.document();
-        if (!FollowUp.isAwaited(document) || !isCoordinator.test(document)) return;
+        if (!FollowUp.isAwaited(document) || !isCoordinator.test(document)) return Optional.empty();
         var view =
                 ClusterView.of(
                         new Snapshot(
@@ -44,14 +56,6 @@ final class RequestDriver {
                                 clock.instant(),
                                 named -> named.orElse(Policy.PACEMAKER),
                                 cluster.reports()));
-        Optional<Element> due = FollowUp.due(view);
-        if (due.isEmpty()) return;
-        cluster.change(document, due.get())
-                .ifPresentOrElse(
-                        reason ->
-                                refusal.is(
-                                        "The next step for an operator request was refused and will be retried: "
-                                                + reason),
-                        () -> refusal.isOver("The next step for an operator request was taken."));
+        return FollowUp.due(view).flatMap(due -> cluster.change(document, due));
     }
 }

@@ -13,6 +13,7 @@ import io.systole.control.MaintenanceRun.State;
 import io.systole.control.Migration;
 import io.systole.control.ResourceSettings;
 import io.systole.model.NodeName;
+import io.systole.pacemaker.live.FailingTasks;
 import io.systole.rehearsal.RehearsedCluster;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -40,7 +41,7 @@ class RequestDriverTest {
                 cluster,
                 _ -> cluster.coordinator().filter(host::equals).isPresent(),
                 cluster::now,
-                log::add);
+                new FailingTasks(log::add).task("requests", "Continued."));
     }
 
     private static Element founding() {

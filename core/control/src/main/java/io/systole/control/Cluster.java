@@ -35,7 +35,7 @@ public interface Cluster {
     /// @return why it could not be done, if it could not
     Optional<String> fence(NodeName host, FenceAction action);
 
-    /// The same, but returns after this time at the latest, while the fencing goes on.
+    /// The same, but returns after this time at the latest, while the fencing goes on. Only [#fencings] tells whether it has worked.
     default Optional<String> fence(NodeName host, FenceAction action, Duration patience) {
         return fence(host, action);
     }
@@ -46,7 +46,7 @@ public interface Cluster {
     Optional<String> confirmOff(NodeName host);
 
     /// The latest first. The cluster forgets it when all hosts are restarted.
-    List<PastFencing> fencings();
+    Reported<List<PastFencing>> fencings();
 
     /// Empty if Corosync can't be asked.
     Optional<Votes> votes();
@@ -82,8 +82,8 @@ public interface Cluster {
     }
 
     /// The fence devices that can reach a host. A live cluster leaves out those that the asking host may not use.
-    default List<String> fenceDevices(NodeName host) {
-        return FenceDevices.reaching(document(), host);
+    default Reported<List<String>> fenceDevices(NodeName host) {
+        return new Reported.Known<>(FenceDevices.reaching(document(), host));
     }
 
     /// The progress of the live migrations that are under way, by resource, as far as the hypervisors tell it.

@@ -9,17 +9,29 @@ import java.util.Optional;
 
 /// What Corosync, the fencer and the hosts know, and the document does not tell.
 ///
-/// @param fencings the latest first
+/// @param fenceHistory the latest first
 public record DaemonReports(
         Optional<Votes> votes,
-        List<PastFencing> fencings,
+        Reported<List<PastFencing>> fenceHistory,
         HostChecks checks,
         List<TaskFailure> failures) {
     public static final DaemonReports NONE =
             new DaemonReports(Optional.empty(), List.of(), HostChecks.NONE);
 
     public DaemonReports(Optional<Votes> votes, List<PastFencing> fencings, HostChecks checks) {
-        this(votes, fencings, checks, List.of());
+        this(votes, new Reported.Known<>(fencings), checks, List.of());
+    }
+
+    /// Of a cluster that can't be asked.
+    public static DaemonReports unknown(String cause, String advice) {
+        var failure = TaskFailure.ofReports(cause, advice);
+        return new DaemonReports(
+                Optional.empty(), new Reported.Unknown<>(cause), HostChecks.NONE, List.of(failure));
+    }
+
+    /// Those that are known, the latest first.
+    public List<PastFencing> fencings() {
+        return fenceHistory.orElse(List.of());
     }
 
     /// Keeps the reports of a cluster that is costly to ask, until a host comes or goes or they are old.

@@ -10,6 +10,15 @@ import java.util.Optional;
 /// @param problem what does not work, and the cause, as a sentence
 /// @param advice  the next step, as a sentence
 public record TaskFailure(Optional<NodeName> host, String task, String problem, String advice) {
+    public static TaskFailure ofReports(String cause, String advice) {
+        return new TaskFailure(
+                Optional.empty(),
+                "reports",
+                "The hosts' reports can't be read (%s), so their checks, loads, Xen domains and failures are unknown."
+                        .formatted(cause),
+                advice);
+    }
+
     public String summary() {
         return host.map(it -> "systoled on " + it + ": ").orElse("") + problem;
     }

@@ -8,7 +8,10 @@ import io.systole.control.CibDocument;
 import io.systole.control.Cluster;
 import io.systole.control.DomainTrouble;
 import io.systole.control.FenceAction;
+import io.systole.control.MigrationProgress;
 import io.systole.control.PastFencing;
+import io.systole.control.Reported;
+import io.systole.control.TaskFailure;
 import io.systole.control.history.CibUpdate;
 import io.systole.control.history.Entry;
 import io.systole.control.history.PastDocuments;
@@ -21,6 +24,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
@@ -38,6 +42,20 @@ final class FakeCluster implements Cluster, PastDocuments {
     final List<String> deeds = new CopyOnWriteArrayList<>();
 
     volatile List<DomainTrouble> troubles = List.of();
+    volatile List<TaskFailure> failures = List.of();
+    volatile boolean isFencerDown;
+    volatile boolean hasBug;
+
+    @Override
+    public List<TaskFailure> failures() {
+        return failures;
+    }
+
+    @Override
+    public Map<String, MigrationProgress> migrations() {
+        if (hasBug) throw new IllegalStateException("a planted bug");
+        return Map.of();
+    }
 
     @Override
     public List<DomainTrouble> domainTroubles() {
@@ -108,8 +126,10 @@ final class FakeCluster implements Cluster, PastDocuments {
     }
 
     @Override
-    public List<PastFencing> fencings() {
-        return List.of(fencing(NOW, false), fencing(NOW.minusSeconds(3600), true));
+    public Reported<List<PastFencing>> fencings() {
+        if (isFencerDown) return new Reported.Unknown<>("no fencer");
+        return new Reported.Known<>(
+                List.of(fencing(NOW, false), fencing(NOW.minusSeconds(3600), true)));
     }
 
     private static PastFencing fencing(Instant at, boolean worked) {

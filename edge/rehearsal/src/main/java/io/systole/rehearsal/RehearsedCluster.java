@@ -12,6 +12,7 @@ import io.systole.control.FenceAction;
 import io.systole.control.HostChecks;
 import io.systole.control.MigrationProgress;
 import io.systole.control.PastFencing;
+import io.systole.control.Reported;
 import io.systole.control.migration.AbortReason;
 import io.systole.control.quorum.Votes;
 import io.systole.model.ExitCode;
@@ -283,8 +284,8 @@ public final class RehearsedCluster implements Cluster {
     }
 
     @Override
-    public List<PastFencing> fencings() {
-        return List.copyOf(fencings.reversed());
+    public Reported<List<PastFencing>> fencings() {
+        return new Reported.Known<>(List.copyOf(fencings.reversed()));
     }
 
     @Override

@@ -212,7 +212,7 @@ class SecondOpinionTest {
                         "priority",
                         "0");
         falseAlarms(cluster, 1, 17);
-        assertEquals(HOME, cluster.fencings().getFirst().host());
+        assertEquals(HOME, cluster.reports().fencings().getFirst().host());
     }
 
     @Test

@@ -185,7 +185,7 @@ class SupervisedMigrationTest {
         migrate();
         cluster.losePower(N3);
         pass(60);
-        assertEquals(List.of(), cluster.fencings());
+        assertEquals(List.of(), cluster.reports().fencings());
         String sentence =
                 ClusterStatus.of(now(), ClusterView.of(now()), Map.of()).protection().sentence();
         assertTrue(

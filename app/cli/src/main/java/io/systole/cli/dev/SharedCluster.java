@@ -6,6 +6,7 @@ import io.systole.control.FenceAction;
 import io.systole.control.HostChecks;
 import io.systole.control.MigrationProgress;
 import io.systole.control.PastFencing;
+import io.systole.control.Reported;
 import io.systole.control.quorum.Votes;
 import io.systole.model.NodeName;
 import io.systole.rehearsal.RehearsedCluster;
@@ -98,7 +99,7 @@ final class SharedCluster implements Cluster, InstantSource, DevSession.Clock {
     }
 
     @Override
-    public List<PastFencing> fencings() {
+    public Reported<List<PastFencing>> fencings() {
         return inTurn(cluster::fencings);
     }
 

@@ -9,13 +9,18 @@ import io.systole.control.Cluster;
 import io.systole.control.FenceAction;
 import io.systole.control.FenceDevices;
 import io.systole.control.PastFencing;
+import io.systole.control.Reported;
 import io.systole.control.request.OperatedCluster;
 import io.systole.control.request.Progress;
 import io.systole.model.NodeName;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
 
 /// Fences a host, and reports until the cluster has recovered what ran there.
 final class FencingExecution {
@@ -25,6 +30,7 @@ final class FencingExecution {
     private final OperatedCluster cluster;
     private final ChangeOptions options;
     private final RequestExecution teller;
+    private final Set<String> toldCauses = new HashSet<>();
 
     FencingExecution(OperatedCluster cluster, ChangeOptions options, RequestExecution teller) {
         this.cluster = cluster;
@@ -40,16 +46,22 @@ final class FencingExecution {
         Instant latest = options.latest(began);
         Cluster port = cluster.cluster();
         port.checkMayChange();
-        List<PastFencing> before = port.fencings();
+        Predicate<PastFencing> isNew =
+                switch (port.fencings()) {
+                    case Reported.Known(var before) -> it -> !before.contains(it);
+                    // Second best: the clocks of the hosts may differ.
+                    case Reported.Unknown(_) ->
+                            it -> !it.at().isBefore(began.truncatedTo(ChronoUnit.SECONDS));
+                };
         try (var _ = new FencingReason(cluster, host, options.reason.given());
                 var _ = new InterruptMessage(MEANWHILE)) {
             teller.tell("%s is being fenced.".formatted(host));
             port.fence(host, action, Duration.between(began, latest))
                     .ifPresent(reason -> fail(host, reason));
             teller.follower()
-                    .until(_ -> ended(host, before).isPresent() ? done() : underWay(), latest);
+                    .until(_ -> ended(host, isNew).isPresent() ? done() : underWay(), latest);
             PastFencing fencing =
-                    ended(host, before)
+                    ended(host, isNew)
                             .orElseThrow(() ->
                                     new Failure(
                                             Failure.TIMEOUT,
@@ -87,10 +99,17 @@ final class FencingExecution {
         return new Progress.UnderWay("");
     }
 
-    private Optional<PastFencing> ended(NodeName host, List<PastFencing> before) {
-        return cluster.cluster().fencings().stream()
+    private Optional<PastFencing> ended(NodeName host, Predicate<PastFencing> isNew) {
+        Reported<List<PastFencing>> history = cluster.cluster().fencings();
+        history.whyUnknown()
+                .filter(toldCauses::add)
+                .map(
+                        "Whether it has worked is not known: the fencing history can't be read (%s). Retrying."
+                                ::formatted)
+                .ifPresent(teller::tell);
+        return history.orElse(List.of()).stream()
                 .filter(fencing -> fencing.host().isSame(host.value()))
-                .filter(fencing -> !before.contains(fencing))
+                .filter(isNew)
                 .findFirst();
     }
 }

@@ -25,7 +25,10 @@ public final class FencingTable {
                                     : String.join(", ", host.devices()),
                             host.last()
                                     .map(last -> time.time(last.at()) + result(last))
-                                    .orElse("not since the cluster started")));
+                                    .orElse(
+                                            host.unknown().isPresent()
+                                                    ? "unknown"
+                                                    : "not since the cluster started")));
         var text = new StringBuilder(Columns.of(rows));
         for (HostFencing host : hosts)
             host.trouble()
@@ -37,6 +40,10 @@ public final class FencingTable {
                                                     it.reason(),
                                                     it.remedy(),
                                                     it.command())));
+        hosts.stream()
+                .flatMap(host -> host.unknown().stream())
+                .distinct()
+                .forEach(it -> text.append(it).append("\n"));
         return text.toString();
     }
 

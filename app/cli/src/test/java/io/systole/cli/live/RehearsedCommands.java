@@ -10,6 +10,7 @@ import io.systole.cli.command.Failure;
 import io.systole.cli.dev.Documents;
 import io.systole.cli.dev.Example;
 import io.systole.cli.dev.RehearsedTime;
+import io.systole.control.Cluster;
 import io.systole.control.request.ClusterTime;
 import io.systole.control.request.OperatedCluster;
 import io.systole.model.NodeName;
@@ -73,6 +74,11 @@ abstract class RehearsedCommands {
                 });
     }
 
+    /// The cluster as the commands see it.
+    Cluster asked() {
+        return cluster;
+    }
+
     /// Returns the exit code.
     int type(String line) {
         return type(line, new RehearsedTime(cluster));
@@ -83,7 +89,7 @@ abstract class RehearsedCommands {
         var commands =
                 ClusterCommands.all(() ->
                         new OperatedCluster(
-                                cluster, time, named -> named.orElse(Policy.CONTINUITY)));
+                                asked(), time, named -> named.orElse(Policy.CONTINUITY)));
         var command = new CommandLine(Objects.requireNonNull(commands.get(words[0])).get());
         var output = new StringWriter();
         var errors = new StringWriter();

@@ -53,9 +53,21 @@ final class FencingCheck {
                                         .formatted(NameList.and(those), it.reason()),
                                 DOWN + " " + it.remedy() + ".",
                                 it.command())));
+        hosts.stream()
+                .flatMap(host -> host.unknown().stream())
+                .distinct()
+                .forEach(it ->
+                        found.accept(
+                                Finding.warning(
+                                        it,
+                                        "It is not known whether fencing works. " + DOWN,
+                                        "stonith_admin --list-registered")));
         List<NodeName> unproven =
                 hosts.stream()
-                        .filter(host -> host.trouble().isEmpty() && host.proof().isEmpty())
+                        .filter(host ->
+                                host.trouble().isEmpty()
+                                        && host.proof().isEmpty()
+                                        && host.unknown().isEmpty())
                         .map(HostFencing::host)
                         .toList();
         if (!unproven.isEmpty())

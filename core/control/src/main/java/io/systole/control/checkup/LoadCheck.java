@@ -1,17 +1,20 @@
 package io.systole.control.checkup;
 
+import io.systole.control.CibDocument;
 import io.systole.control.Drain;
+import io.systole.control.LoadReport;
 import io.systole.control.load.LoadLimits;
 import io.systole.control.load.Loads;
 import io.systole.model.NameList;
 import java.util.List;
 import java.util.function.Consumer;
 
-/// Whether balancing has any room to work with.
+/// Whether the load is known, and balancing has any room to work with.
 final class LoadCheck {
     private LoadCheck() {}
 
     static void examine(Examined cluster, Consumer<Finding> found) {
+        missingReports(cluster, found);
         Loads loads = Loads.of(cluster.snapshot()).only(it -> !Drain.isOn(cluster.document(), it));
         LoadLimits limits = LoadLimits.of(cluster.snapshot());
         var full = loads.hosts().keySet().stream().filter(it -> loads.isFull(it, limits)).toList();
@@ -27,5 +30,27 @@ final class LoadCheck {
                                 "Full by measured load: %s.".formatted(NameList.and(full)),
                                 "The VMs there may lack CPU time or memory.",
                                 "systole balance --plan"));
+    }
+
+    /// Without any report this is a saved or simulated cluster.
+    private static void missingReports(Examined cluster, Consumer<Finding> found) {
+        var reporting =
+                cluster.snapshot().reports().checks().loads().stream()
+                        .map(LoadReport::host)
+                        .toList();
+        var failing =
+                cluster.status().failures().stream().flatMap(it -> it.host().stream()).toList();
+        var missing =
+                cluster.snapshot().clusterNodes().stream()
+                        .filter(it -> CibDocument.isOnline(cluster.document(), it))
+                        .filter(it -> !reporting.contains(it) && !failing.contains(it))
+                        .toList();
+        if (!reporting.isEmpty() && !missing.isEmpty())
+            found.accept(
+                    Finding.advice(
+                            "There is no report from systoled on %s."
+                                    .formatted(NameList.and(missing)),
+                            "Without it, migrations are not checked or supervised there, and the load is unknown.",
+                            "ssh %s systemctl status systoled".formatted(missing.getFirst())));
     }
 }

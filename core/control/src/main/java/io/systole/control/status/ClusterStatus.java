@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// The state of a cluster, as `systole status` and the API tell it.
 ///
@@ -68,7 +69,7 @@ public record ClusterStatus(
                 resources,
                 List.of(),
                 Loads.of(snapshot).loads(),
-                snapshot.reports().failures());
+                SilentDaemons.withReportedFailures(snapshot));
     }
 
     /// The same with another name of the cluster.
@@ -105,6 +106,24 @@ public record ClusterStatus(
                 told,
                 loads,
                 failures);
+    }
+
+    /// The same with one more failure.
+    public ClusterStatus with(TaskFailure failure) {
+        return new ClusterStatus(
+                index,
+                at,
+                cluster,
+                dc,
+                quorum,
+                settled,
+                policy,
+                protection,
+                hosts,
+                resources,
+                troubles,
+                loads,
+                Stream.concat(Stream.of(failure), failures.stream()).toList());
     }
 
     /// The virtual machines; in a cluster without any, the services.

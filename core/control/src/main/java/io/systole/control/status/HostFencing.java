@@ -5,6 +5,7 @@ import io.systole.control.CibDocument;
 import io.systole.control.Cluster;
 import io.systole.control.FenceDevices;
 import io.systole.control.PastFencing;
+import io.systole.control.Reported;
 import io.systole.control.Snapshot;
 import io.systole.model.NodeName;
 import io.systole.scheduler.observe.PrimitiveState;
@@ -20,12 +21,14 @@ import java.util.stream.Stream;
 /// @param last    the last attempt that the cluster remembers
 /// @param proof   the last one that worked
 /// @param trouble why it can't be fenced
+/// @param unknown what the fencer could not be asked, as a sentence. Then the other parts may be incomplete
 public record HostFencing(
         NodeName host,
         List<String> devices,
         Optional<PastFencing> last,
         Optional<PastFencing> proof,
-        Optional<FencingTrouble> trouble) {
+        Optional<FencingTrouble> trouble,
+        Optional<String> unknown) {
 
     private static final String WATCHDOG = "watchdog";
 
@@ -45,30 +48,35 @@ public record HostFencing(
                                         .noneMatch(host -> bans.test(device, host)))
                         .toList();
         List<PrimitiveState> states = snapshot.observe().primitives();
-        List<PastFencing> past = cluster.fencings();
-        return snapshot.hosts().stream()
-                .map(host ->
-                        of(
-                                snapshot,
-                                host,
-                                FenceDevices.reaching(document, host).stream()
-                                        .filter(device ->
-                                                !asked.contains(device)
-                                                        || failure(device, states).isPresent()
-                                                        || cluster.fenceDevices(host)
-                                                                .contains(device))
-                                        .toList(),
-                                states,
-                                past,
-                                bans))
-                .toList();
+        Reported<List<PastFencing>> past = cluster.fencings();
+        var hosts = new ArrayList<HostFencing>();
+        for (NodeName host : snapshot.hosts()) {
+            var devices = new ArrayList<>(FenceDevices.reaching(document, host));
+            List<String> doubtful =
+                    devices.stream()
+                            .filter(it -> asked.contains(it) && failure(it, states).isEmpty())
+                            .toList();
+            Optional<String> unknown = Optional.empty();
+            if (!doubtful.isEmpty())
+                switch (cluster.fenceDevices(host)) {
+                    case Reported.Known(var reaching) ->
+                            devices.removeIf(it -> doubtful.contains(it) && !reaching.contains(it));
+                    case Reported.Unknown(var cause) ->
+                            unknown =
+                                    Optional.of(
+                                            "The fencer can't be asked which devices reach %s (%s)."
+                                                    .formatted(host, cause));
+                }
+            hosts.add(of(snapshot, host, devices, states, past, bans, unknown));
+        }
+        return List.copyOf(hosts);
     }
 
     /// By the configuration and the state of the devices.
     ///
     /// @param past of all hosts, the latest first
     public static List<HostFencing> of(
-            Snapshot snapshot, List<PrimitiveState> states, List<PastFencing> past) {
+            Snapshot snapshot, List<PrimitiveState> states, Reported<List<PastFencing>> past) {
         var bans = FenceDevices.bans(snapshot);
         return snapshot.hosts().stream()
                 .map(host ->
@@ -78,7 +86,8 @@ public record HostFencing(
                                 FenceDevices.reaching(snapshot.document(), host),
                                 states,
                                 past,
-                                bans))
+                                bans,
+                                Optional.empty()))
                 .toList();
     }
 
@@ -87,9 +96,13 @@ public record HostFencing(
             NodeName host,
             List<String> reaching,
             List<PrimitiveState> states,
-            List<PastFencing> past,
-            BiPredicate<String, NodeName> bans) {
-        var its = past.stream().filter(fencing -> fencing.host().isSame(host.value())).toList();
+            Reported<List<PastFencing>> past,
+            BiPredicate<String, NodeName> bans,
+            Optional<String> unknownDevices) {
+        var its =
+                past.orElse(List.of()).stream()
+                        .filter(fencing -> fencing.host().isSame(host.value()))
+                        .toList();
         var devices = new ArrayList<>(reaching);
         if (FenceDevices.hasImplicitWatchdog(snapshot.document()) && !devices.contains(WATCHDOG))
             devices.add(WATCHDOG);
@@ -99,7 +112,10 @@ public record HostFencing(
                 its.stream().findFirst(),
                 its.stream().filter(PastFencing::isProof).findFirst(),
                 ofDevices(snapshot, host, devices, states, bans)
-                        .or(() -> ofAttempts(host, devices, its)));
+                        .or(() -> ofAttempts(host, devices, its)),
+                past.whyUnknown()
+                        .map("The fencing history can't be read (%s)."::formatted)
+                        .or(() -> unknownDevices));
     }
 
     /// One level whose devices all work is enough. Without a topology each device is a level.

@@ -50,7 +50,7 @@ final class ProtectionCheck {
         this.clones =
                 resources.stream().filter(it -> it.kind() == PlacedResource.Kind.CLONE).toList();
         this.fencing =
-                HostFencing.of(snapshot, observed.primitives(), snapshot.reports().fencings());
+                HostFencing.of(snapshot, observed.primitives(), snapshot.reports().fenceHistory());
     }
 
     Protection verdict() {
@@ -236,6 +236,8 @@ final class ProtectionCheck {
             return inMaintenance(drained, mayLose.isEmpty() && drained.containsAll(untried))
                     .withMayLose(mayLose);
         var unknown = new ArrayList<>(trials.unknown());
+        if (snapshot.reports().fenceHistory().whyUnknown().isPresent())
+            unknown.add("whether a fencing has failed, because the fencing history can't be read");
         if (!untried.isEmpty())
             unknown.add(
                     "whether all would fit without "

@@ -5,6 +5,7 @@ import io.systole.control.Cluster;
 import io.systole.control.FenceAction;
 import io.systole.control.FenceDevices;
 import io.systole.control.PastFencing;
+import io.systole.control.Reported;
 import io.systole.control.Snapshot;
 import io.systole.control.status.HostFencing;
 import io.systole.http.api.Answer.Accepted;
@@ -38,11 +39,13 @@ final class FencingRoutes {
     public record Device(String id, List<NodeName> hosts) {}
 
     /// @param history the latest first
+    /// @param historyUnknown why the history can't be read; then it is empty
     public record Fencings(
             boolean enabled,
             List<Device> devices,
             List<HostFencing> hosts,
-            List<PastFencing> history) {}
+            List<PastFencing> history,
+            Optional<String> historyUnknown) {}
 
     private final Cluster cluster;
     private final ClusterFeed feed;
@@ -90,9 +93,14 @@ final class FencingRoutes {
                                                 .map(Map.Entry::getKey)
                                                 .toList()))
                         .toList();
-        List<PastFencing> past = cluster.fencings();
+        Reported<List<PastFencing>> past = cluster.fencings();
         List<HostFencing> hosts = HostFencing.of(snapshot, observed.primitives(), past);
-        return new Fencings(observed.isFencingEnabled(), devices, hosts, past);
+        return new Fencings(
+                observed.isFencingEnabled(),
+                devices,
+                hosts,
+                past.orElse(List.of()),
+                past.whyUnknown());
     }
 
     private Answer fence(Call call, NewFencing wanted) {

@@ -11,6 +11,7 @@ import io.systole.control.FenceAction;
 import io.systole.control.HostChecks;
 import io.systole.control.MigrationProgress;
 import io.systole.control.PastFencing;
+import io.systole.control.Reported;
 import io.systole.control.TaskFailure;
 import io.systole.control.history.ConfigurationHistory;
 import io.systole.control.history.ConfigurationHistory.Change;
@@ -236,9 +237,12 @@ public final class RemoteCluster implements Cluster, ClusterTime, AutoCloseable 
     }
 
     @Override
-    public List<PastFencing> fencings() {
-        record Fencings(List<PastFencing> history) {}
-        return server.get("/v1/fencings", Fencings.class).history();
+    public Reported<List<PastFencing>> fencings() {
+        record Fencings(List<PastFencing> history, Optional<String> historyUnknown) {}
+        Fencings answer = server.get("/v1/fencings", Fencings.class);
+        return answer.historyUnknown().isPresent()
+                ? new Reported.Unknown<>(answer.historyUnknown().get())
+                : new Reported.Known<>(answer.history());
     }
 
     // ---- Votes.
@@ -260,7 +264,9 @@ public final class RemoteCluster implements Cluster, ClusterTime, AutoCloseable 
         try {
             return reports.of(this, Instant.now());
         } catch (RemoteException away) {
-            return DaemonReports.NONE;
+            return DaemonReports.unknown(
+                    String.valueOf(away.getMessage()),
+                    "Check systoled on that host, or ask another.");
         }
     }
 

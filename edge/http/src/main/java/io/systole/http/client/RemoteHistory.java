@@ -42,7 +42,7 @@ record RemoteHistory(RemoteCluster cluster, RemoteServer server, Disclosure disc
 
     @Override
     public List<PastFencing> fencings() {
-        return cluster.fencings();
+        return cluster.fencings().orElse(List.of());
     }
 
     @Override

@@ -5,7 +5,9 @@ import io.systole.control.Cluster;
 import io.systole.control.ClusterView;
 import io.systole.control.ConfigurationDifference;
 import io.systole.control.PastFencing;
+import io.systole.control.Reported;
 import io.systole.control.Snapshot;
+import io.systole.control.TaskFailure;
 import io.systole.control.history.ClusterEvents;
 import io.systole.control.status.ClusterStatus;
 import io.systole.control.status.HostStatus;
@@ -32,6 +34,13 @@ public final class ClusterFeed implements AutoCloseable {
 
     private static final Duration LONGEST_REST = Duration.ofSeconds(2);
 
+    private static final TaskFailure OUT_OF_DATE =
+            new TaskFailure(
+                    Optional.empty(),
+                    "state",
+                    "This state is out of date: the present one can't be computed.",
+                    "Use `crm_mon` meanwhile. This is a bug in Systole, please report it with the log of systoled.");
+
     private final Cluster cluster;
     private final InstantSource time;
     private final Function<Optional<Policy>, Policy> policy;
@@ -40,7 +49,7 @@ public final class ClusterFeed implements AutoCloseable {
     private final EventLog events;
     private final DecisionWatch decisions;
     private final ClusterEvents messages;
-    private List<PastFencing> fencings;
+    private Reported<List<PastFencing>> fencings;
     private final Thread thread;
     private volatile Picture latest;
     private volatile Duration worked = Duration.ZERO;
@@ -160,7 +169,14 @@ public final class ClusterFeed implements AutoCloseable {
             publish(before, arrivals);
         } catch (RuntimeException | StackOverflowError wrong) {
             // The next change may be understood again.
-            LOG.log(Level.ERROR, "The state of the cluster can't be computed", wrong);
+            if (!latest.status().failures().contains(OUT_OF_DATE)) {
+                LOG.log(Level.ERROR, "The state of the cluster can't be computed", wrong);
+                ClusterStatus old = latest.status().with(OUT_OF_DATE);
+                latest =
+                        Picture.of(latest.snapshot(), latest.view(), old, name)
+                                .with(events.latest() + 1);
+                events.add(latest.index(), List.of(Event.State.of(old)));
+            }
         }
         return Duration.ofNanos(System.nanoTime() - began);
     }
@@ -188,9 +204,12 @@ public final class ClusterFeed implements AutoCloseable {
     }
 
     private List<Event> newFencings() {
-        List<PastFencing> known = fencings;
-        fencings = cluster.fencings();
-        return fencings.reversed().stream()
+        if (!(cluster.fencings() instanceof Reported.Known<List<PastFencing>> now))
+            return List.of();
+        // Without an earlier answer, none is known to be new.
+        List<PastFencing> known = fencings.orElse(now.value());
+        fencings = now;
+        return now.value().reversed().stream()
                 .filter(fencing -> !known.contains(fencing))
                 .<Event>map(Event.Fencing::new)
                 .toList();

@@ -69,8 +69,30 @@ public final class FailingTasks {
         isWithdrawn = text.isEmpty();
     }
 
+    /// Those of the hosts, or why nothing is known of them.
+    ///
+    /// @param connectionProblem why the document may be an old one
+    static List<TaskFailure> of(
+            PacemakerTools tools, Element document, Optional<String> connectionProblem) {
+        String advice = "Check `systemctl status pacemaker` on the host that answers.";
+        if (connectionProblem.isPresent())
+            return List.of(
+                    new TaskFailure(
+                            Optional.empty(),
+                            "connection",
+                            "The connection to Pacemaker is lost (%s), so this state may be out of date."
+                                    .formatted(connectionProblem.get()),
+                            advice));
+        try {
+            return reported(tools, document);
+        } catch (ToolException failure) {
+            return List.of(TaskFailure.ofReports(failure.getMessage(), advice));
+        }
+    }
+
     /// Of all hosts that are online.
-    static List<TaskFailure> reported(PacemakerTools tools, Element document) throws ToolException {
+    private static List<TaskFailure> reported(PacemakerTools tools, Element document)
+            throws ToolException {
         Map<String, String> texts = tools.attribute(ATTRIBUTE);
         var failures = new ArrayList<TaskFailure>();
         for (NodeName host : CibDocument.clusterNodes(document).keySet()) {

@@ -11,6 +11,7 @@ import io.systole.control.FenceAction;
 import io.systole.control.HostChecks;
 import io.systole.control.MigrationProgress;
 import io.systole.control.PastFencing;
+import io.systole.control.Reported;
 import io.systole.control.TaskFailure;
 import io.systole.control.history.CibUpdate;
 import io.systole.control.quorum.Votes;
@@ -176,11 +177,11 @@ public final class LiveCluster implements Cluster, AutoCloseable {
     }
 
     @Override
-    public List<String> fenceDevices(NodeName host) {
+    public Reported<List<String>> fenceDevices(NodeName host) {
         try {
-            return tools.fenceDevices(host.value());
+            return new Reported.Known<>(tools.fenceDevices(host.value()));
         } catch (ToolException unknown) {
-            return Cluster.super.fenceDevices(host);
+            return new Reported.Unknown<>(unknown.getMessage());
         }
     }
 
@@ -239,11 +240,11 @@ public final class LiveCluster implements Cluster, AutoCloseable {
     }
 
     @Override
-    public List<PastFencing> fencings() {
+    public Reported<List<PastFencing>> fencings() {
         try {
-            return tools.fencings();
+            return new Reported.Known<>(tools.fencings());
         } catch (ToolException unknown) {
-            return List.of();
+            return new Reported.Unknown<>(unknown.getMessage());
         }
     }
 
@@ -259,17 +260,7 @@ public final class LiveCluster implements Cluster, AutoCloseable {
 
     @Override
     public List<TaskFailure> failures() {
-        try {
-            return FailingTasks.reported(tools, document());
-        } catch (ToolException unknown) {
-            return List.of(
-                    new TaskFailure(
-                            Optional.empty(),
-                            "reports",
-                            "The hosts' reports of checks, load and failures can't be read (%s)."
-                                    .formatted(unknown.getMessage()),
-                            "Check Pacemaker on this host: systemctl status pacemaker"));
-        }
+        return FailingTasks.of(tools, document(), trouble());
     }
 
     @Override

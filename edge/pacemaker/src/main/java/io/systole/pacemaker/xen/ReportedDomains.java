@@ -16,6 +16,7 @@ public final class ReportedDomains {
     private final PacemakerTools tools;
     private final InstantSource clock;
     private final LookSchedule schedule = new LookSchedule();
+    private List<Sighting> told = List.of();
     private List<DomainTrouble> troubles = List.of();
 
     public ReportedDomains(PacemakerTools tools, InstantSource clock) {
@@ -26,7 +27,7 @@ public final class ReportedDomains {
     public synchronized List<DomainTrouble> troubles(Element document) {
         Instant now = clock.instant();
         if (!schedule.isDue(document, now)) return troubles;
-        List<Sighting> told = ask(now);
+        told = ask(now);
         troubles =
                 told.isEmpty() ? List.of() : XenTroubles.of(told, new XenResources(document, now));
         schedule.looked(now, clock.instant(), told);
@@ -37,7 +38,8 @@ public final class ReportedDomains {
         try {
             return SightingText.read(tools.attribute(SightingText.ATTRIBUTE), now);
         } catch (ToolException unknown) {
-            return List.of();
+            // No answer is no all-clear. `Cluster.failures` tells that the reports can't be read.
+            return told;
         }
     }
 }

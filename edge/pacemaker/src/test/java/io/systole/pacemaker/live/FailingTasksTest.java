@@ -8,6 +8,7 @@ import io.systole.cib.xml.XmlTreeReader;
 import io.systole.control.ClusterView;
 import io.systole.control.DaemonReports;
 import io.systole.control.HostChecks;
+import io.systole.control.Reported;
 import io.systole.control.Snapshot;
 import io.systole.control.TaskFailure;
 import io.systole.control.TaskStatus;
@@ -58,7 +59,9 @@ class FailingTasksTest {
 
     private List<String> published() throws ToolException {
         tasks.publish(HOST, tools);
-        return FailingTasks.reported(tools, DOCUMENT).stream().map(TaskFailure::sentence).toList();
+        return FailingTasks.of(tools, DOCUMENT, Optional.empty()).stream()
+                .map(TaskFailure::sentence)
+                .toList();
     }
 
     @Test
@@ -98,15 +101,25 @@ class FailingTasksTest {
     }
 
     @Test
+    void aPacemakerThatCannotBeAskedIsAFailureToo() {
+        var broken = new PacemakerTools((_, _) -> new Result(102, "", ""));
+        assertEquals(
+                "reports", FailingTasks.of(broken, DOCUMENT, Optional.empty()).getFirst().task());
+        assertEquals(
+                "connection",
+                FailingTasks.of(tools, DOCUMENT, Optional.of("closed")).getFirst().task());
+    }
+
+    @Test
     void statusAndDoctorShowTheCauseAndTheNextStep() throws ToolException {
         history.failed("The disk is full.", "See df.");
         tasks.publish(HOST, tools);
         var reports =
                 new DaemonReports(
                         Optional.empty(),
-                        List.of(),
+                        new Reported.Known<>(List.of()),
                         HostChecks.NONE,
-                        FailingTasks.reported(tools, DOCUMENT));
+                        FailingTasks.of(tools, DOCUMENT, Optional.empty()));
         var snapshot = new Snapshot(DOCUMENT, Instant.EPOCH, _ -> Policy.CONTINUITY, reports);
         var view = ClusterView.of(snapshot);
         var status = ClusterStatus.of(snapshot, view, Map.of());

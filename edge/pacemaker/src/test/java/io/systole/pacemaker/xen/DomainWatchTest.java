@@ -9,6 +9,7 @@ import io.systole.control.DomainTrouble;
 import io.systole.model.NodeName;
 import io.systole.pacemaker.live.FailingTasks;
 import io.systole.pacemaker.tools.PacemakerTools;
+import io.systole.pacemaker.tools.Programs;
 import io.systole.pacemaker.tools.Programs.Result;
 import java.io.IOException;
 import java.io.StringReader;
@@ -19,6 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -250,6 +252,27 @@ class DomainWatchTest {
         documentWith("<lrm/>", MIGRATION.formatted("op-status='0' rc-code='1' call-id='9'"));
         pass(5, xen1);
         assertEquals(7, xen1.looks);
+    }
+
+    @Test
+    void aLeftoverIsStillShownWhileTheReportsCannotBeRead() {
+        pass(1, xen2);
+        var isDown = new AtomicBoolean();
+        var tools =
+                new PacemakerTools((_, _) ->
+                        new Programs.Result(
+                                isDown.get() ? 102 : 0,
+                                "name=\"a\" host=\"xen2\" value=\"%s\""
+                                        .formatted(
+                                                xen2.tools
+                                                        .attribute(SightingText.ATTRIBUTE)
+                                                        .get("xen2")),
+                                ""));
+        var reported = new ReportedDomains(tools, () -> now);
+        assertEquals(1, reported.troubles(document).size());
+        isDown.set(true);
+        now = now.plusSeconds(5);
+        assertEquals(1, reported.troubles(document).size());
     }
 
     @Test

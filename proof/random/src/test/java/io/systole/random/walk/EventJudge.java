@@ -10,6 +10,7 @@ import io.systole.rehearsal.AgentCall;
 import io.systole.rehearsal.RehearsedCluster;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 
@@ -115,7 +116,7 @@ final class EventJudge {
     }
 
     private boolean hasFencing(NodeName host, boolean worked) {
-        return cluster.fencings().stream()
+        return cluster.fencings().orElse(List.of()).stream()
                 .anyMatch(it -> it.worked() == worked && it.host().equals(host));
     }
 

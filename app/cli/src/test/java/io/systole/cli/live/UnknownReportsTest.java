@@ -1,0 +1,102 @@
+package io.systole.cli.live;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+
+import io.systole.control.Cluster;
+import io.systole.control.DaemonReports;
+import io.systole.control.HostChecks;
+import io.systole.control.LoadReport;
+import io.systole.control.Reported;
+import java.lang.reflect.Proxy;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/// What can't be asked is shown as unknown, never as fine.
+class UnknownReportsTest extends RehearsedCommands {
+    /// By the name of the method.
+    private final Map<String, Supplier<Object>> answers = new HashMap<>();
+
+    @Override
+    Cluster asked() {
+        return (Cluster)
+                Proxy.newProxyInstance(
+                        Cluster.class.getClassLoader(),
+                        new Class<?>[] {Cluster.class},
+                        (_, method, arguments) -> {
+                            Supplier<Object> answer = answers.get(method.getName());
+                            return answer != null
+                                    ? answer.get()
+                                    : method.invoke(cluster, arguments);
+                        });
+    }
+
+    @Test
+    void anUnreadableFencingHistoryIsNotAnEmptyOne() {
+        answers.put("fencings", () -> new Reported.Unknown<>("no fencer"));
+        answers.put(
+                "reports",
+                () ->
+                        new DaemonReports(
+                                cluster.votes(),
+                                new Reported.Unknown<>("no fencer"),
+                                cluster.checks(),
+                                List.of()));
+        type("status");
+        assertTold("whether a fencing has failed");
+        for (String command : List.of("fence status", "doctor")) {
+            type(command);
+            assertTold("The fencing history can't be read (no fencer).");
+            assertFalse(out.contains("since the cluster started"), out);
+        }
+    }
+
+    @Test
+    void anEarlierFencingIsNotTakenForTheRequestedOne() {
+        type("drain xen2");
+        assertEquals(0, type("fence test xen2"));
+        cluster.runTo(cluster.now().plusSeconds(300));
+        var calls = new AtomicInteger();
+        answers.put(
+                "fencings",
+                () ->
+                        calls.incrementAndGet() <= 2
+                                ? new Reported.Unknown<>("no fencer")
+                                : cluster.fencings());
+        // As by a server: the request is accepted, and nothing comes of it.
+        answers.put("fence", Optional::empty);
+        assertNotEquals(0, type("fence xen2 --yes --timeout 30s"), () -> out + err);
+        assertTold("Whether it has worked is not known");
+        assertFalse(out.contains("was fenced"), out);
+    }
+
+    private void reportLoads(String... texts) {
+        var hosts = List.of(XEN1, XEN2);
+        var loads =
+                IntStream.range(0, texts.length)
+                        .mapToObj(i -> LoadReport.parse(hosts.get(i), texts[i]).orElseThrow())
+                        .toList();
+        var checks = new HostChecks(List.of(), Map.of(), List.of(), loads);
+        answers.put("reports", () -> new DaemonReports(cluster.votes(), List.of(), checks));
+    }
+
+    @Test
+    void aDaemonThatIsSilentIsNamed() {
+        long now = cluster.now().getEpochSecond();
+        String load = " 30 16.00 65536 0.00 0";
+        reportLoads(now + load, (now - 600) + load);
+        type("status");
+        assertTold("systoled on xen2: Its last report is out of date.");
+        assertFalse(out.contains("systoled on xen1"), out);
+        reportLoads(now + load);
+        type("doctor");
+        assertTold("There is no report from systoled on xen2.");
+    }
+}

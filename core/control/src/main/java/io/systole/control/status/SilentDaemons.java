@@ -1,0 +1,33 @@
+package io.systole.control.status;
+
+import io.systole.control.CibDocument;
+import io.systole.control.LoadReport;
+import io.systole.control.Snapshot;
+import io.systole.control.TaskFailure;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/// A `systoled` that has ended or hangs can't report that itself. Its load report grows old.
+final class SilentDaemons {
+    private SilentDaemons() {}
+
+    /// The reported failures, and one for each host that is silent without a known cause.
+    static List<TaskFailure> withReportedFailures(Snapshot cluster) {
+        var failures = new ArrayList<>(cluster.reports().failures());
+        for (LoadReport report : cluster.reports().checks().loads()) {
+            var host = Optional.of(report.host());
+            if (!report.isFresh(cluster.now())
+                    && CibDocument.isOnline(cluster.document(), report.host())
+                    && failures.stream()
+                            .noneMatch(it -> it.host().equals(host) && it.task().equals("load")))
+                failures.add(
+                        new TaskFailure(
+                                host,
+                                "load",
+                                "Its last report is out of date. The load is unknown, and migrations may not be checked or supervised.",
+                                "Check `systemctl status systoled` and the clock on that host."));
+        }
+        return List.copyOf(failures);
+    }
+}

@@ -1,0 +1,52 @@
+package io.systole.http;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.systole.control.Reported;
+import io.systole.control.TaskFailure;
+import io.systole.http.client.RemoteCluster;
+import io.systole.http.client.RemoteServer;
+import io.systole.model.NodeName;
+import java.net.URI;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+@Timeout(120)
+class UnknownsTest {
+    private static RemoteCluster connect(TestServer server) {
+        return RemoteCluster.connect(
+                new RemoteServer(URI.create(server.url), Optional.empty(), _ -> false));
+    }
+
+    @Test
+    void failingTasksAndAnUnknownFencingHistoryReachTheClient() throws Exception {
+        try (var server = TestServer.open();
+                var remote = connect(server)) {
+            var failure =
+                    new TaskFailure(
+                            Optional.of(new NodeName("kvm1")), "history", "Full.", "See df.");
+            server.cluster.failures = List.of(failure);
+            server.cluster.isFencerDown = true;
+            while (remote.failures().isEmpty()) remote.pause();
+            assertEquals(List.of(failure), remote.failures());
+            assertEquals(new Reported.Unknown<>("no fencer"), remote.fencings());
+        }
+    }
+
+    @Test
+    void aStateThatCannotBeComputedIsMarkedAsOutOfDateUntilItCan() throws Exception {
+        try (var server = TestServer.open();
+                var remote = connect(server)) {
+            server.cluster.hasBug = true;
+            server.cluster.update(it -> it);
+            while (remote.failures().isEmpty()) remote.pause();
+            assertEquals(
+                    List.of("state"), remote.failures().stream().map(TaskFailure::task).toList());
+            server.cluster.hasBug = false;
+            server.cluster.update(it -> it);
+            while (!remote.failures().isEmpty()) remote.pause();
+        }
+    }
+}
