@@ -1,5 +1,6 @@
 package io.systole.cib.config;
 
+import java.util.Optional;
 import io.systole.cib.document.Element;
 import io.systole.model.AgentName;
 import io.systole.model.NodeName;
@@ -22,7 +23,27 @@ public final class RemoteNodes {
                                                 it.attribute("provider", ""),
                                                 it.attribute("type", ""))
                                         .isRemoteConnection())
+                .filter(it -> meta(it, "internal_rsc").isEmpty())
                 .map(it -> new NodeName(it.id()))
                 .toList();
+    }
+
+    /// Whether the implicit connection to a guest node is written out, as the newest `crm_simulate --save-output` does.
+    public static boolean hasSavedConnection(Element resources, String launcher, String guest) {
+        return resources
+                .children("primitive")
+                .anyMatch(it ->
+                        it.id().equals(guest)
+                                && meta(it, "internal_rsc").isPresent()
+                                && meta(it, "container").equals(Optional.of(launcher)));
+    }
+
+    private static Optional<String> meta(Element primitive, String name) {
+        return primitive
+                .children("meta_attributes")
+                .flatMap(it -> it.children("nvpair"))
+                .filter(it -> it.attribute("name", "").equals(name))
+                .findFirst()
+                .flatMap(it -> it.attribute("value"));
     }
 }

@@ -1,5 +1,6 @@
 package io.systole.cib.xml;
 
+import io.systole.cib.config.RemoteNodes;
 import io.systole.cib.Problem;
 import io.systole.cib.config.BundleReplicas;
 import io.systole.cib.config.ResourceDefinition.BundleDefinition;
@@ -26,19 +27,21 @@ final class ImplicitIds {
         }
     }
 
+    private final Element resources;
     private final String file;
     private final Map<String, Owner> owners = new HashMap<>();
     private final Map<String, Problem> problems = new LinkedHashMap<>();
 
-    private ImplicitIds(String file) {
+    private ImplicitIds(Element resources, String file) {
+        this.resources = resources;
         this.file = file;
     }
 
     static List<Problem> collisions(Element root, String file) {
-        var ids = new ImplicitIds(file);
-        root.child("configuration")
-                .flatMap(configuration -> configuration.child("resources"))
-                .ifPresent(resources -> ids.addChildren(resources, true));
+        var resources = root.child("configuration").flatMap(it -> it.child("resources"));
+        if (resources.isEmpty()) return List.of();
+        var ids = new ImplicitIds(resources.get(), file);
+        ids.addChildren(resources.get(), true);
         return List.copyOf(ids.problems.values());
     }
 
@@ -62,7 +65,7 @@ final class ImplicitIds {
                 for (Element pair : block.children())
                     if (pair.is("nvpair") && pair.attribute("name", "").equals("remote-node"))
                         name = pair.attribute("value", "");
-        if (!name.isEmpty()) claim(name, new Owner(primitive, "the guest node"));
+        if (!name.isEmpty() && !RemoteNodes.hasSavedConnection(resources, primitive.id(), name)) claim(name, new Owner(primitive, "the guest node"));
     }
 
     private void addParts(Element bundle) {

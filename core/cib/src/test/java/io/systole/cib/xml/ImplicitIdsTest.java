@@ -28,6 +28,15 @@ class ImplicitIdsTest {
     }
 
     @Test
+    void onlyItsOwnSavedConnectionMayHaveTheIdOfAGuestNode() {
+        String saved =
+                "<primitive id='inner'><meta_attributes><nvpair name='internal_rsc' value='true'/>"
+                        + "<nvpair name='container' value='vm'/></meta_attributes></primitive>";
+        assertInstanceOf(ReadResult.Read.class, read(guest("vm", "inner"), saved));
+        assertEquals(1, refusals(guest("other", "inner"), saved).size());
+    }
+
+    @Test
     void twoVmsMayNotHaveTheSameGuestNode() {
         assertEquals(1, refusals(guest("vm1", "inner"), guest("vm2", "inner")).size());
     }

@@ -1,5 +1,6 @@
 package io.systole.scheduler.inventory;
 
+import io.systole.cib.config.RemoteNodes;
 import io.systole.cib.Cib;
 import io.systole.cib.config.ResourceDefinition.PrimitiveDefinition;
 import io.systole.cib.document.Element;
@@ -39,9 +40,9 @@ final class GuestNodes {
         for (Element element : resources.children()) {
             if (element.is("primitive")) {
                 if (isRemoteConnection(element)) ensureNode(element.id());
-                else findGuest(element);
+                else findGuest(element, resources);
             } else if (element.is("group")) {
-                element.children("primitive").forEach(this::findGuest);
+                element.children("primitive").forEach(it -> findGuest(it, resources));
             }
         }
     }
@@ -58,7 +59,7 @@ final class GuestNodes {
         if (nodes.named(name).isEmpty()) nodes.add(name, name, Node.Kind.REMOTE, Score.ZERO);
     }
 
-    private void findGuest(Element launcher) {
+    private void findGuest(Element launcher, Element resources) {
         Map<String, String> meta = new HashMap<>();
         for (Element block : launcher.children())
             if (block.is("meta_attributes"))
@@ -68,6 +69,7 @@ final class GuestNodes {
         String name = meta.getOrDefault("remote-node", "");
         if (name.isEmpty()) return;
         ensureNode(name);
+        if (RemoteNodes.hasSavedConnection(resources, launcher.id(), name)) return;
         connections.add(
                 ImplicitConnection.to(name)
                         .launchedBy(launcher.id())
