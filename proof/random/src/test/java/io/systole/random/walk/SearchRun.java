@@ -28,7 +28,9 @@ final class SearchRun {
         static final Branch UNDISTURBED = new Branch(Map.of(), List.of());
     }
 
+    private static final NodeName SOURCE = new NodeName("n1");
     private static final NodeName TARGET = new NodeName("n2");
+    private static final NodeName BYSTANDER = new NodeName("n3");
     private static final Fault FAILS = new Fault.Fails(Done.NOTHING);
     private static final List<Fault> OF_DEPARTURE =
             List.of(
@@ -180,6 +182,9 @@ final class SearchRun {
                     && !judged.health().leaving.contains(TARGET))
                 events.add(Event.of(Kind.SHUT_DOWN, TARGET));
         cluster.coordinator().ifPresent(dc -> events.add(Event.of(Kind.KILL_CONTROLLER, dc)));
+        // A restarted controller joins again, and so does the DC.
+        if (up.size() > 2 && cluster.coordinator().filter(SOURCE::equals).isPresent())
+            events.add(Event.of(Kind.KILL_CONTROLLER, BYSTANDER));
         if (cluster.running().host(setting.victim()).isPresent())
             events.add(Event.of(Kind.CRASH, setting.victim()));
         events.add(Event.of(Kind.CLEAN_UP, setting.victim()));

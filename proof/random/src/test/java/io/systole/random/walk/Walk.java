@@ -28,6 +28,9 @@ final class Walk {
     /// The status is judged in one of so many states of rest.
     private static final int SAMPLE = 4;
 
+    /// A host joins in one of so many steps during a migration away from the DC.
+    private static final int JOINS = 8;
+
     /// How often agents fail.
     private enum AgentFaults {
         /// Only resources crash and hosts are lost.
@@ -52,6 +55,7 @@ final class Walk {
     private final AgentFaults agentFaults;
     private final Random random;
     private final Random samples;
+    private final Random joins;
     private final JudgedCluster judged;
     private final RehearsedCluster cluster;
     private final Layout layout;
@@ -68,6 +72,7 @@ final class Walk {
         agentFaults = AgentFaults.of(seed);
         random = new Random(seed);
         samples = new Random(seed);
+        joins = new Random(~seed);
         judged = new JudgedCluster(new MigratableCluster(random).document(), seed, this::fault);
         cluster = judged.cluster();
         layout = judged.layout();
@@ -86,6 +91,7 @@ final class Walk {
                 case BUSY -> {
                     if (judged.isSwitchedOff()) judged.apply(Kind.BOOT_ALL);
                     else if (cluster.transitions() > 3 && random.nextInt(400) == 0) event();
+                    else if (isLeavingDc() && joins.nextInt(JOINS) == 0) join();
                 }
                 case FOLLOWED_UP -> {}
             }
@@ -172,6 +178,19 @@ final class Walk {
             case 21, 22 -> changeParameter();
             default -> judged.apply(Kind.CLEAN_UP, one(layout.singles()));
         }
+    }
+
+    private boolean isLeavingDc() {
+        return cluster.coordinator().stream()
+                .flatMap(dc -> cluster.host(dc).calls().stream())
+                .anyMatch(it -> it.call().is(Task.MIGRATE_TO));
+    }
+
+    /// The controller of another host restarts and joins. That erases the records of what runs on the DC.
+    private void join() {
+        NodeName host = cluster.hosts().get(joins.nextInt(cluster.hosts().size())).name();
+        if (!cluster.coordinator().equals(Optional.of(host)))
+            judged.apply(Kind.KILL_CONTROLLER, host);
     }
 
     /// The resource stays healthy, so it must not be stopped. Often something else happens while its host is asked.
