@@ -218,11 +218,7 @@ public record ClusterView(
         if (!migration.isInDoubt() && state.doubt().isEmpty()) return false;
         return state.nodes().contains(host)
                 || migration.route().filter(it -> it.target().equals(host)).isPresent()
-                || (migration instanceof MigrationState.Unseen
-                        && Drain.ran(document(), host).stream()
-                                .anyMatch(it ->
-                                        ResourceSettings.primitives(document(), it)
-                                                .contains(state.id())));
+                || state.doubt().filter(it -> it.concerns(host)).isPresent();
     }
 
     /// The doubts about the parts of a resource.

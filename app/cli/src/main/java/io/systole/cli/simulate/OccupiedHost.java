@@ -33,7 +33,7 @@ record OccupiedHost(NodeName host, List<String> resources) {
     private static Stream<String> inDoubt(SimulationReport story, NodeName host) {
         return story.schedule().stream()
                 .flatMap(it -> it.impact().doubts().stream())
-                .filter(it -> it.node().equals(host))
+                .filter(it -> it.concerns(host))
                 .map(Doubt::resource);
     }
 

@@ -88,6 +88,36 @@ class ReportedAnswersTest {
     }
 
     @Test
+    void theSourceOfAVmThatItsTargetCannotSeeIsNotEmpty() {
+        assertTold(
+                "simulate unseen-on-target --policy continuity --standby kvm1",
+                "kvm1 can NOT be emptied: pg");
+    }
+
+    @Test
+    void aVmThatItsTargetCannotSeeIsNotStartedAfterAnElection() {
+        assertTold(
+                "simulate unseen-after-election --policy continuity",
+                "1 in doubt",
+                "!start on",
+                "!stop on");
+        assertTold(
+                "simulate unseen-after-election --policy continuity --why pg",
+                "it has migrated to kvm4 and probably runs there",
+                "Restore what the agent lacks on kvm4");
+    }
+
+    @Test
+    void aPostCopyMigrationThatWasRefusedRestartsNothing() {
+        assertTold("simulate post-copy-refused", "0 outages", "!stop on");
+    }
+
+    @Test
+    void aSavedConnectionToAGuestNodeIsRead() {
+        assertTold("simulate saved-guest-connection", "due to unrunnable g3 start");
+    }
+
+    @Test
     void aFailedStopIsRepairedAndCleanedUp() {
         assertTold(
                 "simulate failed-stop-without-fencing --why pos-db",

@@ -1,10 +1,10 @@
 package io.systole.cib.config;
 
-import java.util.Optional;
 import io.systole.cib.document.Element;
 import io.systole.model.AgentName;
 import io.systole.model.NodeName;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /// The hosts that run Pacemaker Remote. Each is defined by its connection, a resource of the same name. Guest nodes are not hosts.

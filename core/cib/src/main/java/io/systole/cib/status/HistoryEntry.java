@@ -90,7 +90,8 @@ public final class HistoryEntry implements Attributed {
         return id.endsWith("_last_failure_0");
     }
 
-    /// Whether a DC has written it anew from the memory of the node's controller, as it does after each election.
+    /// Whether a DC has written it anew from the memory of the node's controller, as after each election.
+    /// The DC's own entries are also rewritten whenever a host joins.
     public boolean isRewritten() {
         return attribute("crm-debug-origin", "").equals(REWRITTEN);
     }

@@ -1,8 +1,8 @@
 package io.systole.cib.xml;
 
-import io.systole.cib.config.RemoteNodes;
 import io.systole.cib.Problem;
 import io.systole.cib.config.BundleReplicas;
+import io.systole.cib.config.RemoteNodes;
 import io.systole.cib.config.ResourceDefinition.BundleDefinition;
 import io.systole.cib.document.Element;
 import java.util.HashMap;
@@ -65,7 +65,8 @@ final class ImplicitIds {
                 for (Element pair : block.children())
                     if (pair.is("nvpair") && pair.attribute("name", "").equals("remote-node"))
                         name = pair.attribute("value", "");
-        if (!name.isEmpty() && !RemoteNodes.hasSavedConnection(resources, primitive.id(), name)) claim(name, new Owner(primitive, "the guest node"));
+        if (!name.isEmpty() && !RemoteNodes.hasSavedConnection(resources, primitive.id(), name))
+            claim(name, new Owner(primitive, "the guest node"));
     }
 
     private void addParts(Element bundle) {

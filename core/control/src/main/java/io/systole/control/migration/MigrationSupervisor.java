@@ -75,7 +75,8 @@ public final class MigrationSupervisor {
     }
 
     private void follow(Snapshot now) {
-        List<RecordedMigration> all = OperationHistories.of(now.document()).migrations();
+        var histories = OperationHistories.of(now.document());
+        List<RecordedMigration> all = histories.migrations();
         isAnyMigrating =
                 all.stream()
                         .anyMatch(it ->
@@ -87,6 +88,7 @@ public final class MigrationSupervisor {
             CibDocument.nodeState(now.document(), host)
                     .map(MigrationReport::in)
                     .ifPresent(reports::adopt);
+        reports.follow(histories, own);
         for (RecordedMigration it : own)
             if (!it.isPending()
                     && ended.add(it.transitionKey())

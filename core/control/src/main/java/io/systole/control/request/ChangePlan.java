@@ -23,6 +23,7 @@ import io.systole.scheduler.Schedule;
 import io.systole.scheduler.explain.ResourceChange;
 import io.systole.scheduler.explain.WhyNot;
 import io.systole.scheduler.migrationhistory.Doubt;
+import io.systole.scheduler.migrationhistory.Transfer;
 import io.systole.scheduler.observe.RunningMigration;
 import io.systole.scheduler.outage.ImpactReport;
 import io.systole.scheduler.outage.ResourceImpact.Live;
@@ -106,7 +107,10 @@ public record ChangePlan(Snapshot before, Element changed, Schedule schedule, Im
     /// Doubts that keep a VM on a drained host until an operator acts.
     List<Doubt> blockingDoubts() {
         return impact.doubts().stream()
-                .filter(it -> !it.endsByItself() && Drain.isOn(changed, it.node()))
+                .filter(it -> !it.endsByItself())
+                .filter(it ->
+                        before.hosts().stream()
+                                .anyMatch(host -> it.concerns(host) && Drain.isOn(changed, host)))
                 .toList();
     }
 
@@ -203,6 +207,12 @@ public record ChangePlan(Snapshot before, Element changed, Schedule schedule, Im
         cancelled(before, changed).forEach(it -> notes.add(cancellation(it)));
         overriddenPins().forEach(it -> notes.add(it.tell()));
         problems().forEach(it -> notes.add(it.sentence()));
+        for (Live it : impact.live())
+            if (Transfer.of(before.observe().parameters(it.resource(), it.from()))
+                    == Transfer.POST_COPY)
+                notes.add(
+                        "%s migrates with post-copy: if that fails, it may have to be restarted."
+                                .formatted(it.resource()));
         notes.addAll(request.notes(this));
         return notes;
     }

@@ -377,7 +377,9 @@ public sealed interface Request
         public Progress progress(ClusterView view) {
             Optional<Progress> inDoubt = Progress.ofDoubt(view, resource);
             if (inDoubt.isPresent()) return inDoubt.get();
-            if (Migration.isUnderWay(view.document(), resource) || !view.isSettled(resource))
+            if (Migration.isUnderWay(view.document(), resource)
+                    || !view.isSettled(resource)
+                    || view.parts(resource).stream().anyMatch(it -> it.migration().isInDoubt()))
                 return new Progress.UnderWay("");
             if (Migration.isThere(view.document(), resource, target))
                 return new Progress.Done("%s runs on %s.".formatted(resource, target));
@@ -388,9 +390,12 @@ public sealed interface Request
                             .toList();
             if (!failures.isEmpty())
                 return new Progress.Blocked(
-                        "%s stays where it is: %s. The request is withdrawn; it can be repeated from %s on."
+                        "%s %s: %s. The request is withdrawn; it can be repeated from %s on."
                                 .formatted(
                                         resource,
+                                        failures.getFirst().wasRestarted()
+                                                ? "was restarted, because post-copy may have left it paused"
+                                                : "stays where it is",
                                         HostStateText.failed(failures),
                                         failures.getFirst().nextTry()));
             return new Progress.Blocked(

@@ -10,6 +10,7 @@ import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.OnDrain;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.inventory.Resource;
+import io.systole.scheduler.migrationhistory.AvoidedTarget;
 import io.systole.scheduler.placement.Assignment;
 import io.systole.scheduler.placement.DirectedMove;
 import io.systole.scheduler.placement.Hold;
@@ -212,12 +213,19 @@ final class CauseSearch {
                         || outcome.role() != Role.PROMOTED
                         || outcome.is(Verb.PROMOTE))) found.addAll(role(primitive));
         if (!outcome.before().isEmpty())
-            found.addAll(
-                    own.failedMigrations(
-                            primitive, node -> !outcome.before().contains(node.name())));
+            found.addAll(own.failedMigrations(primitive, it -> matters(it, outcome)));
         return outcome.change().isEmpty() || (isSettled && !outcome.isStuck())
                 ? found
                 : ofActions(primitive, outcome, found);
+    }
+
+    /// After its backoff a failure explains only the next attempt.
+    private static boolean matters(AvoidedTarget failed, Outcome outcome) {
+        return !outcome.before().contains(failed.target().name())
+                && !failed.hasMigratedSince()
+                && (!failed.isOver()
+                        || outcome.after().contains(failed.target().name())
+                        || (outcome.change().isPresent() && failed.lastFailure().isPresent()));
     }
 
     /// Adds why its actions are necessary, or impossible.

@@ -106,7 +106,10 @@ final class NodeObstacles {
             case MIGRATION ->
                     isFit
                             ? List.of(
-                                    new Cause(banned, own.failedMigrations(resource, node::equals)))
+                                    new Cause(
+                                            banned,
+                                            own.failedMigrations(
+                                                    resource, it -> it.target() == node)))
                             : List.of();
             case FAILURES -> tooManyFailures(part.by(), node);
             case ROLE -> shallStop(resource, node);

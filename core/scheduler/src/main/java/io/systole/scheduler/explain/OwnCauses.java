@@ -14,6 +14,7 @@ import io.systole.scheduler.inventory.Inventory;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.inventory.Resource;
+import io.systole.scheduler.migrationhistory.AvoidedTarget;
 import io.systole.scheduler.migrationhistory.MigrationState;
 import io.systole.scheduler.placement.Assignment;
 import io.systole.scheduler.situation.Doubts;
@@ -222,7 +223,7 @@ final class OwnCauses {
         return new Reason.Failure(name, failed.node().name(), task, result, words).end();
     }
 
-    List<Cause> failedMigrations(Resource resource, Predicate<Node> target) {
+    List<Cause> failedMigrations(Resource resource, Predicate<AvoidedTarget> wanted) {
         var found = new ArrayList<Cause>();
         for (var failed : situation.of(resource).failedTargets()) {
             var until = Optional.of(failed.until()).filter(_ -> !failed.isOver());
@@ -230,8 +231,19 @@ final class OwnCauses {
             Predicate<FailedOperation> goesThere =
                     it -> to.isSame(it.entry().attribute("migrate_target", ""));
             var why = failures(goesThere.and(it -> it.resource() == resource));
+            var source = situation.currentNode(resource).filter(_ -> !failed.hasMigratedSince());
+            if (why.isEmpty() && source.isPresent() && failed.error().isPresent())
+                why =
+                        List.of(
+                                new Reason.Failure(
+                                                resource.plainName(),
+                                                source.get().name(),
+                                                Task.MIGRATE_TO,
+                                                failed.error().map(withoutSecrets).orElseThrow(),
+                                                Optional.empty())
+                                        .end());
             var reason = new Reason.MigrationFailed(resource.id(), to, failed.failures(), until);
-            if (target.test(failed.target())) found.add(reason.from(why));
+            if (wanted.test(failed)) found.add(reason.from(why));
         }
         return found;
     }

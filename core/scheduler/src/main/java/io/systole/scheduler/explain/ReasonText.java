@@ -88,7 +88,7 @@ final class ReasonText {
             case Reason.AskedAgain(var name, var node, var detail) ->
                     new AlarmState.Open(name, node, detail).tell();
             case Reason.InDoubt(var name) ->
-                    "%s is still being probed after a failed migration or a change of DC"
+                    "%s is still being probed after a failed migration, an election or a join"
                             .formatted(name);
             case Reason.StillCopying it ->
                     "%s is left alone: %s".formatted(it.resource(), it.detail());

@@ -1,7 +1,7 @@
 package io.systole.scheduler.inventory;
 
-import io.systole.cib.config.RemoteNodes;
 import io.systole.cib.Cib;
+import io.systole.cib.config.RemoteNodes;
 import io.systole.cib.config.ResourceDefinition.PrimitiveDefinition;
 import io.systole.cib.document.Element;
 import io.systole.model.AgentName;

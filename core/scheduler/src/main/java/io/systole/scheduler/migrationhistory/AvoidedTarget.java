@@ -10,6 +10,7 @@ import java.util.Optional;
 /// @param failures number of failures in a row
 /// @param isOver   the time has passed, so the target may be tried again
 /// @param hasMigratedSince the resource has migrated to another node since the last of these failures
+/// @param wasRestarted it migrates with post-copy, and has been started again since
 /// @param lastFailure missing once an attempt to another target has replaced it
 public record AvoidedTarget(
         Node target,
@@ -17,4 +18,15 @@ public record AvoidedTarget(
         Instant until,
         boolean isOver,
         boolean hasMigratedSince,
-        Optional<HistoryEntry> lastFailure) {}
+        boolean wasRestarted,
+        Optional<HistoryEntry> lastFailure,
+        Optional<String> lastingError) {
+
+    /// What `systoled` has reported about the last of these failures.
+    public Optional<String> error() {
+        return lastFailure
+                .filter(it -> it.report().isPresent())
+                .flatMap(it -> it.attribute("exit-reason"))
+                .or(() -> lastingError);
+    }
+}

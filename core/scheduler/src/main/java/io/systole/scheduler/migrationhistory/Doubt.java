@@ -7,6 +7,7 @@ import java.util.Optional;
 /// history is the only evidence.
 ///
 /// @param node      where it probably runs
+/// @param source    the host that it has left, if that has a part of the evidence
 /// @param fact      a clause that begins with "it" or "its"
 /// @param cause     the agent's message, without secrets
 /// @param remedy    the next step, in lower case and without a full stop
@@ -15,11 +16,17 @@ import java.util.Optional;
 public record Doubt(
         String resource,
         NodeName node,
+        Optional<NodeName> source,
         String fact,
         Optional<String> cause,
         String remedy,
         String firstStep,
         boolean endsByItself) {
+    /// Whether it keeps the host from being drained.
+    public boolean concerns(NodeName host) {
+        return node.equals(host) || source.equals(Optional.of(host));
+    }
+
     /// The fact with its cause.
     public String because() {
         return fact + cause.map(" (%s)"::formatted).orElse("");

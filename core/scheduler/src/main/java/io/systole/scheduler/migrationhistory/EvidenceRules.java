@@ -4,7 +4,6 @@ import static io.systole.scheduler.migrationhistory.MigrationConclusion.Place.HE
 import static io.systole.scheduler.migrationhistory.MigrationConclusion.Place.LEFTOVER;
 import static io.systole.scheduler.migrationhistory.MigrationConclusion.Place.NOT_HERE;
 
-import io.systole.cib.status.HistoryEntry;
 import io.systole.cib.status.RecordedMigration;
 import io.systole.model.ExitCode;
 import io.systole.scheduler.inventory.InventoryBuilder;
@@ -25,10 +24,11 @@ import java.util.stream.Stream;
 /// | finding | why the answers mislead | conclusion |
 /// |---|---|---|
 /// | `migrate_from` could not even look for the guest | that agent's probe says "not running", and its stop "done" | `Unseen` |
+/// | the failure of `migrate_from` is erased, the source is gone, and no host has seen the guest since | the same may be the case | `Unseen` |
 /// | no `migrate_from` was run, and the target denies the guest | the same may be the case | `AwaitingArrival` |
 /// | `migrate_to` was killed, and neither host denies the guest | libvirt may still be copying | `StillCopying` |
 /// | the migration has failed, and the source is gone without an answer | the copy on the target may be incomplete | it is stopped |
-/// | a post-copy migration has failed, and the guest is on the source | it may be paused for ever, without its memory | it is restarted |
+/// | a post-copy migration has failed after it may have begun, and the guest is on the source | it may be paused for ever, without its memory | it is restarted |
 final class EvidenceRules {
     /// The agent has refused its parameters or missed a file, before it looked at anything.
     private static final Set<Integer> REFUSALS =
@@ -43,6 +43,7 @@ final class EvidenceRules {
 
     private static final long SHORTEST_PAUSE_SECONDS = 5;
     private static final long LONGEST_PAUSE_SECONDS = 60;
+    private static final long REPORT_SECONDS = 15;
 
     /// One end of the migration, and what it has reported since.
     record End(Node node, NodeReachability reach, NodeReport report) {
@@ -64,19 +65,23 @@ final class EvidenceRules {
     private final RecordedMigration attempt;
     private final End source;
     private final End target;
+    private final List<NodeReport> reports;
     private final Transfer transfer;
 
+    /// @param reports those of all nodes
     EvidenceRules(
             InventoryBuilder inventory,
             Primitive resource,
             RecordedMigration attempt,
             End source,
-            End target) {
+            End target,
+            List<NodeReport> reports) {
         this.inventory = inventory;
         this.resource = resource;
         this.attempt = attempt;
         this.source = source;
         this.target = target;
+        this.reports = reports;
         this.transfer = Transfer.of(inventory.parameters(resource, Optional.of(source.node())));
     }
 
@@ -98,16 +103,26 @@ final class EvidenceRules {
     }
 
     private Optional<MigrationConclusion> unseen() {
-        HistoryEntry entry = attempt.entry();
         boolean applies =
-                !attempt.isDeparture()
-                        && REFUSALS.contains(entry.exitCode())
+                (attempt.isDeparture()
+                                ? hasLostArrival()
+                                : REFUSALS.contains(attempt.entry().exitCode()))
                         && target.isReachable()
                         && !target.says(ProbeAnswer.RUNS)
                         && !source.says(ProbeAnswer.RUNS);
         if (!applies) return Optional.empty();
         List<Node> toProbe = ends().filter(it -> it.says(ProbeAnswer.OPEN)).map(End::node).toList();
-        return in(NOT_HERE, HERE, new MigrationState.Unseen(target.node(), toProbe));
+        return in(NOT_HERE, HERE, new MigrationState.Unseen(source.node(), target.node(), toProbe));
+    }
+
+    /// The guest has left, and only the note in the target's probe still shows that `migrate_from` has failed. Without the source
+    /// it can't be repeated. A clean-up erases the note.
+    private boolean hasLostArrival() {
+        return source.report().lacksStop()
+                && !source.isReachable()
+                && resource.agent().isLibvirtOrXen()
+                && target.report().hasLostFailure()
+                && reports.stream().allMatch(NodeReport::hasNeverSeenIt);
     }
 
     private Optional<MigrationConclusion> arrivalDue() {
@@ -166,8 +181,25 @@ final class EvidenceRules {
                         && source.mayHaveIt()
                         && !target.says(ProbeAnswer.OPEN);
         if (!applies) return Optional.empty();
+        if (attempt.isDenied() && !target.mayHaveIt()) {
+            if (EarlyFailure.isReported(attempt.entry())) return Optional.empty();
+            if (awaitsReport())
+                return in(HERE, NOT_HERE, new MigrationState.Uncertain(source.node(), List.of()));
+        }
         return in(HERE, target.mayHaveIt() ? LEFTOVER : NOT_HERE, new MigrationState.None())
                 .map(MigrationConclusion::damaged);
+    }
+
+    /// `systoled` reports libvirt's error only after the failure is recorded, so the probes may be faster.
+    private boolean awaitsReport() {
+        long age = inventory.now().getEpochSecond() - attempt.entry().end();
+        boolean awaits =
+                attempt.isPlannedByContinuity()
+                        && attempt.entry().report().isEmpty()
+                        && age > -REPORT_SECONDS
+                        && age < REPORT_SECONDS;
+        if (awaits) inventory.changes().at(inventory.now().plusSeconds(REPORT_SECONDS - age));
+        return awaits;
     }
 
     /// "Not running" means that the guest had left before this attempt, so nothing was half copied.

@@ -3,12 +3,12 @@ package io.systole.scheduler.migrationhistory;
 import io.systole.cib.status.HistoryEntry;
 import java.util.List;
 
-/// A new DC replaces each history by the results that the node's controller remembers. That erases the record of an operation
-/// that is still running. A probe on that node is queued behind it, so the result of the operation is recorded first.
+/// A new DC replaces each history by the results that the node's controller remembers, and any DC replaces its own when a host
+/// joins. That erases the record of an operation that is still running. A probe on that node is queued behind it, so the result of the operation is recorded first.
 public final class HiddenOperation {
     private HiddenOperation() {}
 
-    /// Whether the node has reported nothing since the election. A running monitor rules it out: a stopped resource has none, and
+    /// Whether the node has reported nothing since the rewrite. A running monitor rules it out: a stopped resource has none, and
     /// `migrate_to` cancels them.
     ///
     /// @param entries of one resource on one node

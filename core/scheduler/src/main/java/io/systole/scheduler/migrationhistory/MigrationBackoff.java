@@ -1,6 +1,7 @@
 package io.systole.scheduler.migrationhistory;
 
 import io.systole.cib.status.HistoryEntry;
+import io.systole.cib.status.LastingError;
 import io.systole.cib.status.OperationHistories;
 import io.systole.cib.status.RecordedMigration;
 import io.systole.model.StepNumber.Note;
@@ -39,7 +40,12 @@ public record MigrationBackoff(OperationHistories status, InventoryBuilder inven
                             ? all
                             : all.stream().filter(it -> it.goesTo(target.name().value())).toList();
             long last = lastFailure(name, target, attempts);
-            if (last <= 0 || Math.max(lastSuccess(attempts), lastStart(name)) > last) continue;
+            if (last <= 0 || lastSuccess(attempts) > last) continue;
+            Optional<HistoryEntry> start = lastStart(name);
+            long started = start.map(HistoryEntry::lastChange).orElse(0L);
+            boolean wasRestarted = started >= last && isPostCopy(resource);
+            if (started > last && !wasRestarted) continue;
+            long since = wasRestarted ? start.orElseThrow().end() : last;
             Optional<RecordedMigration> latest =
                     attempts.stream()
                             .filter(RecordedMigration::hasFailed)
@@ -54,7 +60,7 @@ public record MigrationBackoff(OperationHistories status, InventoryBuilder inven
             Instant until =
                     wasAborted
                             ? latest.get().entry().began()
-                            : Instant.ofEpochSecond(last).plus(backOff(options, failures));
+                            : Instant.ofEpochSecond(since).plus(backOff(options, failures));
             boolean isOver = wasAborted || !inventoryBuilder.now().isBefore(until);
             if (!isOver) inventoryBuilder.changes().at(until);
             failed.add(
@@ -64,9 +70,21 @@ public record MigrationBackoff(OperationHistories status, InventoryBuilder inven
                             until,
                             isOver,
                             lastSuccess(all) > last,
-                            latest.filter(_ -> !wasAborted).map(RecordedMigration::entry)));
+                            wasRestarted,
+                            latest.filter(_ -> !wasAborted).map(RecordedMigration::entry),
+                            LastingError.of(
+                                    inventoryBuilder.cib().root(),
+                                    status,
+                                    name,
+                                    target.name().value())));
         }
         return List.copyOf(failed);
+    }
+
+    /// Its failed migration causes a restart. If that ended the backoff, the next failure and restart would follow at once.
+    private boolean isPostCopy(Primitive resource) {
+        return Transfer.of(inventoryBuilder.parameters(resource, Optional.empty()))
+                == Transfer.POST_COPY;
     }
 
     private static Duration backOff(MigrationOptions options, int failures) {
@@ -117,12 +135,10 @@ public record MigrationBackoff(OperationHistories status, InventoryBuilder inven
     }
 
     /// A resource that was started anew begins with a clean record.
-    private long lastStart(String name) {
+    private Optional<HistoryEntry> lastStart(String name) {
         return status.nodes().stream()
                 .flatMap(host -> status.entries(host, name).stream())
                 .filter(it -> it.task().equals(Task.START) && it.succeeded())
-                .mapToLong(HistoryEntry::lastChange)
-                .max()
-                .orElse(0);
+                .max(Comparator.comparingLong(HistoryEntry::lastChange));
     }
 }

@@ -43,6 +43,7 @@ public sealed interface MigrationState {
 
     /// The migration has failed or was cut off, and probes must find out where the resource runs.
     ///
+    /// @param toProbe empty while only the report of `systoled` is awaited
     /// @param arrival present while `migrate_from` is pending
     record Uncertain(Node likely, List<Node> toProbe, Optional<ArrivingUnprobed> arrival)
             implements MigrationState {
@@ -65,8 +66,8 @@ public sealed interface MigrationState {
         }
     }
 
-    /// A new DC has rewritten the history on its host, and with it any pending `migrate_to`. The guest may be on its way to any
-    /// node. A probe on the host resolves this, because it is queued behind a running operation.
+    /// An election or a join has rewritten the history on its host, and erased any pending `migrate_to`. The guest may be on its
+    /// way to any node. A probe on the host resolves this, because it is queued behind a running operation.
     record PossiblyCopying(Node host, List<Node> otherNodes) implements MigrationState {
         public PossiblyCopying {
             otherNodes = List.copyOf(otherNodes);
@@ -80,7 +81,7 @@ public sealed interface MigrationState {
 
     /// It has left its source, but the agent on the target can't look for it, for example without the domain XML. It probably
     /// runs there, and is blocked until an operator cleans it up.
-    record Unseen(Node target, List<Node> toProbe) implements MigrationState {
+    record Unseen(Node source, Node target, List<Node> toProbe) implements MigrationState {
         public Unseen {
             toProbe = List.copyOf(toProbe);
         }
@@ -148,6 +149,7 @@ public sealed interface MigrationState {
         return switch (this) {
             case StillCopying it -> List.of(it.source(), it.target());
             case PossiblyCopying it -> it.otherNodes();
+            case Uncertain it when it.toProbe().isEmpty() -> List.of(it.likely());
             default -> toProbe();
         };
     }
@@ -167,7 +169,8 @@ public sealed interface MigrationState {
             case StillCopying it ->
                     "its migration to %s has timed out, and may still be copying"
                             .formatted(it.target());
-            case PossiblyCopying _ -> "it may be migrating, which a new DC can't see";
+            case PossiblyCopying _ ->
+                    "it may be migrating: an election or a join has erased the records of running operations";
             case Unseen it ->
                     "it has migrated to %s and probably runs there, but its agent can't check that"
                             .formatted(it.target());

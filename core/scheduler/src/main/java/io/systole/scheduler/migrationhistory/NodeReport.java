@@ -5,6 +5,7 @@ import io.systole.cib.status.HistoryOrder;
 import io.systole.cib.status.OperationHistories;
 import io.systole.cib.status.RecordedMigration;
 import io.systole.model.ExitCode;
+import io.systole.model.StepNumber.Note;
 import io.systole.model.Task;
 import java.util.List;
 import java.util.Optional;
@@ -107,6 +108,21 @@ final class NodeReport {
         return ownEntry.filter(it -> it.task().equals(Task.MIGRATE_TO) && it.succeeded())
                         .isPresent()
                 && !hasStopped();
+    }
+
+    /// All that it has recorded since are probes that did not find the resource.
+    boolean hasNeverSeenIt() {
+        return entries.stream()
+                .filter(it -> it.isCompleted() && isLater(it))
+                .allMatch(it -> it.isProbe() && meaning(it) == ProbeAnswer.ABSENT);
+    }
+
+    /// It was probed because a migration to it had failed, but has no record of that failure.
+    boolean hasLostFailure() {
+        return entries.stream().noneMatch(it -> isArrival(it) && isLater(it))
+                && entries.stream()
+                        .anyMatch(
+                                it -> isAnswer(it) && it.note() instanceof Note.MigrationFailures);
     }
 
     /// A recurring monitor that reports a failure is no answer, because the failure may have happened later.

@@ -355,7 +355,10 @@ public final class UncertainMigrations {
                                 resource,
                                 attempt,
                                 ends.getFirst(),
-                                ends.getLast()));
+                                ends.getLast(),
+                                status.nodes().stream()
+                                        .map(it -> nodeReport(attempt, it, subject))
+                                        .toList()));
     }
 
     private Optional<Node> unconfirmed(

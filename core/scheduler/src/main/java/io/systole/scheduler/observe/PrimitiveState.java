@@ -77,7 +77,13 @@ public record PrimitiveState(
     /// @param at      when the last attempt has failed, if that is still recorded
     /// @param error   what `systoled` has reported about that attempt
     public record FailedMigration(
-            NodeName to, int times, Instant nextTry, Optional<Instant> at, Optional<String> error) {
+            NodeName to,
+            int times,
+            Instant nextTry,
+            Optional<Instant> at,
+            Optional<String> error,
+            boolean hasMigratedSince,
+            boolean wasRestarted) {
         static FailedMigration of(AvoidedTarget failed) {
             var entry = failed.lastFailure();
             return new FailedMigration(
@@ -85,8 +91,9 @@ public record PrimitiveState(
                     failed.failures(),
                     failed.until(),
                     entry.map(it -> Instant.ofEpochSecond(it.end())),
-                    entry.filter(it -> it.report().isPresent())
-                            .flatMap(it -> it.attribute("exit-reason")));
+                    failed.error(),
+                    failed.hasMigratedSince(),
+                    failed.wasRestarted());
         }
     }
 

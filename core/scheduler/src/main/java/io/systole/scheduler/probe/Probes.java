@@ -194,7 +194,10 @@ public final class Probes {
         probe.require(); // probes are allowed even for unmanaged resources
         fencingRequests.unfenceBefore(probe, Necessity.REQUIRED);
         boolean active = situation.of(resource).active().contains(node);
-        if (!active) probe.setMeta("op_target_rc", "7");
+        // An unexpected answer would replace the failed migrate_from, the only record that a
+        // rewrite keeps.
+        if (!active || situation.of(resource).migration() instanceof MigrationState.Unseen)
+            probe.setMeta("op_target_rc", "7");
         else if (assignment.currentRole(resource) == Role.PROMOTED)
             probe.setMeta("op_target_rc", "8");
         int failures = situation.of(resource).migrationFailures(node);

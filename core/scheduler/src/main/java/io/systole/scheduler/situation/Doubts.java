@@ -4,6 +4,7 @@ import io.systole.cib.secret.Secrets;
 import io.systole.cib.status.HistoryEntry;
 import io.systole.model.ExecutionStatus;
 import io.systole.model.ExitCode;
+import io.systole.model.NodeName;
 import io.systole.model.Task;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
@@ -149,7 +150,18 @@ public final class Doubts {
             boolean endsByItself) {
         Optional<String> masked =
                 cause.map(it -> Secrets.of(situation.inventory().cib().root()).maskedIn(it));
+        Optional<NodeName> source =
+                situation.of(resource).migration() instanceof MigrationState.Unseen it
+                        ? Optional.of(it.source().name())
+                        : Optional.empty();
         return new Doubt(
-                resource.baseId(), node.name(), fact, masked, remedy, firstStep, endsByItself);
+                resource.baseId(),
+                node.name(),
+                source,
+                fact,
+                masked,
+                remedy,
+                firstStep,
+                endsByItself);
     }
 }

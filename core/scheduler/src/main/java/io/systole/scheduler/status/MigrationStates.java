@@ -66,7 +66,7 @@ record MigrationStates(SituationBuilder builder, OperationHistories status) {
         return Optional.empty();
     }
 
-    /// A VM without a monitor looks like that after every election. It is doubted only if it would be stopped somewhere.
+    /// A VM without a monitor looks like that after every rewrite of its history. It is doubted only if it would be stopped somewhere.
     private boolean isWorthAProbe(Primitive resource) {
         var activity = builder.of(resource);
         return activity.failed

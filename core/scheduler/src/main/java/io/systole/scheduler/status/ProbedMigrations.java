@@ -157,7 +157,7 @@ final class ProbedMigrations {
     }
 
     /// Whether a probe has found the resource running without problems, or it has migrated away. This cancels earlier failures.
-    /// The start that cancelled them may no longer be recorded: the probe's result replaces it, and a new DC drops it.
+    /// The start that cancelled them may no longer be recorded: the probe's result replaces it, and a rewrite of the history drops it.
     boolean cancelsFailures(HistoryEntry entry) {
         return isEnabled
                 && (entry.isProbe() || entry.task().equals(Task.MIGRATE_TO))

@@ -442,11 +442,34 @@ final class RemedyFinder {
                             Score.of(Math.max(0, other.points()) + 100L).toString(),
                             Harm.SETTING));
         return Stream.concat(
-                when(!now.isEmpty(), move(resource, node)), remedies.pin(resource, node));
+                when(!now.isEmpty(), move(resource, node)),
+                unlessItFailsAgain(resource, node, remedies.pin(resource, node)));
     }
 
     private Stream<Remedy> move(String resource, NodeName node) {
-        return remedies.move(resource, node, canMigrate(resource));
+        return unlessItFailsAgain(
+                resource, node, remedies.move(resource, node, canMigrate(resource)));
+    }
+
+    /// A trial can't tell whether a migration would fail again. Until one has succeeded, the cause may also apply to other targets.
+    private Stream<Remedy> unlessItFailsAgain(
+            String resource, NodeName node, Stream<Remedy> moves) {
+        return plan.observation().primitives().stream()
+                .filter(it -> it.id().equals(resource))
+                .flatMap(it -> it.failedMigrations().stream())
+                .filter(it -> it.to().equals(node) || !it.hasMigratedSince())
+                .max(Comparator.comparing(it -> it.to().equals(node)))
+                .map(it ->
+                        provided(
+                                "if the cause of its failed migration to %s no longer applies (%s)"
+                                        .formatted(
+                                                it.to(),
+                                                it.error()
+                                                        .orElse(
+                                                                "see `systole history %s`"
+                                                                        .formatted(resource))),
+                                moves))
+                .orElse(moves);
     }
 
     private boolean canMigrate(String resource) {

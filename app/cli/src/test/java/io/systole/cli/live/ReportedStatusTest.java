@@ -1,0 +1,92 @@
+package io.systole.cli.live;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.systole.cib.xml.CibReader;
+import io.systole.cib.xml.ReadResult;
+import io.systole.control.ClusterView;
+import io.systole.control.HostState;
+import io.systole.control.request.ChangePlan;
+import io.systole.control.request.Progress;
+import io.systole.control.request.Request;
+import io.systole.control.status.ClusterStatus;
+import io.systole.control.status.HostStatus;
+import io.systole.control.status.PlacedResource;
+import io.systole.model.NodeName;
+import io.systole.model.Policy;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Test;
+
+/// CIBs of a real cluster in which pg has migrated from kvm1 to kvm4, which lacks its XML.
+class ReportedStatusTest {
+    private static final NodeName SOURCE = new NodeName("kvm1");
+
+    @Test
+    void theSourceIsNotDrained() throws IOException {
+        ClusterView view = view("unseen-on-target");
+        var drain = Request.drain(SOURCE);
+
+        assertInstanceOf(HostState.Blocked.class, view.host(SOURCE));
+        assertFalse(status(view).hosts().stream().anyMatch(HostStatus::mayShutDown));
+        assertInstanceOf(Progress.Blocked.class, drain.progress(view));
+        assertEquals(ChangePlan.Verdict.BLOCKED, ChangePlan.of(view.snapshot(), drain).verdict());
+    }
+
+    @Test
+    void theVmIsStillInDoubtAfterAnElection() throws IOException {
+        PlacedResource pg =
+                status(view("unseen-after-election")).resources().stream()
+                        .filter(it -> it.id().equals("pg"))
+                        .findFirst()
+                        .orElseThrow();
+
+        assertEquals(PlacedResource.State.UNKNOWN, pg.state());
+        assertEquals(List.of(new NodeName("kvm4")), pg.hosts());
+    }
+
+    /// After a clean-up or a fencing kvm4 has only a plain probe, while the source still has its `migrate_to`.
+    @Test
+    void aPlainProbeOfTheTargetIsBelieved() throws IOException {
+        assertStarts(it -> it.replace("1000019:1983059803:0", "19:1983059803:7"));
+    }
+
+    @Test
+    void aLaterStopOnAThirdHostEndsTheDoubt() throws IOException {
+        String stop =
+                "<lrm_rsc_op id='pg_last_0' operation_key='pg_stop_0' operation='stop' call-id='99' rc-code='0' op-status='0'"
+                        + " interval='0' last-rc-change='1798307190' transition-key='5:7:0:later'/>";
+        assertStarts(it -> it.replaceFirst("<lrm_rsc_op [^>]*28:1983059768:7[^>]*>", stop));
+    }
+
+    private static void assertStarts(UnaryOperator<String> edit) throws IOException {
+        var plan = view("unseen-after-election", edit).snapshot().schedule().graph();
+        assertTrue(plan.steps().stream().anyMatch(it -> it.key().equals("pg_start_0")));
+    }
+
+    private static ClusterStatus status(ClusterView view) {
+        return ClusterStatus.of(view.snapshot(), view, Map.of());
+    }
+
+    private static ClusterView view(String name) throws IOException {
+        return view(name, UnaryOperator.identity());
+    }
+
+    private static ClusterView view(String name, UnaryOperator<String> edit) throws IOException {
+        Path file =
+                Path.of(
+                        System.getProperty("systole.home", "../.."),
+                        "app/cli/src/test/resources/reported/" + name + ".xml");
+        var read = (ReadResult.Read) CibReader.read(edit.apply(Files.readString(file)), name);
+        return ClusterView.of(
+                read.cib().root(), Instant.ofEpochSecond(1798307196), Policy.CONTINUITY);
+    }
+}

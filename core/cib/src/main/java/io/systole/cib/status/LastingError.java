@@ -1,0 +1,48 @@
+package io.systole.cib.status;
+
+import io.systole.cib.document.Element;
+import io.systole.model.StepNumber;
+import java.util.Optional;
+
+/// A second copy of a [MigrationReport.Failed], under the key `RESOURCE>TARGET>KEY`. The entry of a failed migration is deleted after
+/// its backoff. This copy is valid for as long as the probe that followed on the target is recorded.
+public final class LastingError {
+    /// That probe is planned within so many transitions.
+    private static final int TRANSITIONS = 5;
+
+    private LastingError() {}
+
+    public static String key(RecordedMigration departure) {
+        return String.join(
+                ">", departure.resource(), departure.target(), departure.transitionKey());
+    }
+
+    /// The error of the last failed migration to the target, if it has been reported.
+    public static Optional<String> of(
+            Element document, OperationHistories histories, String resource, String target) {
+        Optional<String> found = Optional.empty();
+        for (MigrationReport report : MigrationReport.all(document).values())
+            if (report instanceof MigrationReport.Failed(var key, var error)
+                    && key.startsWith(resource + ">" + target + ">")
+                    && isValid(key, histories)) found = Optional.of(error);
+        return found;
+    }
+
+    /// The probe has the migration's note: the number of failures in a row. False for any other kind of key.
+    public static boolean isValid(String key, OperationHistories histories) {
+        String[] parts = key.split(">", 3);
+        if (parts.length < 3) return false;
+        var failed = TransitionKey.parse(parts[2]);
+        return failed.isPresent()
+                && histories.entries(parts[1], parts[0]).stream()
+                        .filter(it -> it.note().equals(StepNumber.noteIn(failed.get().action())))
+                        .filter(HistoryEntry::isProbe)
+                        .flatMap(it -> it.transitionKey().stream())
+                        .anyMatch(it -> follows(it, failed.get()));
+    }
+
+    private static boolean follows(TransitionKey probe, TransitionKey failed) {
+        long later = probe.transition() - failed.transition();
+        return probe.uuid().equals(failed.uuid()) && later > 0 && later <= TRANSITIONS;
+    }
+}
