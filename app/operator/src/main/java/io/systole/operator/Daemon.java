@@ -7,7 +7,7 @@ import io.systole.control.history.LossDelay;
 import io.systole.http.ServedCluster;
 import io.systole.model.NodeName;
 import io.systole.model.Policy;
-import io.systole.operator.peer.Peer;
+import io.systole.operator.peer.Identity;
 import io.systole.operator.peer.Peers;
 import io.systole.operator.settings.Settings;
 import io.systole.pacemaker.journal.Journal;
@@ -55,7 +55,7 @@ final class Daemon {
     private final HistoryWriter history;
     private final MissedHistory missed;
     private volatile Optional<Duration> lossDelay = Optional.empty();
-    private volatile Optional<Peer> self = Optional.empty();
+    private volatile Optional<Identity> self = Optional.empty();
 
     Daemon(Settings settings, Consumer<String> log) {
         this.settings = settings;
@@ -149,9 +149,8 @@ final class Daemon {
                         thisHost.name().map(NodeName::value).orElse(""),
                         thisHost::name);
         Path state = HISTORY.resolveSibling("");
-        self =
-                new Service(served, settings, state, Service.SOCKET, Service.PAUSE, tasks, log)
-                        .start();
+        var service = new Service(served, settings, state, Service.SOCKET, Service.PAUSE, tasks, log);
+        self = Optional.of(service.start(new Peers(tools)));
         // Now the others can be told how to ask this host.
         missed.look();
     }

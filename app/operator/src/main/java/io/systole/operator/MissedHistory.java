@@ -1,6 +1,7 @@
 package io.systole.operator;
 
 import io.systole.model.NodeName;
+import io.systole.operator.peer.Identity;
 import io.systole.operator.peer.Peer;
 import io.systole.operator.peer.PeerConnection;
 import io.systole.operator.peer.Peers;
@@ -11,6 +12,7 @@ import io.systole.pacemaker.tools.ToolException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
+import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -79,8 +81,8 @@ final class MissedHistory {
 
     /// Runs forever.
     ///
-    /// @param self what the others need to ask this host; empty if they can't reach it, or not yet
-    void run(Supplier<Optional<Peer>> self) throws InterruptedException {
+    /// @param self empty until this daemon has its certificate and its port
+    void run(Supplier<Optional<Identity>> self) throws InterruptedException {
         while (true) {
             occasions.acquire();
             for (int attempt = 0; attempt < pauses.size(); attempt++) {
@@ -91,22 +93,28 @@ final class MissedHistory {
         }
     }
 
-    private void tryOnce(Optional<Peer> self, boolean isLast) {
+    private void tryOnce(Optional<Identity> self, boolean isLast) {
         try {
             if (self.isPresent()) peers.announce(self.get());
             Optional<NodeName> name = thisHost.name();
             if (name.isEmpty()) return;
             Map<NodeName, Peer> others = peers.others(name.get());
-            others.forEach((host, peer) -> ask(host, peer, isLast));
+            self.ifPresent(it -> others.forEach((host, peer) -> ask(it, host, peer, isLast)));
             if (isLast && others.isEmpty()) tellWhatIsMissing();
         } catch (ToolException early) {
-            // Pacemaker is not ready yet, or has ended.
+            // Before the last attempt, Pacemaker may just not be ready yet.
+            if (isLast)
+                trouble.is(
+                        "The other hosts can't be asked for history that is missing here: "
+                                + early.getMessage());
+        } catch (GeneralSecurityException unusable) {
+            trouble.is("The certificate of this host can't be announced to the others: " + unusable);
         } catch (IOException broken) {
             trouble.is("The history in %s can't be read: %s".formatted(folder, broken));
         }
     }
 
-    private void ask(NodeName host, Peer peer, boolean isLast) {
+    private void ask(Identity self, NodeName host, Peer peer, boolean isLast) {
         try {
             Instant oldest =
                     LocalDate.now(ZoneOffset.UTC)
@@ -118,7 +126,7 @@ final class MissedHistory {
                 if (answered.contains(question)) continue;
                 String path =
                         "/v1/journal?from=%s&until=%s".formatted(gap.earliest(), gap.latest());
-                try (InputStream history = PeerConnection.get(peer, path)) {
+                try (InputStream history = PeerConnection.get(self, peer, path)) {
                     gap.fill(folder, kept, history);
                 }
                 answered.add(question);

@@ -8,20 +8,22 @@ import io.systole.http.client.LocalServer;
 import io.systole.operator.certificate.OwnCertificate;
 import io.systole.operator.certificate.PemCertificate;
 import io.systole.operator.certificate.ServerCertificate;
-import io.systole.operator.peer.Peer;
+import io.systole.operator.peer.Identity;
+import io.systole.operator.peer.PeerProof;
+import io.systole.operator.peer.Peers;
 import io.systole.operator.settings.Settings;
 import io.systole.operator.settings.Settings.PemFiles;
 import io.systole.operator.signin.HostUsers;
 import io.systole.pacemaker.live.FailingTasks;
+import io.systole.pacemaker.tools.ToolException;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.GeneralSecurityException;
-import java.security.SecureRandom;
 import java.time.Duration;
-import java.util.HexFormat;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -32,8 +34,6 @@ final class Service {
     static final Path SOCKET = LocalServer.USUAL_SOCKET;
     static final Duration PAUSE = Duration.ofSeconds(10);
 
-    private static final int SECRET_BYTES = 16;
-
     private final ServedCluster cluster;
     private final Settings settings;
     private final Path state;
@@ -41,6 +41,7 @@ final class Service {
     private final Duration pause;
     private final TaskStatus status;
     private final Consumer<String> log;
+    private volatile Optional<ServerCertificate> served = Optional.empty();
 
     /// @param state the folder for the certificate
     /// @param pause between two attempts
@@ -63,13 +64,10 @@ final class Service {
 
     /// Returns when all is served.
     ///
-    /// @return what other daemons need to know to ask this one; empty if they can't reach it
-    Optional<Peer> start() throws InterruptedException {
-        byte[] random = new byte[SECRET_BYTES];
-        new SecureRandom().nextBytes(random);
-        String secret = HexFormat.of().formatHex(random);
-        ApiServer server = untilItWorks(socket.toString(), () -> serveThisHost(secret));
-        return untilItWorks(text(settings.listen()), () -> serveAll(server, secret));
+    /// @param peers whose daemons may sign in
+    Identity start(Peers peers) throws InterruptedException {
+        ApiServer server = untilItWorks(socket.toString(), () -> serveThisHost(peers));
+        return untilItWorks(text(settings.listen()), () -> serveAll(server));
     }
 
     @FunctionalInterface
@@ -94,30 +92,40 @@ final class Service {
         }
     }
 
-    private ApiServer serveThisHost(String secret) throws IOException {
+    private ApiServer serveThisHost(Peers peers) throws IOException {
         var users = new HostUsers(cluster.cluster()::document, log);
         var server =
                 ApiServer.start(
                         cluster,
                         List.of(new Listener.UnixSocket(socket)),
-                        new DaemonSignIn(users, secret));
+                        new DaemonSignIn(users, password -> isProof(password, peers)));
         // Who may write to it, may call: root and members of the group haclient.
         Files.setPosixFilePermissions(socket, PosixFilePermissions.fromString("rw-rw----"));
         return server;
     }
 
-    private Optional<Peer> serveAll(ApiServer server, String secret)
+    private Identity serveAll(ApiServer server)
             throws GeneralSecurityException, IOException, InterruptedException {
         InetSocketAddress address = settings.listen();
         ServerCertificate certificate = certificate();
+        served = Optional.of(certificate);
         char[] password = ServerCertificate.PASSWORD.toCharArray();
         server.listen(new Listener.Tls(address, certificate.store(), password));
         log.accept(
                 "The API and the web UI are served at https://%s. Fingerprint of the certificate (SHA-256): %s"
                         .formatted(text(address), certificate.fingerprint()));
-        return address.getAddress().isLoopbackAddress()
-                ? Optional.empty()
-                : Optional.of(new Peer(forPeers(address), certificate.fingerprint(), secret));
+        boolean isLocal = address.getAddress().isLoopbackAddress();
+        return new Identity(isLocal ? Optional.empty() : Optional.of(forPeers(address)), certificate);
+    }
+
+    private boolean isProof(String password, Peers peers) {
+        Optional<ServerCertificate> own = served;
+        try {
+            return own.isPresent() && PeerProof.isValid(password, own.get(), peers, Instant.now());
+        } catch (ToolException unknown) {
+            // The caller logs the refusal, and asks again.
+            return false;
+        }
     }
 
     private ServerCertificate certificate()

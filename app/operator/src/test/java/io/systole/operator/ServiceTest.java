@@ -1,5 +1,7 @@
 package io.systole.operator;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -12,6 +14,14 @@ import io.systole.model.Policy;
 import io.systole.operator.settings.Settings;
 import io.systole.pacemaker.live.FailingTasks;
 import io.systole.rehearsal.RehearsedCluster;
+import io.systole.operator.certificate.TestCertificates;
+import io.systole.operator.peer.Identity;
+import io.systole.operator.peer.Peer;
+import io.systole.operator.peer.PeerConnection;
+import io.systole.operator.peer.Peers;
+import io.systole.pacemaker.tools.PacemakerTools;
+import io.systole.pacemaker.tools.Programs.Result;
+import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
@@ -32,6 +42,16 @@ class ServiceTest {
     @TempDir private Path folder;
 
     private final LinkedBlockingQueue<String> log = new LinkedBlockingQueue<>();
+
+    /// The attribute `systoled` of xen2.
+    private volatile String announced = "";
+
+    private final Peers peers =
+            new Peers(
+                    new PacemakerTools((_, command) -> {
+                        if (command.contains("--update")) announced = command.getLast();
+                        return new Result(0, "name=\"systoled\" host=\"xen2\" value=\"%s\"".formatted(announced), "");
+                    }));
 
     private static final class NoPast implements PastDocuments {
         @Override
@@ -68,6 +88,28 @@ class ServiceTest {
         return String.valueOf(log.poll(30, TimeUnit.SECONDS));
     }
 
+    /// Its certificate is an administrator's: for servers only, and with many names.
+    @Test
+    void anotherDaemonSignsInOnceItHasAnnouncedItsCertificate() throws Exception {
+        InetSocketAddress address;
+        try (var free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            address = new InetSocketAddress(free.getInetAddress(), free.getLocalPort());
+        }
+        String fingerprint = service(address).start(peers).certificate().fingerprint();
+        var server = new Peer("localhost:" + address.getPort(), fingerprint, Optional.empty());
+        var caller = new Identity(Optional.empty(), TestCertificates.forServers(folder, "RSA", 200));
+
+        var refusal = assertThrows(IOException.class, () -> PeerConnection.get(caller, server, "/v1/session"));
+        assertTrue(String.valueOf(refusal.getMessage()).startsWith("it does not accept this host"));
+
+        peers.announce(caller);
+        assertEquals("- " + caller.certificate().fingerprint(), announced);
+        try (var answer = PeerConnection.get(caller, server, "/v1/session")) {
+            String session = new String(answer.readAllBytes(), UTF_8);
+            assertTrue(session.contains("\"mayChange\":false"), session);
+        }
+    }
+
     @Test
     void aPortThatIsTakenIsServedAsSoonAsItIsFree() throws Exception {
         var loopback = InetAddress.getLoopbackAddress();
@@ -77,7 +119,7 @@ class ServiceTest {
                 Thread.ofVirtual()
                         .start(() -> {
                             try {
-                                service(address).start();
+                                service(address).start(peers);
                             } catch (InterruptedException never) {
                                 throw new AssertionError(never);
                             }

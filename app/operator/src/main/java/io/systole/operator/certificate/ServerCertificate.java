@@ -8,7 +8,6 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.security.PrivateKey;
 import java.security.cert.Certificate;
-import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.HexFormat;
@@ -35,7 +34,11 @@ public record ServerCertificate(KeyStore store) {
         return new ServerCertificate(KeyStore.getInstance(file.toFile(), PASSWORD.toCharArray()));
     }
 
-    private X509Certificate certificate() throws GeneralSecurityException {
+    public PrivateKey key() throws GeneralSecurityException {
+        return (PrivateKey) store.getKey(store.aliases().nextElement(), PASSWORD.toCharArray());
+    }
+
+    public X509Certificate certificate() throws GeneralSecurityException {
         return (X509Certificate) store.getCertificate(store.aliases().nextElement());
     }
 
@@ -45,12 +48,13 @@ public record ServerCertificate(KeyStore store) {
 
     /// SHA-256, as browsers and `openssl x509 -fingerprint -sha256` write it.
     public String fingerprint() throws GeneralSecurityException {
-        return fingerprint(certificate());
+        return fingerprint(certificate().getEncoded());
     }
 
-    public static String fingerprint(Certificate certificate) throws CertificateException {
+    /// @param certificate in DER
+    public static String fingerprint(byte[] certificate) {
         try {
-            byte[] digest = MessageDigest.getInstance("SHA-256").digest(certificate.getEncoded());
+            byte[] digest = MessageDigest.getInstance("SHA-256").digest(certificate);
             return HexFormat.ofDelimiter(":").withUpperCase().formatHex(digest);
         } catch (NoSuchAlgorithmException impossible) {
             throw new IllegalStateException("every Java knows SHA-256", impossible);

@@ -10,6 +10,7 @@ import java.security.GeneralSecurityException;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Base64;
 import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.SSLContext;
@@ -24,18 +25,31 @@ public final class PeerConnection {
     private PeerConnection() {}
 
     /// @param path of the API, with its query
-    public static InputStream get(Peer peer, String path) throws IOException {
+    public static InputStream get(Identity self, Peer peer, String path) throws IOException {
         var url = URI.create("https://" + peer.address() + path).toURL();
         var connection = (HttpsURLConnection) url.openConnection();
         connection.setSSLSocketFactory(trusting(peer).getSocketFactory());
         connection.setHostnameVerifier((_, _) -> true);
         connection.setConnectTimeout(CONNECTING);
         connection.setReadTimeout(SILENCE);
-        String user = Peer.USER + ":" + peer.secret();
+        String user = Peer.USER + ":" + password(self, peer);
         connection.setRequestProperty(
                 "Authorization",
                 "Basic " + Base64.getEncoder().encodeToString(user.getBytes(UTF_8)));
+        if (connection.getResponseCode() == HttpsURLConnection.HTTP_UNAUTHORIZED)
+            throw new IOException(
+                    "it does not accept this host. Check that Pacemaker runs there, and that the clocks differ by less than %d minutes."
+                            .formatted(PeerProof.VALIDITY.toMinutes()));
         return connection.getInputStream();
+    }
+
+    private static String password(Identity self, Peer peer) throws IOException {
+        if (peer.secret().isPresent()) return peer.secret().get();
+        try {
+            return PeerProof.make(self.certificate(), peer.fingerprint(), Instant.now());
+        } catch (GeneralSecurityException unusable) {
+            throw new IOException(unusable.getMessage(), unusable);
+        }
     }
 
     private static SSLContext trusting(Peer peer) {
@@ -52,7 +66,7 @@ public final class PeerConnection {
         @Override
         public void checkServerTrusted(X509Certificate[] chain, String type)
                 throws CertificateException {
-            if (!ServerCertificate.fingerprint(chain[0]).equals(fingerprint))
+            if (!ServerCertificate.fingerprint(chain[0].getEncoded()).equals(fingerprint))
                 throw new CertificateException("another certificate than the cluster knows");
         }
 

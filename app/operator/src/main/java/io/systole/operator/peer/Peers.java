@@ -3,13 +3,18 @@ package io.systole.operator.peer;
 import io.systole.model.NodeName;
 import io.systole.pacemaker.tools.PacemakerTools;
 import io.systole.pacemaker.tools.ToolException;
+import java.security.GeneralSecurityException;
 import java.util.Comparator;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
-/// The daemons of this cluster that other hosts can reach.
+/// The daemons of this cluster. Each publishes `ADDRESS FINGERPRINT` in a node attribute, which Pacemaker logs: it must hold no secret.
 public final class Peers {
     private static final String ATTRIBUTE = "systoled";
+
+    /// In place of the address of a daemon that only asks the others.
+    private static final String UNREACHABLE = "-";
 
     private final PacemakerTools tools;
 
@@ -18,19 +23,38 @@ public final class Peers {
     }
 
     /// Holds until Pacemaker ends on this host.
-    public void announce(Peer self) throws ToolException {
-        tools.setPrivateAttribute(ATTRIBUTE, self.text());
+    public void announce(Identity self) throws ToolException, GeneralSecurityException {
+        tools.setPrivateAttribute(
+                ATTRIBUTE,
+                self.address().orElse(UNREACHABLE) + " " + self.certificate().fingerprint());
     }
 
-    /// All but that of this host.
+    /// Those that can be reached, but that of this host.
     public Map<NodeName, Peer> others(NodeName thisHost) throws ToolException {
         var others = new TreeMap<NodeName, Peer>(Comparator.comparing(NodeName::value));
         tools.attribute(ATTRIBUTE)
                 .forEach((host, text) -> {
                     if (!thisHost.isSame(host))
-                        Peer.read(host, text)
+                        read(host, text)
+                                .filter(peer -> !peer.address().equals(UNREACHABLE))
                                 .ifPresent(peer -> others.put(new NodeName(host), peer));
                 });
         return others;
+    }
+
+    /// Whether a host of the cluster has published this fingerprint.
+    boolean knows(String fingerprint) throws ToolException {
+        return tools.attribute(ATTRIBUTE).entrySet().stream()
+                .flatMap(it -> read(it.getKey(), it.getValue()).stream())
+                .anyMatch(peer -> peer.fingerprint().equals(fingerprint));
+    }
+
+    /// Empty if another version has written something else.
+    private static Optional<Peer> read(String host, String text) {
+        String[] words = text.split(" ", -1);
+        if (words.length != 2 && words.length != 3) return Optional.empty();
+        String address = words[0].startsWith(":") ? host + words[0] : words[0];
+        Optional<String> secret = words.length == 3 ? Optional.of(words[2]) : Optional.empty();
+        return Optional.of(new Peer(address, words[1], secret));
     }
 }

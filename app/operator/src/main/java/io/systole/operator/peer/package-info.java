@@ -1,7 +1,7 @@
 /// The daemons of the other hosts: how they find and trust each other without being configured.
 ///
-/// Each tells its address, the fingerprint of its certificate and a secret by a private node attribute, which only root and the
-/// group haclient can read.
+/// Each publishes its address and the fingerprint of its certificate in a private node attribute, and proves with the key of that
+/// certificate who it is.
 @NullMarked
 package io.systole.operator.peer;
 
