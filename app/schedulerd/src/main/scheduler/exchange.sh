@@ -30,7 +30,7 @@ running() { # systole|stock|controller|attributes|pacemakerd
     done
 }
 schedulers() { running systole && running stock; }
-has_scheduler() { [ -n "$(schedulers)" ]; }
+pacemaker_runs() { [ -n "$(running pacemakerd)" ]; }
 
 # Waits until a condition holds; fails when the time is up.
 wait_until() { # SECONDS CONDITION...
@@ -42,6 +42,8 @@ wait_until() { # SECONDS CONDITION...
     done
 }
 is_gone() { [ ! -d "/proc/$1" ]; }
+# Whether this daemon has ended, and another listens at the scheduler's socket.
+has_successor() { is_gone "$1" && grep -qaE '[@/]pengine@*$' /proc/net/unix; }
 
 ask() { timeout 20 "$@" 2>/dev/null; }
 cluster_state() { ask crm_mon --one-shot --output-as=xml; }
@@ -77,7 +79,8 @@ restore_attributes() {
     while IFS='"' read -r attribute value; do
         if [ -z "$value" ] || printf '%s\n' "$present" | cut -d '"' -f 1 | grep -qxF -- "$attribute"; then continue; fi
         missing="$missing $attribute"
-        if ! ask attrd_updater --query --node "$here" --name "$attribute" | grep -q 'value="[^"]'; then
+        known=$(ask attrd_updater --query --node "$here" --name "$attribute") || case $? in 102 | 124) continue ;; esac
+        if ! printf '%s\n' "$known" | grep -q 'value="[^"]'; then
             ask attrd_updater --node "$here" --name "$attribute" --update "$value" >/dev/null
         fi
     done <"$notes/attributes"
@@ -87,9 +90,8 @@ restore_attributes() {
     return 1
 }
 
-is_fail_fast() {
-    for parent in $(running pacemakerd); do tr '\0' '\n' <"/proc/$parent/environ"; done |
-        grep -qiE '^(PCMK|HA)_fail_fast=(1|y|yes|on|true|.*pacemaker.*)$'
+pacemaker_environment() {
+    for parent in $(running pacemakerd); do tr '\0' '\n' <"/proc/$parent/environ" || return 1; done
 }
 
 # Such connections live in the controller, and would end with it.
@@ -109,7 +111,7 @@ diskless_sbd() {
 end_scheduler() { # ID
     kill "$1" 2>/dev/null || true
     wait_until 10 is_gone "$1" || kill -KILL "$1" 2>/dev/null || true
-    wait_until 20 has_scheduler || true
+    wait_until 60 has_successor "$1" || true # exchange reports that, after it has put the cluster back in order
 }
 
 # Changes the program by PUT, and ends the daemon if it is of that kind.
@@ -119,7 +121,10 @@ exchange() { # systole|stock PUT
         "$2"
         return
     fi
-    if is_fail_fast; then postpone "$2" "PCMK_fail_fast is set, so Pacemaker would reset this host if its scheduler ended."; fi
+    environment=$(pacemaker_environment) || postpone "$2" "It is not known whether PCMK_fail_fast is set, which would reset this host if its scheduler ended."
+    if printf '%s\n' "$environment" | grep -qiE '^(PCMK|HA)_fail_fast=(1|y|yes|on|true|.*pacemaker.*)$'; then
+        postpone "$2" "PCMK_fail_fast is set, so Pacemaker would reset this host if its scheduler ended."
+    fi
     state=S_NOT_DC
     if [ -n "$(running controller)" ] && ! { wait_until 60 knows_name && wait_until 60 has_joined; }; then
         fail 75 "The cluster has been busy for a minute, and nothing has been changed. Try again when it is idle."
@@ -132,6 +137,10 @@ exchange() { # systole|stock PUT
         end_scheduler "$daemon"
         rm -f "$notes/ending"
     fi
+    is_gone "$daemon" ||
+        fail 75 "The former scheduler still runs, because maintenance mode could not be confirmed. See crm_mon, and try again."
+    has_successor "$daemon" ||
+        fail 70 "The new scheduler of this host does not answer. The reason is in Pacemaker's log (usually /var/log/pacemaker/pacemaker.log)."
 }
 
 postpone() { # PUT REASON
@@ -171,7 +180,7 @@ unfinished() { fail 75 "$1, so the cluster is still in maintenance mode. See crm
 
 # Does what an exchange has left to do: one of this host, or of a host that is offline.
 finish() {
-    if [ -z "$(running pacemakerd)" ]; then return; fi
+    if ! pacemaker_runs; then return; fi
     wait_until 30 reads_note || fail 75 "Pacemaker runs here, but does not answer. See crm_mon; then: systole scheduler finish"
     if [ -n "$note" ]; then
         wait_until 60 knows_name || unfinished "The controller of this host does not answer"
@@ -182,7 +191,7 @@ finish() {
         case $note in *' '*) before=${note#* } ;; *) before= ;; esac
         mode=$(option maintenance-mode) || unfinished "The option maintenance-mode can't be read"
         if [ "$mode" = TRUE ]; then set_option maintenance-mode "$before" || unfinished "The option maintenance-mode can't be set"; fi
-        set_option systole-exchange ''
+        set_option systole-exchange '' || fail 75 "The option systole-exchange can't be deleted. See crm_mon; then: systole scheduler finish"
     fi
     rm -f "$notes/ending" "$notes/attributes"
 }

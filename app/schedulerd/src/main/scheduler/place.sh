@@ -31,13 +31,21 @@ which_program() {
 }
 
 # dpkg may also be installed as a mere tool, on a host of rpm.
-has_diversions() { dpkg-query --show dpkg >/dev/null 2>&1; }
+has_diversions() {
+    dpkg-query --show dpkg >/dev/null 2>&1 && return
+    case $? in 1 | 127) return 1 ;; esac
+    fail 1 "The database of dpkg can't be read, so the scheduler's program was not changed. See: dpkg --audit"
+}
 
 # With a diversion, packages of Pacemaker write their program to the path with .stock.
 divert() { # --add --divert PATH, or --remove
     if has_diversions; then dpkg-divert --quiet --package systole --no-rename "$@" "$place"; fi
 }
-is_diverted() { has_diversions && [ "$(dpkg-divert --truename "$place")" != "$place" ]; }
+is_diverted() {
+    has_diversions || return 1
+    true_name=$(dpkg-divert --truename "$place") || fail 1 "The diversions of dpkg can't be read, so the scheduler's program was not changed."
+    [ "$true_name" != "$place" ]
+}
 
 # Without a diversion, a package of Pacemaker replaces or removes our link, and the program beside it is an outdated one.
 is_stock_aside() { [ -e "$place.stock" ] && { is_ours || is_diverted; }; }

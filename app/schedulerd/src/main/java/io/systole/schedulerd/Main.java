@@ -41,7 +41,7 @@ public final class Main {
         var daemon = new SchedulerDaemon(settings, log, InstantSource.system());
         Thread serving = Thread.currentThread();
         Runtime.getRuntime().addShutdownHook(new Thread(() -> end(daemon, serving)));
-        Announcement.begin(new PacemakerTools(Programs.ofThisHost()), version());
+        Announcement.begin(new PacemakerTools(Programs.ofThisHost()), version(), log::warning);
         daemon.run();
     }
 

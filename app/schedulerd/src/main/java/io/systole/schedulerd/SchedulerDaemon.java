@@ -54,7 +54,7 @@ final class SchedulerDaemon {
                 log,
                 clock,
                 LiveScheduler::decide,
-                NodeAttributes.byTool(),
+                NodeAttributes.byTool(Programs.ofThisHost(), log::warning),
                 new PacemakerTools(Programs.ofThisHost()));
     }
 

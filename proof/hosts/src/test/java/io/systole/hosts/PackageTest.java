@@ -24,6 +24,8 @@ import io.systole.hosts.machine.Host;
 import io.systole.hosts.operator.Api;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executors;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -71,6 +73,7 @@ class PackageTest {
             String history = dc.run("systole history");
             assertTrue(history.startsWith("Nothing was moved"), history);
 
+            restartOnAllHostsAtOnce(cluster);
             killExchanges(cluster);
             upgradeAndRemove(cluster, systole);
             assertUndisturbed(cluster, watch, earlier);
@@ -88,6 +91,28 @@ class PackageTest {
             upgradeAndRemove(cluster, systole);
             assertUndisturbed(cluster, watch, earlier);
         }
+    }
+
+    /// Each exchange notes when it asks for the state of a controller or changes a cluster option.
+    private static void restartOnAllHostsAtOnce(Cluster cluster) {
+        for (Host host : cluster.hosts()) {
+            host.run("mkdir -p /opt/noting");
+            host.write(
+                    "/opt/noting/timeout",
+                    """
+                    #!/bin/sh
+                    case $2 in crmadmin | crm_attribute) uname -n >>/shared/exchanges ;; esac
+                    exec /usr/bin/timeout "$@"
+                    """);
+        }
+        String restart = "chmod +x /opt/noting/timeout; PATH=/opt/noting:$PATH /usr/lib/systole/switch-scheduler restart";
+        try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            cluster.hosts().stream()
+                    .map(host -> CompletableFuture.runAsync(() -> host.run(restart), threads))
+                    .toList()
+                    .forEach(CompletableFuture::join);
+        }
+        assertEquals("xen1\nxen2", cluster.coordinator().run("uniq /shared/exchanges | sort"), "one after the other");
     }
 
     private static void killExchanges(Cluster cluster) {

@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 
 /// Tells the cluster that Systole is the scheduler of this host, as long as this process runs.
 ///
@@ -20,19 +21,24 @@ public final class Announcement {
     /// While Pacemaker starts, its attribute daemon may not answer yet.
     private static final Duration NEXT_ATTEMPT = Duration.ofSeconds(1);
 
+    private static final int FAILURES_UNTIL_LOGGED = 30;
+
     private final PacemakerTools cluster;
     private final String version;
+    private final Consumer<String> log;
+    private int failures;
     private final ScheduledExecutorService timer =
             Executors.newSingleThreadScheduledExecutor(
                     task -> Thread.ofPlatform().daemon().name("announcement").unstarted(task));
 
-    private Announcement(PacemakerTools cluster, String version) {
+    private Announcement(PacemakerTools cluster, String version, Consumer<String> log) {
+        this.log = log;
         this.cluster = cluster;
         this.version = version;
     }
 
-    public static void begin(PacemakerTools cluster, String version) {
-        var announcement = new Announcement(cluster, version);
+    public static void begin(PacemakerTools cluster, String version, Consumer<String> log) {
+        var announcement = new Announcement(cluster, version, log);
         announcement.in(START);
     }
 
@@ -43,8 +49,13 @@ public final class Announcement {
     private void announce() {
         try {
             cluster.setPrivateAttribute(Handover.ATTRIBUTE, version);
+            failures = 0;
             in(REPETITION);
         } catch (ToolException unheard) {
+            if (++failures == FAILURES_UNTIL_LOGGED)
+                log.accept(
+                        "Systole can't announce itself, so `systole scheduler status` may name Pacemaker's own scheduler for this host: "
+                                + unheard.getMessage());
             in(NEXT_ATTEMPT);
         }
     }

@@ -37,8 +37,7 @@ record ContinuityExit(
                         () ->
                                 forecaster
                                         .forecast(new Planner.Running(), new Planner.Stock())
-                                        .differences()
-                                        .isEmpty());
+                                        .isSame());
         Forecast forecast = afterContinuity();
         if (isAtRest && !forecast.needsConsent()) return Optional.empty();
         return Optional.of(
@@ -55,6 +54,6 @@ record ContinuityExit(
         Forecast stock = forecaster.forecast(continuity, new Planner.Stock());
         if (stock.needsConsent()) return stock;
         Forecast systole = forecaster.forecast(continuity, new Planner.Systole(Policy.PACEMAKER));
-        return systole.differences().isEmpty() ? stock : systole;
+        return systole.isSame() ? stock : systole;
     }
 }

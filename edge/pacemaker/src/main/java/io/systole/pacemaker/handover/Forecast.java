@@ -19,6 +19,11 @@ sealed interface Forecast {
         };
     }
 
+    /// Whether both are known to plan the same.
+    default boolean isSame() {
+        return this instanceof Compared it && it.comparison().differences().isEmpty();
+    }
+
     default List<Difference> differences() {
         return switch (this) {
             case Compared it -> it.comparison().differences();

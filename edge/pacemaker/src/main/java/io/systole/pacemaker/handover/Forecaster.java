@@ -40,16 +40,18 @@ public final class Forecaster {
                                         it.changingChild(
                                                 "crm_config", Forecaster::withoutMaintenanceMode))
                         .with("execution-date", Long.toString(now.getEpochSecond()));
+        Planner compared = before;
         Plan present;
         try {
             present = plan(before, document, now);
         } catch (ToolException noPlan) {
             // The way out must stay open: all that the other does counts as a difference.
+            compared = new Planner.Failed(before);
             present = Plan.NOTHING;
         }
         try {
             return new Forecast.Compared(
-                    before, after, PlanComparison.of(present, plan(after, document, now)));
+                    compared, after, PlanComparison.of(present, plan(after, document, now)));
         } catch (ToolException noPlan) {
             return new Forecast.NoPlan(after, noPlan.getMessage());
         }
@@ -66,7 +68,7 @@ public final class Forecaster {
 
     private Plan plan(Planner planner, Element document, Instant now) throws ToolException {
         return switch (planner) {
-            case Planner.Running _ -> Plan.NOTHING;
+            case Planner.Running _, Planner.Failed _ -> Plan.NOTHING;
             case Planner.Systole(var policy) -> systolePlan(document, now, policy);
             case Planner.Stock _ ->
                     stock.apply(document)

@@ -17,11 +17,11 @@ import io.systole.pacemaker.tools.SchedulerSwitch.Program;
 import io.systole.pacemaker.tools.ToolException;
 import io.systole.pacemaker.tools.ToolException.Reason;
 import java.time.Duration;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /// Hands the decisions of a host from Pacemaker's own scheduler to Systole, and back.
 ///
@@ -30,6 +30,9 @@ import java.util.function.Consumer;
 public final class Handover {
     /// The node attribute by which each running Systole tells its version.
     public static final String ATTRIBUTE = "systole-scheduler";
+
+    /// The node attribute by which `switch-scheduler` lets one host exchange at a time.
+    private static final String TURN = "systole-exchange-turn";
 
     private static final String POLICY = "scheduling-policy";
 
@@ -120,7 +123,7 @@ public final class Handover {
                     "Run `systole scheduler use systole` there first. With --yes it is done here now, and once more a host becomes DC.");
         progress.accept("Trying Systole on this host, beside the cluster.");
         local.tryOut();
-        progress.accept("Exchanging the scheduler daemon of %s.".formatted(here));
+        tellOfExchange(here);
         var postponement = local.useSystole();
         if (postponement.isPresent()) return postponed(postponement.get());
         if (!waiting.isTrueWithin(
@@ -131,9 +134,9 @@ public final class Handover {
                     "Systole did not start within %d s, so Pacemaker's own scheduler is back on %s. The reason is in Pacemaker's log (usually /var/log/pacemaker/pacemaker.log)."
                             .formatted(REPETITION, here));
         }
-        return new Done(
-                "Systole decides on %s, by the policy %s.%s"
-                        .formatted(here, before.get().policy(), next("systole", others)));
+        return done(
+                "Systole decides on " + here,
+                now -> ", by the policy %s.%s".formatted(now.policy(), next("systole", now.stockHosts(), here)));
     }
 
     /// On this host, Pacemaker's own scheduler decides from now on.
@@ -178,18 +181,12 @@ public final class Handover {
             progress.accept("Setting the policy of the cluster back to pacemaker.");
             cluster.setClusterOption(POLICY, Policy.PACEMAKER.toString());
         }
-        progress.accept("Exchanging the scheduler daemon of %s.".formatted(here));
+        tellOfExchange(here);
         var postponement = local.useStock();
         if (postponement.isPresent()) return postponed(postponement.get());
-        List<String> others =
-                before.get().hosts().stream()
-                        .filter(host -> host.isSystole() && !host.host().equals(here))
-                        .sorted(Comparator.comparing(HostScheduler::isDc))
-                        .map(HostScheduler::host)
-                        .toList();
-        return new Done(
-                "Pacemaker's own scheduler decides on %s.%s"
-                        .formatted(here, next("stock", others)));
+        return done(
+                "Pacemaker's own scheduler decides on " + here,
+                now -> "." + next("stock", now.systoleHosts(), here));
     }
 
     /// The installed version of Systole takes the place of the one that runs on this host.
@@ -209,6 +206,7 @@ public final class Handover {
             forecast = forecaster.forecast(running, STOCK);
         var objection = review(forecast, consent);
         if (objection.isPresent()) return objection.get();
+        tellOfExchange(here);
         return local.restart()
                 .map(Handover::postponed)
                 .orElse(new Done("Systole was restarted on %s.".formatted(here)));
@@ -277,7 +275,25 @@ public final class Handover {
                         + postponement.text());
     }
 
-    private static String next(String scheduler, List<String> others) {
+    private void tellOfExchange(String here) throws ToolException {
+        for (String host : cluster.attribute(TURN).keySet())
+            if (!host.equals(here))
+                progress.accept("Waiting for the exchange of the scheduler on %s.".formatted(host));
+        progress.accept("Exchanging the scheduler daemon of %s.".formatted(here));
+    }
+
+    /// The rest of the last line is read anew: other hosts may have been exchanged meanwhile.
+    private Done done(String fact, Function<SchedulerStatus, String> rest) {
+        try {
+            return new Done(fact + rest.apply(status()));
+        } catch (ToolException unknown) {
+            return new Done(
+                    fact + ". The policy and the other hosts can't be read now; see `systole scheduler status`.");
+        }
+    }
+
+    private static String next(String scheduler, List<String> hosts, String here) {
+        List<String> others = hosts.stream().filter(host -> !host.equals(here)).toList();
         return others.isEmpty()
                 ? ""
                 : " Next: `systole scheduler use %s` on %s."
@@ -298,8 +314,11 @@ public final class Handover {
         try {
             return Optional.of(begin(consent));
         } catch (ToolException failure) {
-            if (failure.reason() == Reason.NO_CLUSTER) return Optional.empty();
-            throw failure;
+            if (failure.reason() != Reason.NO_CLUSTER) throw failure;
+            if (local.isPacemakerStopped()) return Optional.empty();
+            throw new ToolException(
+                    Reason.NO_CLUSTER,
+                    "Pacemaker runs on this host, but does not answer, so no plans can be compared. Try again when crm_mon answers.");
         }
     }
 }

@@ -11,11 +11,15 @@ sealed interface Planner {
     /// A daemon that can't be asked, such as the version before an upgrade. It is taken to have done all it wanted.
     record Running() implements Planner {}
 
+    /// One that has no plan for this cluster.
+    record Failed(Planner planner) implements Planner {}
+
     default String name() {
         return switch (this) {
             case Stock _ -> "Pacemaker's own scheduler";
             case Systole(var policy) -> "Systole (policy %s)".formatted(policy);
             case Running _ -> "the running scheduler";
+            case Failed(var planner) -> "a cluster at rest (the plan of %s is not known)".formatted(planner.name());
         };
     }
 }

@@ -29,6 +29,11 @@ public record SchedulerStatus(
         return names(RunningScheduler.Stock.class);
     }
 
+    /// The same for Systole.
+    List<String> systoleHosts() {
+        return names(RunningScheduler.Systole.class);
+    }
+
     /// Hosts that are offline: which scheduler they will have is not known.
     public List<String> offlineHosts() {
         return names(RunningScheduler.Unknown.class);

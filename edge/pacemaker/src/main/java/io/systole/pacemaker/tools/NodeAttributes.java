@@ -1,8 +1,10 @@
 package io.systole.pacemaker.tools;
 
-import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 
 /// Sets and deletes attributes of nodes that last until the node leaves the cluster, by `attrd_updater`.
 ///
@@ -15,11 +17,14 @@ public interface NodeAttributes {
     /// Has all attributes of all nodes written to the document again.
     void refresh();
 
-    static NodeAttributes byTool() {
-        return new ByTool();
+    /// @param log told of a failure, once until the tool has worked again
+    static NodeAttributes byTool(Programs programs, Consumer<String> log) {
+        return new ByTool(programs, log, new AtomicBoolean());
     }
 
-    record ByTool() implements NodeAttributes {
+    record ByTool(Programs programs, Consumer<String> log, AtomicBoolean isFailing) implements NodeAttributes {
+        private static final Duration LIMIT = Duration.ofSeconds(30);
+
         @Override
         public void set(String node, String name, String value) {
             run("--node", node, "--name", name, "--update", value);
@@ -35,17 +40,27 @@ public interface NodeAttributes {
             run("--refresh");
         }
 
-        private static void run(String... what) {
+        private void run(String... what) {
             var command = new ArrayList<>(List.of("attrd_updater"));
             command.addAll(List.of(what));
+            Thread.ofPlatform().daemon().name("attribute").start(() -> runAndLog(command));
+        }
+
+        private void runAndLog(List<String> command) {
             try {
-                new ProcessBuilder(command)
-                        .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                        .redirectError(ProcessBuilder.Redirect.DISCARD)
-                        .start();
-            } catch (IOException missing) {
-                // Deciding goes on without it.
+                var result = programs.run(LIMIT, command);
+                if (result.exitCode() == 0) isFailing.set(false);
+                else failed(command, "exit code %d %s".formatted(result.exitCode(), result.errors()));
+            } catch (ToolException failure) {
+                failed(command, String.valueOf(failure.getMessage()));
             }
+        }
+
+        private void failed(List<String> command, String cause) {
+            if (!isFailing.getAndSet(true))
+                log.accept(
+                        "Node attributes can't be written, so crm_mon may show outdated notices and fail counts: `%s` has failed (%s). Scheduling continues; check that pacemaker-attrd runs."
+                                .formatted(String.join(" ", command), cause.strip()));
         }
     }
 }

@@ -26,25 +26,37 @@ public final class SchedulerSwitch {
     private static final Duration LIMIT = Duration.ofMinutes(30);
 
     private static final int POSTPONED = 10;
+    private static final int NO_ANSWER = 70;
     private static final int TIMEOUT = 75;
     private static final int NOT_INSTALLED = 69;
     private static final int NOT_ALLOWED = 77;
 
     private final Programs programs;
-    private final Path installation;
+    private final Path script;
 
     /// @param installation the folder that holds `switch-scheduler`
     public SchedulerSwitch(Programs programs, Path installation) {
         this.programs = programs;
-        this.installation = installation;
+        this.script = installation.resolve("switch-scheduler");
     }
 
     public Program program() throws ToolException {
-        return switch (run("which").output()) {
+        String answer = run("which").output();
+        return switch (answer) {
             case "systole" -> Program.SYSTOLE;
             case "stock" -> Program.STOCK;
-            default -> Program.NONE;
+            case "none" -> Program.NONE;
+            default ->
+                    throw new ToolException(
+                            Reason.FAILED,
+                            "`switch-scheduler which` answered '%s'. Install the package systole again."
+                                    .formatted(answer));
         };
+    }
+
+    /// Whether Pacemaker has no process on this host, as opposed to not answering.
+    public boolean isPacemakerStopped() throws ToolException {
+        return run("runs").output().equals("no");
     }
 
     /// Lets Systole answer questions of its own, beside the cluster.
@@ -53,18 +65,23 @@ public final class SchedulerSwitch {
     }
 
     /// From now on Systole decides on this host; a running daemon of Pacemaker is exchanged.
+    ///
+    /// Also returns if Systole does not answer yet: the caller waits for it, or goes back to Pacemaker's own scheduler.
     public Optional<Postponement> useSystole() throws ToolException {
-        return exchange("systole");
+        Result result = start("systole");
+        return result.exitCode() == NO_ANSWER
+                ? Optional.empty()
+                : postponement(judge("systole", result));
     }
 
     /// From now on Pacemaker's own scheduler decides on this host; a running Systole is exchanged.
     public Optional<Postponement> useStock() throws ToolException {
-        return exchange("stock");
+        return postponement(run("stock"));
     }
 
     /// A running Systole is exchanged for the installed one.
     public Optional<Postponement> restart() throws ToolException {
-        return exchange("restart");
+        return postponement(run("restart"));
     }
 
     /// Does what an interrupted exchange has left undone.
@@ -72,21 +89,23 @@ public final class SchedulerSwitch {
         run("finish");
     }
 
-    private Optional<Postponement> exchange(String what) throws ToolException {
-        Result result = run(what);
+    private static Optional<Postponement> postponement(Result result) {
         return result.exitCode() == POSTPONED
                 ? Optional.of(new Postponement(result.errors()))
                 : Optional.empty();
     }
 
     private Result run(String what) throws ToolException {
-        Path script = installation.resolve("switch-scheduler");
-        Result result = start(script, what);
+        return judge(what, start(what));
+    }
+
+    private Result judge(String what, Result result) throws ToolException {
         String said = (result.errors() + " " + result.output()).strip();
         return switch (result.exitCode()) {
             case 0, POSTPONED -> result;
             case NOT_INSTALLED -> throw new ToolException(Reason.NOT_INSTALLED, said);
             case NOT_ALLOWED -> throw new ToolException(Reason.NOT_ALLOWED, said);
+            case NO_ANSWER -> throw new ToolException(Reason.FAILED, said);
             case TIMEOUT -> throw new ToolException(Reason.TIMEOUT, said);
             default ->
                     throw new ToolException(
@@ -94,7 +113,7 @@ public final class SchedulerSwitch {
         };
     }
 
-    private Result start(Path script, String what) throws ToolException {
+    private Result start(String what) throws ToolException {
         try {
             return programs.run(LIMIT, List.of(script.toString(), what));
         } catch (ToolException failure) {

@@ -33,17 +33,21 @@ final class FakeCluster implements Programs {
     String targetRole = "Started";
 
     boolean isRunning = true;
+    boolean answers = true;
     boolean startsSystole = true;
+
+    /// What happens elsewhere during an exchange on xen1.
+    Runnable meanwhile = () -> {};
 
     @Override
     public Result run(Duration limit, List<String> command) {
         String line = String.join(" ", command);
         if (line.contains("switch-scheduler")) return exchange(command.getLast());
-        if (!isRunning) return new Result(102, "", "not connected");
+        if (!isRunning || !answers) return new Result(102, "", "not connected");
         return switch (command.getFirst()) {
             case "crm_mon" -> said("<r><nodes>" + node("xen1") + node("xen2") + "</nodes></r>");
             case "crm_node" -> said("xen1");
-            case "attrd_updater" -> said(attributes());
+            case "attrd_updater" -> said(line.endsWith(Handover.ATTRIBUTE) ? attributes() : "");
             case "cibadmin" -> said(document());
             case "pacemakerd" -> said("Pacemaker 2.1.5 (Build: a3f44794f94)");
             case "crm_resource" -> {
@@ -61,6 +65,9 @@ final class FakeCluster implements Programs {
             case "which" -> {
                 return said(program);
             }
+            case "runs" -> {
+                return said(isRunning ? "yes" : "no");
+            }
             case "try" -> {}
             case "finish", "restart" -> {
                 changes.add(what);
@@ -72,6 +79,8 @@ final class FakeCluster implements Programs {
                 if (isFailFast) return new Result(10, "", "PCMK_fail_fast is set.");
                 if (what.equals("systole") && startsSystole && isRunning) versions.put("xen1", "7");
                 else versions.remove("xen1");
+                meanwhile.run();
+                if (what.equals("systole") && !startsSystole) return new Result(70, "", "It does not answer.");
             }
         }
         return said("");

@@ -223,6 +223,32 @@ class HandoverTest {
         assertEquals(List.of("systole"), cluster.changes);
     }
 
+    @Test
+    void theLastLineTellsTheClusterAsItIsAfterTheExchange() throws ToolException {
+        cluster.meanwhile = this::decideByContinuity;
+        assertEquals(
+                new Done("Systole decides on xen1, by the policy continuity."),
+                handover.useSystole(IF_HARMLESS));
+        cluster.meanwhile = cluster.versions::clear;
+        assertEquals(new Done("Pacemaker's own scheduler decides on xen1."), handover.useStock(GIVEN));
+    }
+
+    @Test
+    void aPacemakerThatDoesNotAnswerIsNotTakenForStopped() {
+        cluster.answers = false;
+        assertThrows(ToolException.class, () -> handover.useSystole(IF_HARMLESS));
+        cluster.program = "systole";
+        assertThrows(ToolException.class, () -> handover.useStock(PLAN_ONLY));
+        assertEquals(List.of(), cluster.changes);
+    }
+
+    @Test
+    void aPlanThatIsNotKnownIsNotCalledTheSame() throws ToolException {
+        cluster.stockHasPlan = false;
+        String text = assertInstanceOf(Planned.class, handover.useSystole(PLAN_ONLY)).text();
+        assertTrue(text.contains("the plan of Pacemaker's own scheduler is not known"), text);
+    }
+
     private void decideByContinuity() {
         cluster.program = "systole";
         cluster.versions.putAll(Map.of("xen1", "7", "xen2", "7"));
