@@ -7,6 +7,8 @@ import static io.systole.hosts.cluster.Software.CURL;
 import static io.systole.hosts.cluster.Software.GUESTS;
 import static io.systole.hosts.cluster.Software.SYSTEMD;
 import static java.util.Objects.requireNonNull;
+import static java.util.function.Predicate.not;
+import static java.util.stream.Collectors.toSet;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -21,6 +23,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
+import io.systole.hosts.cluster.Await;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -31,6 +35,11 @@ import org.junit.jupiter.api.Test;
 class ApiTest {
     private static final String ANNA = "anna:sesame";
     private static final String CARL = "carl:sesame";
+
+    private static final String LOGS = "/var/log/pacemaker/pacemaker.log /var/log/systoled.log";
+
+    /// The new value is the port and the fingerprint, and nothing else.
+    private static final Pattern ANNOUNCEMENT = Pattern.compile("-> :7410 [0-9A-F:]{95}( *\\|.*)?$");
 
     private static final String ACLS =
             """
@@ -146,12 +155,15 @@ class ApiTest {
     }
 
     @Test
-    void withAFrozenDaemonAnOutsiderIsStillToldWhoMay() {
+    void withAFrozenDaemonCommandsStillAnswerAndRefuse() {
         Systoled daemon = requireNonNull(DAEMONS.get("xen1"));
         daemon.signal("STOP");
         try {
             String refusal = typed("bert", "cleanup vm1", 77);
             assertTrue(refusal.contains("members of the group haclient"), refusal);
+            // Unlike bert, he may open the daemon's socket, and so waits for it.
+            typed("carl", "cleanup vm1", 77);
+            assertTrue(typed("carl", "status", 0).contains("vm1"));
         } finally {
             daemon.signal("CONT");
         }
@@ -209,5 +221,31 @@ class ApiTest {
         String changes = next.get("/v1/configurations");
         assertTrue(changes.contains("\"by\":\"anna on "), changes);
         assertTrue(changes.contains("kernel works"), changes);
+        noLogHasASecret(second);
+        anIdleClusterLogsLittle();
+    }
+
+    private static void noLogHasASecret(Host asked) {
+        for (Host host : cluster.hosts()) {
+            String logs = host.run("cat " + LOGS);
+            assertFalse(logs.contains("sesame"), "a password is logged");
+            List<String> announced =
+                    logs.lines().filter(line -> line.contains("Setting systoled[")).toList();
+            assertFalse(announced.isEmpty());
+            for (String line : announced) assertTrue(ANNOUNCEMENT.matcher(line).find(), line);
+        }
+        String fingerprint = asked.run("grep -m 1 -oE '([0-9A-F]{2}:){31}..' /var/log/systoled.log");
+        assertFalse(isServing(Api.from(asked, asked, "@systoled:" + fingerprint)));
+    }
+
+    /// All lines count, also those that Pacemaker's daemons write because Systole asks them.
+    private static void anIdleClusterLogsLittle() {
+        var before = cluster.hosts().stream().map(host -> host.run("cat " + LOGS).lines().collect(toSet())).toList();
+        Await.pause(Duration.ofMinutes(1));
+        for (int i = 0; i < before.size(); i++) {
+            List<String> added = cluster.hosts().get(i).run("cat " + LOGS).lines().filter(not(before.get(i)::contains)).toList();
+            System.out.println("idle " + i + ": " + added.size() + String.join("\nidle   ", added));
+            assertTrue(added.size() <= cluster.hosts().size(), () -> String.join("\n", added));
+        }
     }
 }

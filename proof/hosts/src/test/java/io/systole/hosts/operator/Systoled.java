@@ -88,10 +88,10 @@ public final class Systoled implements AutoCloseable {
         return host.attempt(command(io.systole.cli.Main.class) + " " + arguments);
     }
 
-    /// The same for another user than root.
+    /// The same for another user than root. A command that hangs ends with 124.
     public Command systoleAs(String user, String arguments) {
         return host.attempt(
-                "setpriv --reuid %1$s --regid %1$s --init-groups %2$s %3$s"
+                "timeout 120 setpriv --reuid %1$s --regid %1$s --init-groups %2$s %3$s"
                         .formatted(user, command(io.systole.cli.Main.class), arguments));
     }
 
