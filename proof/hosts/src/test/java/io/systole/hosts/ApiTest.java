@@ -8,7 +8,6 @@ import static io.systole.hosts.cluster.Software.GUESTS;
 import static io.systole.hosts.cluster.Software.SYSTEMD;
 import static java.util.Objects.requireNonNull;
 import static java.util.function.Predicate.not;
-import static java.util.stream.Collectors.toSet;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -20,6 +19,8 @@ import io.systole.hosts.machine.Host;
 import io.systole.hosts.operator.Api;
 import io.systole.hosts.operator.Systoled;
 import java.time.Duration;
+import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -238,14 +239,23 @@ class ApiTest {
         assertFalse(isServing(Api.from(asked, asked, "@systoled:" + fingerprint)));
     }
 
-    /// All lines count, also those that Pacemaker's daemons write because Systole asks them.
+    /// The reports that follow the last migration may fall into the first minutes.
     private static void anIdleClusterLogsLittle() {
-        var before = cluster.hosts().stream().map(host -> host.run("cat " + LOGS).lines().collect(toSet())).toList();
+        int hosts = cluster.hosts().size();
+        List<String> most = longestLogOfAMinute();
+        for (int again = 0; again < 2 && most.size() > hosts; again++) most = longestLogOfAMinute();
+        assertTrue(most.size() <= hosts, String.join("\n", most));
+    }
+
+    /// All lines count, also those that Pacemaker's daemons write because Systole asks them. They compare digests by themselves.
+    private static List<String> longestLogOfAMinute() {
+        String read = "cat " + LOGS + " | grep -av cib_process_ping";
+        var before = new HashSet<String>();
+        for (Host host : cluster.hosts()) host.run(read).lines().forEach(before::add);
         Await.pause(Duration.ofMinutes(1));
-        for (int i = 0; i < before.size(); i++) {
-            List<String> added = cluster.hosts().get(i).run("cat " + LOGS).lines().filter(not(before.get(i)::contains)).toList();
-            System.out.println("idle " + i + ": " + added.size() + String.join("\nidle   ", added));
-            assertTrue(added.size() <= cluster.hosts().size(), () -> String.join("\n", added));
-        }
+        return cluster.hosts().stream()
+                .map(host -> host.run(read).lines().filter(not(before::contains)).toList())
+                .max(Comparator.comparing(List::size))
+                .orElseThrow();
     }
 }

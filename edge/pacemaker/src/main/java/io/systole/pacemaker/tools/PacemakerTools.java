@@ -112,7 +112,8 @@ public final class PacemakerTools {
 
     /// Sets an attribute of this host that only the cluster's memory holds. Nothing is decided anew because of it.
     public void setPrivateAttribute(String name, String value) throws ToolException {
-        run("attrd_updater", "--private", "--name", name, "--update", value);
+        // Readers see the value at once. The delay only spares a second log line for each change.
+        run("attrd_updater", "--private", "--delay", "1h", "--name", name, "--update", value);
     }
 
     /// Sets a transient attribute of this host in the document, which ends the running transition.
