@@ -149,7 +149,8 @@ final class Daemon {
                         thisHost.name().map(NodeName::value).orElse(""),
                         thisHost::name);
         Path state = HISTORY.resolveSibling("");
-        var service = new Service(served, settings, state, Service.SOCKET, Service.PAUSE, tasks, log);
+        var service =
+                new Service(served, settings, state, Service.SOCKET, Service.PAUSE, tasks, log);
         self = Optional.of(service.start(new Peers(tools)));
         // Now the others can be told how to ask this host.
         missed.look();

@@ -108,7 +108,8 @@ final class MissedHistory {
                         "The other hosts can't be asked for history that is missing here: "
                                 + early.getMessage());
         } catch (GeneralSecurityException unusable) {
-            trouble.is("The certificate of this host can't be announced to the others: " + unusable);
+            trouble.is(
+                    "The certificate of this host can't be announced to the others: " + unusable);
         } catch (IOException broken) {
             trouble.is("The history in %s can't be read: %s".formatted(folder, broken));
         }

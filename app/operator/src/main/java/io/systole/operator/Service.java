@@ -115,7 +115,8 @@ final class Service {
                 "The API and the web UI are served at https://%s. Fingerprint of the certificate (SHA-256): %s"
                         .formatted(text(address), certificate.fingerprint()));
         boolean isLocal = address.getAddress().isLoopbackAddress();
-        return new Identity(isLocal ? Optional.empty() : Optional.of(forPeers(address)), certificate);
+        return new Identity(
+                isLocal ? Optional.empty() : Optional.of(forPeers(address)), certificate);
     }
 
     private boolean isProof(String password, Peers peers) {

@@ -1,9 +1,9 @@
 package io.systole.operator;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.cib.document.Element;
@@ -11,16 +11,16 @@ import io.systole.control.history.Entry;
 import io.systole.control.history.PastDocuments;
 import io.systole.http.ServedCluster;
 import io.systole.model.Policy;
-import io.systole.operator.settings.Settings;
-import io.systole.pacemaker.live.FailingTasks;
-import io.systole.rehearsal.RehearsedCluster;
 import io.systole.operator.certificate.TestCertificates;
 import io.systole.operator.peer.Identity;
 import io.systole.operator.peer.Peer;
 import io.systole.operator.peer.PeerConnection;
 import io.systole.operator.peer.Peers;
+import io.systole.operator.settings.Settings;
+import io.systole.pacemaker.live.FailingTasks;
 import io.systole.pacemaker.tools.PacemakerTools;
 import io.systole.pacemaker.tools.Programs.Result;
+import io.systole.rehearsal.RehearsedCluster;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -50,7 +50,10 @@ class ServiceTest {
             new Peers(
                     new PacemakerTools((_, command) -> {
                         if (command.contains("--update")) announced = command.getLast();
-                        return new Result(0, "name=\"systoled\" host=\"xen2\" value=\"%s\"".formatted(announced), "");
+                        return new Result(
+                                0,
+                                "name=\"systoled\" host=\"xen2\" value=\"%s\"".formatted(announced),
+                                "");
                     }));
 
     private static final class NoPast implements PastDocuments {
@@ -97,9 +100,12 @@ class ServiceTest {
         }
         String fingerprint = service(address).start(peers).certificate().fingerprint();
         var server = new Peer("localhost:" + address.getPort(), fingerprint, Optional.empty());
-        var caller = new Identity(Optional.empty(), TestCertificates.forServers(folder, "RSA", 200));
+        var caller =
+                new Identity(Optional.empty(), TestCertificates.forServers(folder, "RSA", 200));
 
-        var refusal = assertThrows(IOException.class, () -> PeerConnection.get(caller, server, "/v1/session"));
+        var refusal =
+                assertThrows(
+                        IOException.class, () -> PeerConnection.get(caller, server, "/v1/session"));
         assertTrue(String.valueOf(refusal.getMessage()).startsWith("it does not accept this host"));
 
         peers.announce(caller);

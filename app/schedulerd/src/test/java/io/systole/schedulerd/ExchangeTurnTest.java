@@ -11,7 +11,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 /// When `turn.sh` lets xen1 begin an exchange. Time is simulated, and the claim of each host is a file.
 class ExchangeTurnTest {
     private static final Path SCRIPTS =
-            Path.of(System.getProperty("systole.home", "../.."), "app/schedulerd/src/main/scheduler");
+            Path.of(
+                    System.getProperty("systole.home", "../.."),
+                    "app/schedulerd/src/main/scheduler");
 
     /// `$1` is what xen2 does in each second.
     private static final String SCRIPT =
@@ -54,12 +56,16 @@ class ExchangeTurnTest {
                     no answer from Pacemaker     @ refused with 75 @ touch silent
                     """)
     void anExchangeWaitsForOthersButNotForACrashedOne(
-            String situation, String expected, String other, @TempDir Path folder) throws Exception {
+            String situation, String expected, String other, @TempDir Path folder)
+            throws Exception {
         Process shell =
                 new ProcessBuilder("sh", "-c", SCRIPT, SCRIPTS.toAbsolutePath().toString(), other)
                         .directory(folder.toFile())
                         .redirectErrorStream(true)
                         .start();
-        assertEquals(expected, new String(shell.getInputStream().readAllBytes(), UTF_8).strip(), situation);
+        assertEquals(
+                expected,
+                new String(shell.getInputStream().readAllBytes(), UTF_8).strip(),
+                situation);
     }
 }

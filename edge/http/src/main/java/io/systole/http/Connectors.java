@@ -75,7 +75,8 @@ final class Connectors {
 
     private static AbstractConnector tls(Listener.Tls tls, Server server, HttpConfiguration http) {
         var secure = new HttpConfiguration(http);
-        // The daemon of another host signs in with its certificate, which may have hundreds of names.
+        // The daemon of another host signs in with its certificate, which may have hundreds of
+        // names.
         secure.setRequestHeaderSize(32 * 1024);
         // Certificates name the cluster or the host; people also call by address.
         secure.addCustomizer(new SecureRequestCustomizer(false));

@@ -12,6 +12,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.systole.hosts.cluster.Await;
 import io.systole.hosts.cluster.Cluster;
 import io.systole.hosts.cluster.ClusterSetup;
 import io.systole.hosts.cluster.RealHosts;
@@ -25,7 +26,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
-import io.systole.hosts.cluster.Await;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -40,7 +40,8 @@ class ApiTest {
     private static final String LOGS = "/var/log/pacemaker/pacemaker.log /var/log/systoled.log";
 
     /// The new value is the port and the fingerprint, and nothing else.
-    private static final Pattern ANNOUNCEMENT = Pattern.compile("-> :7410 [0-9A-F:]{95}( *\\|.*)?$");
+    private static final Pattern ANNOUNCEMENT =
+            Pattern.compile("-> :7410 [0-9A-F:]{95}( *\\|.*)?$");
 
     private static final String ACLS =
             """
@@ -235,7 +236,8 @@ class ApiTest {
             assertFalse(announced.isEmpty());
             for (String line : announced) assertTrue(ANNOUNCEMENT.matcher(line).find(), line);
         }
-        String fingerprint = asked.run("grep -m 1 -oE '([0-9A-F]{2}:){31}..' /var/log/systoled.log");
+        String fingerprint =
+                asked.run("grep -m 1 -oE '([0-9A-F]{2}:){31}..' /var/log/systoled.log");
         assertFalse(isServing(Api.from(asked, asked, "@systoled:" + fingerprint)));
     }
 

@@ -105,14 +105,18 @@ class PackageTest {
                     exec /usr/bin/timeout "$@"
                     """);
         }
-        String restart = "chmod +x /opt/noting/timeout; PATH=/opt/noting:$PATH /usr/lib/systole/switch-scheduler restart";
+        String restart =
+                "chmod +x /opt/noting/timeout; PATH=/opt/noting:$PATH /usr/lib/systole/switch-scheduler restart";
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
             cluster.hosts().stream()
                     .map(host -> CompletableFuture.runAsync(() -> host.run(restart), threads))
                     .toList()
                     .forEach(CompletableFuture::join);
         }
-        assertEquals("xen1\nxen2", cluster.coordinator().run("uniq /shared/exchanges | sort"), "one after the other");
+        assertEquals(
+                "xen1\nxen2",
+                cluster.coordinator().run("uniq /shared/exchanges | sort"),
+                "one after the other");
     }
 
     private static void killExchanges(Cluster cluster) {

@@ -20,10 +20,22 @@ public final class TestCertificates {
     public static ServerCertificate forServers(Path folder, String algorithm, int names)
             throws Exception {
         Path file = Files.createTempDirectory(folder, "key").resolve("key.p12");
-        String hosts = IntStream.range(0, names).mapToObj(n -> "dns:host" + n + ".cluster.example.org").collect(joining(","));
-        var command = new ArrayList<>(List.of(System.getProperty("java.home") + "/bin/keytool", "-keystore", file.toString()));
-        String options = "-genkeypair -storepass %s -keyalg %s -dname CN=host -ext eku=serverAuth -ext san=%s";
-        command.addAll(List.of(options.formatted(ServerCertificate.PASSWORD, algorithm, hosts).split(" ", -1)));
+        String hosts =
+                IntStream.range(0, names)
+                        .mapToObj(n -> "dns:host" + n + ".cluster.example.org")
+                        .collect(joining(","));
+        var command =
+                new ArrayList<>(
+                        List.of(
+                                System.getProperty("java.home") + "/bin/keytool",
+                                "-keystore",
+                                file.toString()));
+        String options =
+                "-genkeypair -storepass %s -keyalg %s -dname CN=host -ext eku=serverAuth -ext san=%s";
+        command.addAll(
+                List.of(
+                        options.formatted(ServerCertificate.PASSWORD, algorithm, hosts)
+                                .split(" ", -1)));
         Process keytool = new ProcessBuilder(command).redirectErrorStream(true).start();
         String output = new String(keytool.getInputStream().readAllBytes(), UTF_8);
         assertEquals(0, keytool.waitFor(), output);

@@ -58,7 +58,14 @@ class PeerProofTest {
                         + unannounced.substring(unannounced.lastIndexOf('.'));
         String withOtherTime = (NOW.getEpochSecond() + 1) + proof.substring(proof.indexOf('.'));
         for (String wrong :
-                List.of(unannounced, withOtherKey, withOtherTime, "", "..", proof + "!", member.fingerprint()))
+                List.of(
+                        unannounced,
+                        withOtherKey,
+                        withOtherTime,
+                        "",
+                        "..",
+                        proof + "!",
+                        member.fingerprint()))
             assertFalse(PeerProof.isValid(wrong, own, peers, NOW), wrong);
     }
 

@@ -136,7 +136,9 @@ public final class Handover {
         }
         return done(
                 "Systole decides on " + here,
-                now -> ", by the policy %s.%s".formatted(now.policy(), next("systole", now.stockHosts(), here)));
+                now ->
+                        ", by the policy %s.%s"
+                                .formatted(now.policy(), next("systole", now.stockHosts(), here)));
     }
 
     /// On this host, Pacemaker's own scheduler decides from now on.
@@ -288,7 +290,8 @@ public final class Handover {
             return new Done(fact + rest.apply(status()));
         } catch (ToolException unknown) {
             return new Done(
-                    fact + ". The policy and the other hosts can't be read now; see `systole scheduler status`.");
+                    fact
+                            + ". The policy and the other hosts can't be read now; see `systole scheduler status`.");
         }
     }
 

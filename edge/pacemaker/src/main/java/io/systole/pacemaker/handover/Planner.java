@@ -19,7 +19,8 @@ sealed interface Planner {
             case Stock _ -> "Pacemaker's own scheduler";
             case Systole(var policy) -> "Systole (policy %s)".formatted(policy);
             case Running _ -> "the running scheduler";
-            case Failed(var planner) -> "a cluster at rest (the plan of %s is not known)".formatted(planner.name());
+            case Failed(var planner) ->
+                    "a cluster at rest (the plan of %s is not known)".formatted(planner.name());
         };
     }
 }

@@ -22,7 +22,8 @@ public interface NodeAttributes {
         return new ByTool(programs, log, new AtomicBoolean());
     }
 
-    record ByTool(Programs programs, Consumer<String> log, AtomicBoolean isFailing) implements NodeAttributes {
+    record ByTool(Programs programs, Consumer<String> log, AtomicBoolean isFailing)
+            implements NodeAttributes {
         private static final Duration LIMIT = Duration.ofSeconds(30);
 
         @Override
@@ -50,7 +51,10 @@ public interface NodeAttributes {
             try {
                 var result = programs.run(LIMIT, command);
                 if (result.exitCode() == 0) isFailing.set(false);
-                else failed(command, "exit code %d %s".formatted(result.exitCode(), result.errors()));
+                else
+                    failed(
+                            command,
+                            "exit code %d %s".formatted(result.exitCode(), result.errors()));
             } catch (ToolException failure) {
                 failed(command, String.valueOf(failure.getMessage()));
             }

@@ -80,7 +80,8 @@ final class FakeCluster implements Programs {
                 if (what.equals("systole") && startsSystole && isRunning) versions.put("xen1", "7");
                 else versions.remove("xen1");
                 meanwhile.run();
-                if (what.equals("systole") && !startsSystole) return new Result(70, "", "It does not answer.");
+                if (what.equals("systole") && !startsSystole)
+                    return new Result(70, "", "It does not answer.");
             }
         }
         return said("");

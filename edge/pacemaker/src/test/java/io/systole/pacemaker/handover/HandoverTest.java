@@ -230,7 +230,8 @@ class HandoverTest {
                 new Done("Systole decides on xen1, by the policy continuity."),
                 handover.useSystole(IF_HARMLESS));
         cluster.meanwhile = cluster.versions::clear;
-        assertEquals(new Done("Pacemaker's own scheduler decides on xen1."), handover.useStock(GIVEN));
+        assertEquals(
+                new Done("Pacemaker's own scheduler decides on xen1."), handover.useStock(GIVEN));
     }
 
     @Test
