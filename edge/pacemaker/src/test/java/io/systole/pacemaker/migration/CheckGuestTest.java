@@ -1,0 +1,86 @@
+package io.systole.pacemaker.migration;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+
+/// The package's script for the check after a migration.
+@EnabledOnOs(OS.LINUX)
+class CheckGuestTest {
+    private static final String ON_FAIL = "OCF_RESKEY_CRM_meta_on_migration_check_fail";
+    private static final Map<String, String> ALERT = Map.of(ON_FAIL, "alert");
+    private static final String DISABLED = execFails("Command guest-exec has been disabled: the command is not allowed");
+
+    @TempDir private Path folder;
+
+    private static String execFails(String error) {
+        return "*guest-exec*) echo \"error: internal error: unable to execute QEMU agent command 'guest-exec': %s\" >&2; exit 1 ;;"
+                .formatted(error);
+    }
+
+    private static String cannotExecute(String cause) {
+        return execFails("Failed to execute child process /etc/systole/after-migration (%s)".formatted(cause));
+    }
+
+    private List<String> checkGuest(Map<String, String> operation, String virsh) throws Exception {
+        var host = new StandIns(folder);
+        host.program("virsh", "case \"$*\" in *'--domain www') ;; *) exit 1 ;; esac\ncase \"$*\" in " + virsh + " esac");
+        host.program("logger", "echo \"$*\" >%s/syslog".formatted(folder));
+        Path config = host.file("web.xml", "<domain>\n  <name>www</name>\n</domain>\n");
+        var environment = new HashMap<>(Map.of("OCF_CHECK_LEVEL", "20", "OCF_RESKEY_config", config.toString()));
+        environment.putAll(operation);
+        return host.run("sh", "check-guest", "", environment);
+    }
+
+    @Test
+    void aSilentGuestAgentFailsOnlyTheCheckAfterAMigration() throws Exception {
+        String silent = "*) echo 'error: not connected' >&2; exit 1 ;;";
+        assertEquals(List.of("0"), checkGuest(Map.of("OCF_CHECK_LEVEL", "0"), silent));
+        assertEquals(List.of("the guest agent does not answer: error: not connected", "1"), checkGuest(ALERT, silent));
+    }
+
+    @Test
+    void theGuestsOwnCheckCountsIfThereIsOne() throws Exception {
+        assertEquals(List.of("0"), checkGuest(ALERT, cannotExecute("No such file or directory")));
+        String exits =
+                "*guest-exec-status*'\"pid\":7'*) echo '{\"return\":{\"exitcode\":%d,\"exited\":true}}' ;; *guest-exec*) echo '{\"return\":{\"pid\":7}}' ;;";
+        assertEquals(List.of("0"), checkGuest(ALERT, exits.formatted(0)));
+        assertEquals(
+                List.of("/etc/systole/after-migration in the guest has failed with exit code 3", "1"),
+                checkGuest(ALERT, exits.formatted(3)));
+    }
+
+    @Test
+    void aCheckThatCouldNotRunIsReportedWithItsCause() throws Exception {
+        assertEquals(List.of("not checked: guest-exec is disabled", "1"), checkGuest(ALERT, DISABLED));
+        assertEquals(List.of("not checked: script is not executable", "1"), checkGuest(ALERT, cannotExecute("Permission denied")));
+        assertEquals(List.of("not checked: out of memory", "1"), checkGuest(ALERT, execFails("out of memory")));
+        assertEquals(
+                List.of("not checked: no guest agent channel", "1"),
+                checkGuest(ALERT, "*) echo 'error: argument unsupported: QEMU guest agent is not configured'; exit 1 ;;"));
+    }
+
+    @Test
+    void aCheckThatCouldNotRunRestartsNoGuest() throws Exception {
+        for (Map<String, String> operation :
+                List.of(
+                        Map.of(ON_FAIL, "restart"),
+                        Map.of(ON_FAIL, "alert", "OCF_RESKEY_CRM_meta_interval", "10000"),
+                        Map.of(ON_FAIL, "alert", "OCF_RESKEY_CRM_meta_name", "start"),
+                        Map.<String, String>of())) {
+            assertEquals("0", checkGuest(operation, DISABLED).getLast(), operation::toString);
+            Path syslog = folder.resolve("syslog");
+            assertTrue(Files.readString(syslog).contains("www was not checked: guest-exec is disabled"));
+            Files.delete(syslog);
+        }
+    }
+}

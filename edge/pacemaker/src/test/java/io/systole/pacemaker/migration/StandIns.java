@@ -1,0 +1,44 @@
+package io.systole.pacemaker.migration;
+
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/// Runs the package's scripts with stand-ins for the programs that they call, and with `net` in the folder for `/sys/class/net`.
+record StandIns(Path folder) {
+    static final Path SCRIPTS =
+            Path.of(System.getProperty("systole.home"), "app/packages/src/main/systole");
+
+    void program(String name, String shell) throws IOException {
+        assertTrue(file(name, "#!/bin/sh\n" + shell).toFile().setExecutable(true));
+    }
+
+    Path file(String name, String content) throws IOException {
+        Path file = folder.resolve(name);
+        Files.createDirectories(file.resolveSibling(""));
+        return Files.writeString(file, content);
+    }
+
+    /// @return the output, then the exit code
+    List<String> run(String shell, String script, String input, Map<String, String> environment)
+            throws IOException, InterruptedException {
+        String text = Files.readString(SCRIPTS.resolve(script)).replace("/sys/class/net", folder + "/net");
+        var builder =
+                new ProcessBuilder(shell, file("script", text).toString())
+                        .redirectErrorStream(true)
+                        .redirectInput(file("input", input + "\n").toFile());
+        builder.environment().putAll(environment);
+        builder.environment().merge("PATH", folder.toString(), (path, first) -> first + ":" + path);
+        Process process = builder.start();
+        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        var lines = new ArrayList<>(output.lines().toList());
+        lines.add(Integer.toString(process.waitFor()));
+        return lines;
+    }
+}
