@@ -202,11 +202,12 @@ final class Daemon {
                         thisHost.awaitName(),
                         tools,
                         () -> snapshot(cluster),
-                        tasks.task("checks", "Migrations are checked again."));
+                        tasks.task("checks", "Migrations are checked again."),
+                        log);
         repeat(
                 tasks.task("checks", "Migrations are checked again."),
                 "Migrations are not checked beforehand",
-                Duration.ofMillis(1500),
+                CheckRunner.PAUSE,
                 () -> {
                     if (cluster.trouble().isEmpty()) checks.update();
                     else checks.forget();

@@ -47,7 +47,7 @@ public final class ActiveOnHost {
             if (migration.isPending()) add(migration.target(), migration.resource());
     }
 
-    static ActiveOnHost in(Element document) {
+    public static ActiveOnHost in(Element document) {
         return new ActiveOnHost(document, OperationHistories.of(document));
     }
 
@@ -60,7 +60,7 @@ public final class ActiveOnHost {
         return in(document).on(host);
     }
 
-    SortedSet<String> on(NodeName host) {
+    public SortedSet<String> on(NodeName host) {
         return Collections.unmodifiableSortedSet(
                 active.getOrDefault(host.value(), new TreeSet<>()));
     }

@@ -5,18 +5,46 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// What the hosts have found out about themselves. A host without a recent report is in neither part: nothing is known of it.
+/// What the hosts have found out about themselves.
 ///
-/// @param boots an id that changes with each boot, by host name
+/// @param boots an id that changes with each boot, by the name of each host whose `systoled` runs or restarts
 /// @param schedulers the hosts whose scheduler has reported that it is Systole
+/// @param missed the checks whose problems would not be known
 public record HostChecks(
         List<MigrationProblem> problems,
         Map<String, String> boots,
         List<NodeName> schedulers,
-        List<LoadReport> loads) {
+        List<LoadReport> loads,
+        List<MissedCheck> missed) {
+    /// Of a document without a cluster.
     public static final HostChecks NONE = new HostChecks(List.of(), Map.of(), List.of(), List.of());
+
+    /// All checks have run.
+    public HostChecks(
+            List<MigrationProblem> problems,
+            Map<String, String> boots,
+            List<NodeName> schedulers,
+            List<LoadReport> loads) {
+        this(problems, boots, schedulers, loads, List.of());
+    }
+
+    public static HostChecks unreadable(String error) {
+        var all =
+                new MissedCheck(
+                        MissedCheck.Reason.REPORTS_UNREADABLE,
+                        Optional.empty(),
+                        List.of(),
+                        Optional.empty(),
+                        error);
+        return new HostChecks(List.of(), Map.of(), List.of(), List.of(), List.of(all));
+    }
 
     public Optional<String> boot(NodeName host) {
         return Optional.ofNullable(boots.get(host.value()));
+    }
+
+    /// Whether its `systoled` has just ended.
+    public boolean isRestarting(NodeName host) {
+        return missed.contains(MissedCheck.of(MissedCheck.Reason.RESTARTING, host, ""));
     }
 }

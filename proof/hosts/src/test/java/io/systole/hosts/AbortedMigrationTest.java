@@ -89,6 +89,7 @@ class AbortedMigrationTest {
                 duringMigration(cluster, two, one, monitor, () -> crash(third));
                 assertEquals(third.name(), cluster.where("small"));
                 duringMigration(cluster, one, two, "the fencing of " + third, third::cutPower);
+                loseTarget(cluster, cluster.host(cluster.where("big")), third);
             }
             assertHelperRefuses(one, "abort big", "no outgoing migration");
             assertHelperRefuses(one, "abort vip", "not a VM of this cluster");
@@ -167,6 +168,33 @@ class AbortedMigrationTest {
                         "Aborted the migration of big to %s, because %s waits"
                                 .formatted(to, waiting)),
                 log);
+    }
+
+    /// With a cut link nothing resets the connection, and `virsh` would wait for its keepalive.
+    private static void loseTarget(Cluster cluster, Host from, Host to) {
+        to.boot();
+        cluster.untilComplete();
+        cluster.untilIdle();
+        to.run("pidof libvirtd || start-libvirt");
+        var watch = cluster.watch();
+        cluster.nextTime("migrate_to", "big", CRAWL);
+        cluster.move("big", to);
+        until("big is being copied", () -> from.attempt("test -e /run/crawling").succeeded());
+        int cuts = to.powerCuts().size();
+        Instant unplugged = Instant.now();
+        to.unplug();
+        cluster.clearConstraints();
+        until("the target is fenced", () -> to.powerCuts().size() > cuts);
+        System.out.printf(
+                "the target was fenced after %d ms%n",
+                Duration.between(unplugged, to.powerCuts().getLast()).toMillis());
+        cluster.untilIdle();
+        assertFalse(
+                cluster.logged("live migration to .* failed: 143").isEmpty(), "virsh was ended");
+        assertEquals(from.name(), cluster.where("big"));
+        assertEquals(
+                List.of(),
+                watch.interruptionsOfGuests().stream().filter(it -> it.contains("big")).toList());
     }
 
     private static List<Integer> results(ServiceWatch watch, String action) {

@@ -114,6 +114,25 @@ class CheckedMigrationTest {
     }
 
     @Test
+    void aDefinitionThatHasChangedOnTheSourceIsNamedEvenIfTheTargetIsLate() {
+        String plan = "migrate busy %s --plan".formatted(target);
+        String differs = "its definition there differs from that on " + source;
+        source.run("sed -i 's|<devices>|<title>new</title>&|' " + XML);
+        untilSays(plan, differs);
+
+        Systoled late = daemons.get(cluster.hosts().indexOf(target));
+        late.signal("STOP");
+        try {
+            Command answer = daemons.get(cluster.hosts().indexOf(source)).attempt(plan);
+            String text = answer.output().replaceAll("\\s+", " ");
+            assertEquals(0, answer.exitCode(), text);
+            assertTrue(text.contains(differs) && text.contains("are late"), text);
+        } finally {
+            late.signal("CONT");
+        }
+    }
+
+    @Test
     void missingDisksAndBridgesAreNamedBeforeTheDrain() {
         String devices =
                 "<disk device='cdrom'><source file='/opt/a b.iso'/></disk><!-- <disk><source file='/old'/></disk> -->"

@@ -203,7 +203,7 @@ class CancelTest extends RehearsedCommands {
     void anotherAgentIsRefused() {
         cluster = started("Dummy");
         begin("migrate domU1 xen2");
-        assertRefused("only migrations by the agents VirtualDomain (with QEMU) and Xen");
+        assertRefused("only migrations by the agents VirtualDomain (on qemu:///system) and Xen");
     }
 
     @Test

@@ -3,11 +3,14 @@ package io.systole.control.checkup;
 import io.systole.cib.document.Element;
 import io.systole.control.Migration;
 import io.systole.control.MigrationProblem;
+import io.systole.control.MissedCheck;
 import io.systole.control.Snapshot;
+import io.systole.control.migration.Preflight;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/// What the hosts have found against migrations.
+/// What the hosts have found against migrations, and what they have not checked.
 final class MigrationCheck {
     /// Each takes a plan.
     private static final int MAX_TRIALS = 50;
@@ -16,16 +19,32 @@ final class MigrationCheck {
 
     static void examine(Examined cluster, Consumer<Finding> found) {
         Snapshot now = cluster.snapshot();
-        now.reports().checks().problems().stream()
+        List<MigrationProblem> problems = now.reports().checks().problems();
+        problems.stream()
                 .limit(MAX_TRIALS)
                 .filter(it -> mayGoThere(now, it))
                 .forEach(it ->
                         found.accept(
-                                new Finding(
-                                        Finding.Severity.WARNING,
-                                        it.sentence(),
-                                        it.advice(),
-                                        Optional.empty())));
+                                finding(Finding.Severity.WARNING, it.sentence(), it.advice())));
+        if (problems.size() > MAX_TRIALS)
+            found.accept(
+                    finding(
+                            Finding.Severity.ADVICE,
+                            "%d more findings against migrations were not examined."
+                                    .formatted(problems.size() - MAX_TRIALS),
+                            "`systole drain HOST --plan` shows those that matter for a host."));
+        if (Preflight.vms(now.cib()).isEmpty()) return;
+        // Storage that follows its VM is no fault.
+        var missed =
+                now.reports().checks().missed().stream()
+                        .filter(it -> it.reason() != MissedCheck.Reason.NOT_READY)
+                        .toList();
+        for (var warning : MissedCheck.warnings(missed))
+            found.accept(finding(Finding.Severity.ADVICE, warning.sentence(), warning.advice()));
+    }
+
+    private static Finding finding(Finding.Severity severity, String what, String why) {
+        return new Finding(severity, what, why, Optional.empty());
     }
 
     /// A host from which the VM is banned needs none of its files.

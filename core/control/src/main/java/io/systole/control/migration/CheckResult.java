@@ -1,7 +1,9 @@
 package io.systole.control.migration;
 
 import io.systole.control.MigrationProblem;
+import io.systole.control.MissedCheck;
 import io.systole.model.NodeName;
+import java.util.Optional;
 
 /// One line of what a host reports about a VM.
 public sealed interface CheckResult {
@@ -15,4 +17,18 @@ public sealed interface CheckResult {
             implements CheckResult {}
 
     record Unreachable(String resource, NodeName target, String error) implements CheckResult {}
+
+    /// The host could not make a check.
+    ///
+    /// @param resource [#ALL] if it may concern any VM
+    /// @param target   of a connection
+    record Unchecked(
+            String resource, MissedCheck.Reason reason, Optional<NodeName> target, String detail)
+            implements CheckResult {
+        public static final String ALL = "*";
+
+        public static Unchecked of(String resource, MissedCheck.Reason reason, String detail) {
+            return new Unchecked(resource, reason, Optional.empty(), detail);
+        }
+    }
 }

@@ -1,10 +1,16 @@
 package io.systole.control.migration;
 
+import io.systole.cib.Cib;
+import io.systole.cib.config.ResourceDefinition;
+import io.systole.cib.config.ResourceDefinition.GroupDefinition;
+import io.systole.cib.config.ResourceDefinition.PrimitiveDefinition;
 import io.systole.cib.document.Element;
 import io.systole.control.ActiveOnHost;
 import io.systole.control.ConfiguredResources;
 import io.systole.control.MigrationProblem;
 import io.systole.control.MigrationProblem.Kind;
+import io.systole.control.MissedCheck;
+import io.systole.control.MissedCheck.Reason;
 import io.systole.control.Snapshot;
 import io.systole.model.NodeName;
 import io.systole.scheduler.observe.Observation;
@@ -12,22 +18,43 @@ import io.systole.scheduler.observe.PrimitiveState;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Decides what a host checks before migrations, and which results of all hosts are problems.
 public final class Preflight {
     private Preflight() {}
 
+    /// The resources whose migrations are checked. Other agents have a parameter `config`, too.
+    public static Set<String> vms(Cib cib) {
+        return cib.configuration().resources().stream()
+                .flatMap(Preflight::singlePrimitives)
+                .filter(it -> List.of("VirtualDomain", "Xen").contains(it.agent().type()))
+                .map(PrimitiveDefinition::id)
+                .collect(Collectors.toSet());
+    }
+
+    private static Stream<PrimitiveDefinition> singlePrimitives(ResourceDefinition resource) {
+        return switch (resource) {
+            case PrimitiveDefinition primitive -> Stream.of(primitive);
+            case GroupDefinition group ->
+                    group.members().stream().flatMap(Preflight::singlePrimitives);
+            case ResourceDefinition.CloneDefinition _, ResourceDefinition.BundleDefinition _ ->
+                    Stream.empty();
+        };
+    }
+
     /// The running VMs that may migrate live.
     public static List<Hypervisor.Guest> guests(Snapshot cluster, NodeName host) {
         Observation observed = cluster.observe();
-        Set<String> single = ConfiguredResources.of(cluster.cib()).single();
+        Set<String> vms = vms(cluster.cib());
         return observed.primitives().stream()
-                .filter(it -> it.migratable() && !it.nodes().isEmpty() && single.contains(it.id()))
+                .filter(it -> it.migratable() && !it.nodes().isEmpty() && vms.contains(it.id()))
                 .map(it -> new Hypervisor.Guest(it.id(), observed.parameters(it.id(), host)))
                 .filter(it -> it.definition().isPresent())
                 .toList();
@@ -56,13 +83,58 @@ public final class Preflight {
                 .toList();
     }
 
+    /// Those of the VMs that run on the host. Only their connections start there.
+    public static List<Hypervisor.Guest> local(
+            List<Hypervisor.Guest> guests, Snapshot cluster, NodeName host) {
+        Set<String> here =
+                cluster.observe().primitives().stream()
+                        .filter(it -> it.nodes().contains(host))
+                        .map(PrimitiveState::id)
+                        .collect(Collectors.toSet());
+        return guests.stream().filter(it -> here.contains(it.resource())).toList();
+    }
+
+    public static List<MissedCheck> missed(Map<NodeName, HostAnswer> answers) {
+        var missed = new ArrayList<MissedCheck>();
+        answers.forEach((host, answer) -> {
+            switch (answer) {
+                case HostAnswer.Current _ -> {}
+                case HostAnswer.Late _ -> missed.add(MissedCheck.of(Reason.LATE, host, ""));
+                case HostAnswer.NotAsked(_, var error) ->
+                        missed.add(MissedCheck.of(Reason.NOT_ASKED, host, error));
+                case HostAnswer.Restarting _ ->
+                        missed.add(MissedCheck.of(Reason.RESTARTING, host, ""));
+                case HostAnswer.Ended _ -> missed.add(MissedCheck.of(Reason.ENDED, host, ""));
+                case HostAnswer.Missing _ -> missed.add(MissedCheck.of(Reason.NO_REPORT, host, ""));
+            }
+            missed.addAll(missed(host, answer.results()));
+        });
+        return missed;
+    }
+
+    /// Those that the host has reported itself.
+    public static List<MissedCheck> missed(NodeName host, List<CheckResult> results) {
+        var vms = new LinkedHashMap<MissedCheck, List<String>>();
+        for (CheckResult result : results)
+            if (result
+                    instanceof CheckResult.Unchecked(var vm, var reason, var target, var detail)) {
+                var check = new MissedCheck(reason, Optional.of(host), List.of(), target, detail);
+                List<String> alike = vms.computeIfAbsent(check, _ -> new ArrayList<>());
+                if (!vm.equals(CheckResult.Unchecked.ALL)) alike.add(vm);
+            }
+        return vms.entrySet().stream()
+                .map(it -> it.getKey().about(List.copyOf(it.getValue())))
+                .toList();
+    }
+
     /// @param results by the host that has reported them
     public static List<MigrationProblem> problems(
             Map<NodeName, List<CheckResult>> results, Element document) {
+        if (results.isEmpty()) return List.of();
+        var active = ActiveOnHost.in(document);
         var places = new HashMap<String, NodeName>();
         for (NodeName host : results.keySet())
-            for (String resource : ActiveOnHost.on(document, host))
-                places.putIfAbsent(resource, host);
+            for (String resource : active.on(host)) places.putIfAbsent(resource, host);
         var atSource = new HashMap<String, List<CheckResult>>();
         results.forEach((host, all) ->
                 all.stream()
@@ -90,6 +162,7 @@ public final class Preflight {
             List<CheckResult> atSource) {
         boolean isSource = source.equals(Optional.of(host));
         return switch (result) {
+            case CheckResult.Unchecked _ -> Optional.empty();
             case CheckResult.Unreachable(var vm, var target, var error) ->
                     Optional.of(new MigrationProblem(vm, target, Kind.UNREACHABLE, error))
                             .filter(_ -> isSource);

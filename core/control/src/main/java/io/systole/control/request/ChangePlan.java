@@ -7,11 +7,13 @@ import io.systole.control.ConfiguredResources;
 import io.systole.control.Drain;
 import io.systole.control.Migration;
 import io.systole.control.MigrationProblem;
+import io.systole.control.MissedCheck;
 import io.systole.control.OperatorWords;
 import io.systole.control.ResourceSettings;
 import io.systole.control.Snapshot;
 import io.systole.control.Wish;
 import io.systole.control.migration.Abort;
+import io.systole.control.migration.Preflight;
 import io.systole.control.text.Answers;
 import io.systole.control.text.Display;
 import io.systole.control.text.ImpactText;
@@ -182,6 +184,24 @@ public record ChangePlan(Snapshot before, Element changed, Schedule schedule, Im
                 .toList();
     }
 
+    /// The checks that these migrations lack.
+    public List<MissedCheck> missedChecks() {
+        List<MissedCheck> missed = before.reports().checks().missed();
+        if (missed.isEmpty()) return missed;
+        Set<String> vms = Preflight.vms(before.cib());
+        var live = impact.live().stream().filter(it -> vms.contains(it.resource())).toList();
+        return missed.stream()
+                .map(check ->
+                        check.about(
+                                live.stream()
+                                        .filter(it ->
+                                                check.concerns(it.resource(), it.from(), it.to()))
+                                        .map(Live::resource)
+                                        .toList()))
+                .filter(it -> !it.resources().isEmpty())
+                .toList();
+    }
+
     /// Why the request is refused.
     ///
     /// @param isForced the operator overrides the pre-flight checks
@@ -213,11 +233,16 @@ public record ChangePlan(Snapshot before, Element changed, Schedule schedule, Im
                 notes.add(
                         "%s migrates with post-copy: if that fails, it may have to be restarted."
                                 .formatted(it.resource()));
+        if (request.isChecked())
+            MissedCheck.warnings(missedChecks()).forEach(it -> notes.add(it.sentence()));
         notes.addAll(request.notes(this));
         return notes;
     }
 
     private String cancellation(RunningMigration migration) {
+        if (before.reports().checks().isRestarting(migration.source()))
+            return "%s stays on %s if systoled, which has just ended there, is back in time to abort its migration to %s."
+                    .formatted(migration.resource(), migration.source(), migration.target());
         return isSupervised(migration, before)
                 ? "%s stays on %s: its migration to %s is cancelled."
                         .formatted(migration.resource(), migration.source(), migration.target())

@@ -31,7 +31,8 @@ public record RunningMigration(
         Optional<Obstacle> obstacle) {
     public enum Obstacle {
         POLICY("without the policy continuity the VM would be restarted"),
-        AGENT("only migrations by the agents VirtualDomain (with QEMU) and Xen can be aborted"),
+        AGENT(
+                "only migrations by the agents VirtualDomain (on qemu:///system) and Xen can be aborted"),
         POST_COPY("an aborted post-copy migration loses the guest"),
         ON_FAIL("its on-fail would apply"),
         NOT_HEALTHY("the VM is unmanaged, or has failed"),
@@ -47,6 +48,11 @@ public record RunningMigration(
         public String reason() {
             return reason;
         }
+    }
+
+    /// Whether the parameter `hypervisor` names the libvirt on which the root helper acts.
+    public static boolean isSystemLibvirt(String uri) {
+        return uri.isEmpty() || uri.equals("qemu:///system") || uri.equals("qemu+unix:///system");
     }
 
     static Optional<RunningMigration> of(Primitive vm, Situation situation) {
@@ -72,7 +78,10 @@ public record RunningMigration(
         if (!inventory.policy().has(Behavior.PROBE_AFTER_FAILED_MIGRATION))
             return Optional.of(Obstacle.POLICY);
         var parameters = inventory.parameters(vm, Optional.of(source));
-        boolean isSupported = Convergence.isQemu(vm, parameters) || vm.agent().type().equals("Xen");
+        boolean isSupported =
+                (Convergence.isQemu(vm, parameters)
+                                && isSystemLibvirt(parameters.getOrDefault("hypervisor", "")))
+                        || vm.agent().type().equals("Xen");
         if (!isSupported || !vm.isUnique()) return Optional.of(Obstacle.AGENT);
         if (Transfer.of(parameters) == Transfer.POST_COPY) return Optional.of(Obstacle.POST_COPY);
         boolean hasOnFail =

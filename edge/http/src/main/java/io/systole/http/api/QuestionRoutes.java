@@ -60,7 +60,7 @@ final class QuestionRoutes {
         DaemonReports reports = cluster.reports();
         return questions.ask(
                 now.document(),
-                "plan " + question + reports.checks().problems(),
+                "plan " + question + reports.checks().problems() + reports.checks().missed(),
                 () -> PlanReport.of(now.snapshot().with(reports), supposition));
     }
 

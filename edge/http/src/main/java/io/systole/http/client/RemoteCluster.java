@@ -284,7 +284,8 @@ public final class RemoteCluster implements Cluster, ClusterTime, AutoCloseable 
         try {
             return server.get("/v1/checks", HostChecks.class);
         } catch (RemoteException unknown) {
-            return HostChecks.NONE;
+            return HostChecks.unreadable(
+                    String.valueOf(unknown.getMessage()).replaceFirst("\\.$", ""));
         }
     }
 

@@ -2,7 +2,8 @@ package io.systole.pacemaker.migration;
 
 import io.systole.cib.document.Element;
 import io.systole.control.CibDocument;
-import io.systole.control.MigrationProblem;
+import io.systole.control.MissedCheck;
+import io.systole.control.MissedCheck.Reason;
 import io.systole.control.Snapshot;
 import io.systole.control.TaskStatus;
 import io.systole.control.migration.CheckResult;
@@ -18,23 +19,31 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Runs the pre-flight checks of this host, and publishes their results. To be used by one thread, which a hung mount may block:
-/// then the report ages, and nothing is known of the host.
+/// then the host is late.
 public final class CheckRunner {
+    /// Between two calls of [#update]. It delays the answer to a request, and each call starts a process.
+    public static final Duration PAUSE = Duration.ofMillis(750);
+
     static final Duration INTERVAL = Duration.ofMinutes(10);
 
     /// In a large cluster it takes a while to find out what is to be checked.
     private static final Duration AFTER_A_CHANGE = Duration.ofSeconds(30);
+
+    /// How long the findings about files wait for the tests of connections. After that they are published first.
+    private static final Duration FOR_CONNECTIONS = Duration.ofMillis(300);
 
     private static final Path BOOT_ID = Path.of("/proc/sys/kernel/random/boot_id");
 
@@ -43,47 +52,48 @@ public final class CheckRunner {
     /// Among the fields after the name of the process.
     private static final int START_TIME = 19;
 
-    /// The parameters from which the agents make the address of the target.
-    private static final List<String> CONNECTION =
-            List.of(
-                    "hypervisor",
-                    "remoteuri",
-                    "migration_transport",
-                    "migration_user",
-                    "migration_network_suffix",
-                    "node_ip_attribute");
-
     /// @param files the guests whose files must be here
-    private record Subjects(List<Guest> guests, List<Guest> files, List<NodeName> targets) {}
+    /// @param local the guests that run here
+    private record Subjects(
+            List<Guest> guests, List<Guest> files, List<Guest> local, List<NodeName> targets) {}
 
     private final NodeName host;
     private final PacemakerTools tools;
-    private final RootHelper helper;
+    private final HelperChecks helper;
     private final Supplier<Snapshot> cluster;
     private final TaskStatus status;
-    private volatile Optional<String> helperFailure = Optional.empty();
+    private final Consumer<String> log;
 
-    private Subjects subjects = new Subjects(List.of(), List.of(), List.of());
+    private Subjects subjects = new Subjects(List.of(), List.of(), List.of(), List.of());
     private @Nullable Element examined;
     private Instant examinedAt = Instant.EPOCH;
     private Optional<CheckReport> published = Optional.empty();
+    private boolean hasHelperFailed;
+    private List<CheckResult> connections = List.of();
+    private Set<String> logged = Set.of();
 
     public CheckRunner(
-            NodeName host, PacemakerTools tools, Supplier<Snapshot> cluster, TaskStatus status) {
-        this(host, tools, RootHelper.at(LocalHypervisor.HELPER_SOCKET), cluster, status);
+            NodeName host,
+            PacemakerTools tools,
+            Supplier<Snapshot> cluster,
+            TaskStatus status,
+            Consumer<String> log) {
+        this(host, tools, RootHelper.at(LocalHypervisor.HELPER_SOCKET), cluster, status, log);
     }
 
-    CheckRunner(
+    public CheckRunner(
             NodeName host,
             PacemakerTools tools,
             RootHelper helper,
             Supplier<Snapshot> cluster,
-            TaskStatus status) {
+            TaskStatus status,
+            Consumer<String> log) {
         this.host = host;
         this.tools = tools;
-        this.helper = helper;
+        this.helper = new HelperChecks(helper);
         this.cluster = cluster;
         this.status = status;
+        this.log = log;
     }
 
     /// Pacemaker has been away, and has lost the report.
@@ -91,7 +101,7 @@ public final class CheckRunner {
         published = Optional.empty();
     }
 
-    /// To be called every second or two while the document is up to date.
+    /// To be called again and again while the document is up to date.
     public void update() {
         Snapshot now = cluster.get();
         try {
@@ -107,27 +117,61 @@ public final class CheckRunner {
     }
 
     private void update(Snapshot now, long request) throws ToolException, IOException {
+        Duration interval = hasHelperFailed ? AFTER_A_CHANGE : INTERVAL;
         boolean isDue =
                 published
-                        .filter(it -> it.request() == request && isWithin(INTERVAL, it.at(), now))
+                        .filter(it -> it.request() == request && isWithin(interval, it.at(), now))
                         .isEmpty();
-        if (!isDue && (now.document() == examined || isWithin(AFTER_A_CHANGE, examinedAt, now)))
-            return;
+        boolean isRecent = isWithin(AFTER_A_CHANGE, examinedAt, now);
+        boolean isSame = now.document() == examined;
+        if (!isDue && (isSame || isRecent)) return;
         Subjects former = subjects;
-        subjects = subjects(now);
-        examined = now.document();
-        examinedAt = now.now();
-        if (!isDue && subjects.equals(former)) return;
-        helperFailure = Optional.empty();
-        var report = new CheckReport(now.now(), request, boot(), check(now));
-        tools.setPrivateAttribute(CheckReport.ATTRIBUTE, report.format());
+        if (!(isSame && isRecent)) {
+            subjects = subjects(now);
+            examined = now.document();
+            examinedAt = now.now();
+        }
+        if (isDue || !subjects.equals(former)) check(now, request);
+    }
+
+    private void check(Snapshot now, long request) throws ToolException, IOException {
+        var tests = testConnections();
+        List<CheckResult> files = files(now);
+        tests.copy()
+                .completeOnTimeout(List.of(), FOR_CONNECTIONS.toMillis(), TimeUnit.MILLISECONDS)
+                .join();
+        if (!tests.isDone()) publish(now, request, files, pendingConnections());
+        connections = tests.join();
+        logMissed(publish(now, request, files, connections));
+        if (!hasHelperFailed) status.succeeded();
+    }
+
+    private CheckReport publish(
+            Snapshot now, long request, List<CheckResult> files, List<CheckResult> tested)
+            throws ToolException, IOException {
+        var results = new ArrayList<>(files);
+        results.addAll(tested);
+        var report = new CheckReport(now.now(), request, boot(), results);
+        String text = report.format();
+        tools.setPrivateAttribute(CheckReport.ATTRIBUTE, text);
+        if (published.isEmpty() && tools.attribute(CheckReport.ENDED).containsKey(host.value()))
+            tools.setPrivateAttribute(CheckReport.ENDED, "");
         published = Optional.of(report);
-        helperFailure.ifPresentOrElse(
-                cause ->
-                        status.failed(
-                                "The checks before migrations can't run (%s).".formatted(cause),
-                                "Check `systemctl status systole-migration.socket`."),
-                status::succeeded);
+        return CheckReport.parse(text).orElse(report);
+    }
+
+    /// Once for each cause, for as long as it lasts. A failure of the helper is logged by the status.
+    private void logMissed(CheckReport report) {
+        if (hasHelperFailed) return;
+        Set<String> before = logged;
+        logged = new HashSet<>();
+        for (MissedCheck missed : Preflight.missed(host, report.results())) {
+            String cause = missed.reason() + " " + missed.target() + " " + missed.detail();
+            logged.add(cause);
+            if (missed.reason() != Reason.NOT_READY && !before.contains(cause))
+                MissedCheck.warnings(List.of(missed))
+                        .forEach(it -> log.accept(it.sentence() + " " + it.advice()));
+        }
     }
 
     /// A host that is a container shares the kernel's id with its machine, so the start of process 1 is added, in clock ticks.
@@ -147,94 +191,64 @@ public final class CheckRunner {
         return new Subjects(
                 guests,
                 Preflight.checkable(guests, now, host),
+                Preflight.local(guests, now, host),
                 now.clusterNodes().stream()
                         .filter(it -> !it.equals(host) && CibDocument.isOnline(now.document(), it))
                         .toList());
     }
 
-    private List<CheckResult> check(Snapshot before) {
-        var connections = new ArrayList<CompletableFuture<List<CheckResult>>>();
-        for (List<Guest> alike :
-                subjects.guests().stream()
-                        .collect(
-                                Collectors.groupingBy(
-                                        CheckRunner::connection,
-                                        LinkedHashMap::new,
-                                        Collectors.toList()))
-                        .values())
-            for (NodeName target : subjects.targets())
-                connections.add(
-                        CompletableFuture.supplyAsync(
-                                () -> connect(alike, target), Thread::startVirtualThread));
-        var results = new ArrayList<>(files(subjects.files()));
-        // The storage may have been stopped meanwhile.
-        Snapshot after = cluster.get();
-        if (after.document() != before.document()
-                && results.stream().anyMatch(CheckResult.Lacks.class::isInstance)) {
-            Set<String> still =
-                    Preflight.checkable(subjects.files(), after, host).stream()
-                            .map(Guest::resource)
-                            .collect(Collectors.toSet());
-            results.removeIf(it -> !still.contains(it.resource()));
-        }
-        connections.forEach(it -> results.addAll(it.join()));
+    private CompletableFuture<List<CheckResult>> testConnections() {
+        List<NodeName> targets = subjects.targets();
+        var all = CompletableFuture.completedFuture(List.<CheckResult>of());
+        for (List<Guest> alike : HelperChecks.byConnection(subjects.local()))
+            all =
+                    all.thenCombine(
+                            CompletableFuture.supplyAsync(
+                                    () -> helper.connections(alike, targets),
+                                    Thread::startVirtualThread),
+                            (some, more) -> Stream.concat(some.stream(), more.stream()).toList());
+        return all;
+    }
+
+    /// With the failures of the last tests.
+    private List<CheckResult> pendingConnections() {
+        var results = new ArrayList<>(connections);
+        results.removeIf(CheckResult.Unchecked.class::isInstance);
+        for (NodeName target : subjects.targets())
+            results.add(
+                    new CheckResult.Unchecked(
+                            CheckResult.Unchecked.ALL,
+                            Reason.CONNECTION_PENDING,
+                            Optional.of(target),
+                            ""));
         return results;
     }
 
-    private static List<String> connection(Guest guest) {
-        return Stream.concat(
-                        Stream.of(guest.parameters().containsKey("config") ? "libvirt" : "xen"),
-                        CONNECTION.stream().map(it -> guest.parameters().getOrDefault(it, "")))
-                .toList();
-    }
-
-    private List<CheckResult> connect(List<Guest> alike, NodeName target) {
-        return ask("connect %s %s".formatted(alike.getFirst().resource(), target))
-                .filter(line -> line.startsWith("unreachable "))
-                .flatMap(line ->
-                        alike.stream()
-                                .<CheckResult>map(it ->
-                                        new CheckResult.Unreachable(
-                                                it.resource(),
-                                                target,
-                                                line.replaceFirst("^unreachable (error: )?", ""))))
-                .toList();
-    }
-
-    private List<CheckResult> files(List<Guest> guests) {
-        var byFile = new LinkedHashMap<String, Guest>();
-        for (Guest guest : guests)
-            guest.definition()
-                    .filter(it -> it.matches("/\\S+"))
-                    .ifPresent(it -> byFile.put(it, guest));
-        if (byFile.isEmpty()) return List.of();
-        return ask("check " + String.join(" ", byFile.keySet()))
-                .map(line -> line.split(" ", 2))
-                .flatMap(words ->
-                        Stream.ofNullable(words.length == 2 ? byFile.get(words[0]) : null)
-                                .flatMap(guest ->
-                                        CheckReport.result(guest.resource(), words[1])
-                                                .filter(it -> matters(it, guest))
-                                                .stream()))
-                .toList();
-    }
-
-    /// With `--copy-storage-all` libvirt creates the disks on the target.
-    private static boolean matters(CheckResult result, Guest guest) {
-        boolean copiesDisks =
-                guest.parameters().getOrDefault("migrate_options", "").contains("--copy-storage");
-        return !(copiesDisks
-                && result instanceof CheckResult.Lacks(_, var kind, _)
-                && kind == MigrationProblem.Kind.FILE_MISSING);
-    }
-
-    /// No lines if the helper fails.
-    private Stream<String> ask(String request) {
+    private List<CheckResult> files(Snapshot before) {
+        List<Guest> ready = subjects.files();
+        var results = new ArrayList<CheckResult>();
         try {
-            return helper.run("systole-migration.socket", request).lines();
+            results.addAll(helper.files(ready));
+            hasHelperFailed = false;
         } catch (IOException failure) {
-            helperFailure = Optional.of(String.valueOf(failure.getMessage()));
-            return Stream.empty();
+            hasHelperFailed = true;
+            status.failed(
+                    "The checks before migrations can't run (%s).".formatted(failure.getMessage()),
+                    "Check `systemctl status systole-migration.socket`.");
+            String cause = "the root helper has failed (%s)".formatted(failure.getMessage());
+            for (Guest guest : ready)
+                results.add(CheckResult.Unchecked.of(guest.resource(), Reason.FILES, cause));
         }
+        // The storage may have been stopped meanwhile.
+        Snapshot after = cluster.get();
+        if (after.document() != before.document()
+                && results.stream().anyMatch(CheckResult.Lacks.class::isInstance))
+            ready = Preflight.checkable(ready, after, host);
+        Set<String> checked = ready.stream().map(Guest::resource).collect(Collectors.toSet());
+        results.removeIf(it -> !checked.contains(it.resource()));
+        for (Guest guest : subjects.guests())
+            if (!checked.contains(guest.resource()))
+                results.add(CheckResult.Unchecked.of(guest.resource(), Reason.NOT_READY, ""));
+        return results;
     }
 }

@@ -4,6 +4,7 @@ import io.systole.cib.document.Element;
 import io.systole.control.CibDocument;
 import io.systole.control.HostChecks;
 import io.systole.control.migration.CheckResult;
+import io.systole.control.migration.HostAnswer;
 import io.systole.control.migration.Preflight;
 import io.systole.model.NodeName;
 import io.systole.pacemaker.handover.Handover;
@@ -15,6 +16,7 @@ import java.time.InstantSource;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /// What the hosts report of their checks. To be used by any thread.
@@ -23,12 +25,23 @@ public final class ReportedChecks {
     private static final Duration BETWEEN_LOOKS = Duration.ofMillis(250);
     private static final Duration MAX_AGE = CheckRunner.INTERVAL.plusMinutes(5);
 
-    /// @param number of the latest request from here
-    private record Request(long number, Instant at) {}
+    /// How long a `systoled` that has ended is expected back.
+    private static final Duration RESTART = Duration.ofMinutes(1);
+
+    /// The counter falls when a host leaves, so an older request proves nothing.
+    private static final Duration REQUEST_LIFETIME = Duration.ofMinutes(1);
+
+    /// @param error why it could not be sent
+    private record Request(long number, Instant at, Optional<String> error) {}
+
+    /// @param ended when its `systoled` has ended, if that was after the report
+    private record Reported(CheckReport report, Optional<Instant> ended) {}
 
     private final PacemakerTools tools;
     private final InstantSource clock;
-    private volatile Request latest = new Request(0, Instant.EPOCH);
+
+    /// The latest request from here that is no longer waited for.
+    private volatile Request latest = new Request(0, Instant.EPOCH, Optional.empty());
 
     public ReportedChecks(PacemakerTools tools, InstantSource clock) {
         this.tools = tools;
@@ -36,19 +49,49 @@ public final class ReportedChecks {
     }
 
     public HostChecks of(Element document) {
+        Map<NodeName, Reported> reports;
+        try {
+            reports = reports(document);
+        } catch (ToolException failure) {
+            return HostChecks.unreadable(error(failure));
+        }
+        var answers = new LinkedHashMap<NodeName, HostAnswer>();
         var results = new LinkedHashMap<NodeName, List<CheckResult>>();
         var boots = new TreeMap<String, String>();
-        reports(document)
-                .forEach((host, report) -> {
-                    boots.put(host.value(), report.boot());
-                    if (!isOverdue(report) && !report.results().isEmpty())
-                        results.put(host, report.results());
-                });
+        for (NodeName host : CibDocument.clusterNodes(document).keySet()) {
+            if (!CibDocument.isOnline(document, host)) continue;
+            Reported reported = reports.get(host);
+            HostAnswer answer =
+                    reported == null ? new HostAnswer.Missing() : answer(reported, latest);
+            answers.put(host, answer);
+            if (!answer.results().isEmpty()) results.put(host, answer.results());
+            if (reported != null && !(answer instanceof HostAnswer.Ended))
+                boots.put(host.value(), reported.report().boot());
+        }
         return new HostChecks(
                 Preflight.problems(results, document),
                 boots,
                 schedulers(document),
-                LoadReporter.reports(tools, document));
+                LoadReporter.reports(tools, document),
+                Preflight.missed(answers));
+    }
+
+    private HostAnswer answer(Reported reported, Request request) {
+        List<CheckResult> results = reported.report().results();
+        if (reported.ended().isPresent())
+            return isWithin(RESTART, reported.ended().get())
+                    ? new HostAnswer.Restarting(results)
+                    : new HostAnswer.Ended(results);
+        if (!isWithin(REQUEST_LIFETIME, request.at())) return new HostAnswer.Current(results);
+        if (request.error().isPresent())
+            return new HostAnswer.NotAsked(results, request.error().get());
+        return reported.report().request() < request.number()
+                ? new HostAnswer.Late(results)
+                : new HostAnswer.Current(results);
+    }
+
+    private boolean isWithin(Duration time, Instant since) {
+        return clock.instant().isBefore(since.plus(time));
     }
 
     private List<NodeName> schedulers(Element document) {
@@ -62,42 +105,47 @@ public final class ReportedChecks {
         }
     }
 
-    /// The counter falls when a host leaves, so an old request proves nothing.
-    private boolean isOverdue(CheckReport report) {
-        Request request = latest;
-        return report.request() < request.number()
-                && clock.instant().isBefore(request.at().plus(Duration.ofMinutes(1)));
-    }
-
     /// Waits only for the hosts that have reported before.
     public void repeat(Element document) throws InterruptedException {
-        if (reports(document).isEmpty()) return;
         Instant began = clock.instant();
         try {
+            if (reports(document).isEmpty()) return;
             long number = CheckReport.highestRequest(tools) + 1;
-            latest = new Request(number, began);
+            var request = new Request(number, began, Optional.empty());
             tools.setPrivateAttribute(CheckReport.REQUEST, Long.toString(number));
-        } catch (ToolException notAllowed) {
-            return;
+            Instant asked = clock.instant();
+            do Thread.sleep(BETWEEN_LOOKS);
+            while (isWithin(PATIENCE, asked)
+                    && reports(document).values().stream().anyMatch(it -> isAwaited(it, request)));
+            latest = request;
+        } catch (ToolException failure) {
+            latest = new Request(0, clock.instant(), Optional.of(error(failure)));
         }
-        while (clock.instant().isBefore(began.plus(PATIENCE))
-                && reports(document).values().stream().anyMatch(this::isOverdue))
-            Thread.sleep(BETWEEN_LOOKS);
     }
 
-    private Map<NodeName, CheckReport> reports(Element document) {
-        var reports = new LinkedHashMap<NodeName, CheckReport>();
-        try {
-            Map<String, String> texts = tools.attribute(CheckReport.ATTRIBUTE);
-            for (NodeName host : CibDocument.clusterNodes(document).keySet())
-                CheckReport.parse(texts.getOrDefault(host.value(), ""))
-                        .filter(it ->
-                                CibDocument.isOnline(document, host)
-                                        && it.at().plus(MAX_AGE).isAfter(clock.instant()))
-                        .ifPresent(it -> reports.put(host, it));
-        } catch (ToolException unknown) {
-            // Nothing is known.
-        }
+    private boolean isAwaited(Reported reported, Request request) {
+        return switch (answer(reported, request)) {
+            case HostAnswer.Late _, HostAnswer.Restarting _ -> true;
+            case HostAnswer.Current _ -> !reported.report().isFinal();
+            case HostAnswer.NotAsked _, HostAnswer.Ended _, HostAnswer.Missing _ -> false;
+        };
+    }
+
+    private Map<NodeName, Reported> reports(Element document) throws ToolException {
+        var reports = new LinkedHashMap<NodeName, Reported>();
+        Map<String, String> texts = tools.attribute(CheckReport.ATTRIBUTE);
+        if (texts.isEmpty()) return reports;
+        Map<String, String> ends = tools.attribute(CheckReport.ENDED);
+        for (NodeName host : CibDocument.clusterNodes(document).keySet())
+            CheckReport.parse(texts.getOrDefault(host.value(), ""))
+                    .filter(it ->
+                            CibDocument.isOnline(document, host) && isWithin(MAX_AGE, it.at()))
+                    .map(it -> new Reported(it, it.ended(ends.getOrDefault(host.value(), ""))))
+                    .ifPresent(it -> reports.put(host, it));
         return reports;
+    }
+
+    private static String error(ToolException failure) {
+        return String.valueOf(failure.getMessage()).replaceFirst("\\.$", "");
     }
 }

@@ -18,7 +18,8 @@ import org.junit.jupiter.api.io.TempDir;
 class CheckGuestTest {
     private static final String ON_FAIL = "OCF_RESKEY_CRM_meta_on_migration_check_fail";
     private static final Map<String, String> ALERT = Map.of(ON_FAIL, "alert");
-    private static final String DISABLED = execFails("Command guest-exec has been disabled: the command is not allowed");
+    private static final String DISABLED =
+            execFails("Command guest-exec has been disabled: the command is not allowed");
 
     @TempDir private Path folder;
 
@@ -28,15 +29,23 @@ class CheckGuestTest {
     }
 
     private static String cannotExecute(String cause) {
-        return execFails("Failed to execute child process /etc/systole/after-migration (%s)".formatted(cause));
+        return execFails(
+                "Failed to execute child process /etc/systole/after-migration (%s)"
+                        .formatted(cause));
     }
 
     private List<String> checkGuest(Map<String, String> operation, String virsh) throws Exception {
         var host = new StandIns(folder);
-        host.program("virsh", "case \"$*\" in *'--domain www') ;; *) exit 1 ;; esac\ncase \"$*\" in " + virsh + " esac");
+        host.program(
+                "virsh",
+                "case \"$*\" in *'--domain www') ;; *) exit 1 ;; esac\ncase \"$*\" in "
+                        + virsh
+                        + " esac");
         host.program("logger", "echo \"$*\" >%s/syslog".formatted(folder));
         Path config = host.file("web.xml", "<domain>\n  <name>www</name>\n</domain>\n");
-        var environment = new HashMap<>(Map.of("OCF_CHECK_LEVEL", "20", "OCF_RESKEY_config", config.toString()));
+        var environment =
+                new HashMap<>(
+                        Map.of("OCF_CHECK_LEVEL", "20", "OCF_RESKEY_config", config.toString()));
         environment.putAll(operation);
         return host.run("sh", "check-guest", "", environment);
     }
@@ -45,7 +54,9 @@ class CheckGuestTest {
     void aSilentGuestAgentFailsOnlyTheCheckAfterAMigration() throws Exception {
         String silent = "*) echo 'error: not connected' >&2; exit 1 ;;";
         assertEquals(List.of("0"), checkGuest(Map.of("OCF_CHECK_LEVEL", "0"), silent));
-        assertEquals(List.of("the guest agent does not answer: error: not connected", "1"), checkGuest(ALERT, silent));
+        assertEquals(
+                List.of("the guest agent does not answer: error: not connected", "1"),
+                checkGuest(ALERT, silent));
     }
 
     @Test
@@ -55,18 +66,27 @@ class CheckGuestTest {
                 "*guest-exec-status*'\"pid\":7'*) echo '{\"return\":{\"exitcode\":%d,\"exited\":true}}' ;; *guest-exec*) echo '{\"return\":{\"pid\":7}}' ;;";
         assertEquals(List.of("0"), checkGuest(ALERT, exits.formatted(0)));
         assertEquals(
-                List.of("/etc/systole/after-migration in the guest has failed with exit code 3", "1"),
+                List.of(
+                        "/etc/systole/after-migration in the guest has failed with exit code 3",
+                        "1"),
                 checkGuest(ALERT, exits.formatted(3)));
     }
 
     @Test
     void aCheckThatCouldNotRunIsReportedWithItsCause() throws Exception {
-        assertEquals(List.of("not checked: guest-exec is disabled", "1"), checkGuest(ALERT, DISABLED));
-        assertEquals(List.of("not checked: script is not executable", "1"), checkGuest(ALERT, cannotExecute("Permission denied")));
-        assertEquals(List.of("not checked: out of memory", "1"), checkGuest(ALERT, execFails("out of memory")));
+        assertEquals(
+                List.of("not checked: guest-exec is disabled", "1"), checkGuest(ALERT, DISABLED));
+        assertEquals(
+                List.of("not checked: script is not executable", "1"),
+                checkGuest(ALERT, cannotExecute("Permission denied")));
+        assertEquals(
+                List.of("not checked: out of memory", "1"),
+                checkGuest(ALERT, execFails("out of memory")));
         assertEquals(
                 List.of("not checked: no guest agent channel", "1"),
-                checkGuest(ALERT, "*) echo 'error: argument unsupported: QEMU guest agent is not configured'; exit 1 ;;"));
+                checkGuest(
+                        ALERT,
+                        "*) echo 'error: argument unsupported: QEMU guest agent is not configured'; exit 1 ;;"));
     }
 
     @Test
@@ -79,7 +99,9 @@ class CheckGuestTest {
                         Map.<String, String>of())) {
             assertEquals("0", checkGuest(operation, DISABLED).getLast(), operation::toString);
             Path syslog = folder.resolve("syslog");
-            assertTrue(Files.readString(syslog).contains("www was not checked: guest-exec is disabled"));
+            assertTrue(
+                    Files.readString(syslog)
+                            .contains("www was not checked: guest-exec is disabled"));
             Files.delete(syslog);
         }
     }

@@ -1,16 +1,20 @@
 package io.systole.pacemaker.migration;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.cib.document.Element;
 import io.systole.cib.xml.XmlTreeReader;
 import io.systole.control.MigrationProblem;
+import io.systole.control.MissedCheck;
 import io.systole.control.migration.CheckResult;
 import io.systole.pacemaker.tools.PacemakerTools;
 import io.systole.pacemaker.tools.Programs;
 import java.io.StringReader;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -37,12 +41,16 @@ class ReportedChecksTest {
     private Instant now = REPORTED;
     private boolean answers;
 
+    /// The calls with this argument fail.
+    private String failing = "";
+
     /// Each call takes two seconds.
     private final ReportedChecks checks =
             new ReportedChecks(
                     new PacemakerTools((_, command) -> {
                         now = now.plusSeconds(2);
                         String name = command.get(command.indexOf("--name") + 1);
+                        if (command.contains(failing)) return new Programs.Result(1, "", "refused");
                         if (command.contains("--update")) attributes.put(name, command.getLast());
                         if (command.contains("--update") && answers)
                             attributes.put(
@@ -64,6 +72,10 @@ class ReportedChecksTest {
         return checks.of(DOCUMENT).problems().stream().map(MigrationProblem::sentence).toList();
     }
 
+    private List<MissedCheck.Reason> missed() {
+        return checks.of(DOCUMENT).missed().stream().map(MissedCheck::reason).toList();
+    }
+
     @Test
     void aHostThatAnswersIsBelieved() throws InterruptedException {
         answers = true;
@@ -72,19 +84,45 @@ class ReportedChecksTest {
                 List.of("web can't migrate to xen2: its disk /srv/my web.img is missing there."),
                 findings());
         assertEquals(Map.of("xen2", "b00t"), checks.of(DOCUMENT).boots());
+        assertEquals(List.of(), missed());
     }
 
     @Test
-    void nothingIsKnownOfAHostThatDoesNotAnswer() throws InterruptedException {
-        assertEquals(1, findings().size());
+    void aLateHostKeepsItsFindings() throws InterruptedException {
         checks.repeat(DOCUMENT);
-        assertEquals(List.of(), findings());
+        assertEquals(1, findings().size());
+        assertEquals(
+                "The checks on xen2 are late, so earlier findings are used.",
+                MissedCheck.warnings(checks.of(DOCUMENT).missed()).getFirst().sentence());
+    }
+
+    @Test
+    void aFailureOfTheAttributesIsNoPass() throws InterruptedException {
+        failing = "--update";
+        checks.repeat(DOCUMENT);
+        assertEquals(1, findings().size());
+        assertEquals(List.of(MissedCheck.Reason.NOT_ASKED), missed());
+        failing = "--query";
+        assertEquals(List.of(MissedCheck.Reason.REPORTS_UNREADABLE), missed());
+    }
+
+    @Test
+    void aReportThatIsTooLongSaysSoAndFitsAnArgument() {
+        var wide =
+                new CheckResult.Lacks(
+                        "web", MigrationProblem.Kind.FILE_MISSING, "/" + "\u30c7".repeat(100));
+        String text =
+                new CheckReport(REPORTED, 0, "b00t", Collections.nCopies(1000, wide)).format();
+        assertTrue(text.getBytes(StandardCharsets.UTF_8).length < 128 * 1024);
+        attributes.put(CheckReport.ATTRIBUTE, text);
+        assertEquals(List.of(MissedCheck.Reason.TRUNCATED), missed());
     }
 
     @Test
     void anOldOrMalformedReportIsIgnored() {
         now = REPORTED.plus(Duration.ofMinutes(16));
         assertEquals(List.of(), findings());
+        assertEquals(List.of(MissedCheck.Reason.NO_REPORT), missed());
 
         now = REPORTED;
         attributes.put(CheckReport.ATTRIBUTE, "soon 0 b00t|web file-missing /a");

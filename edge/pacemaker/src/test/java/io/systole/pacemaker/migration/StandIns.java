@@ -28,7 +28,9 @@ record StandIns(Path folder) {
     /// @return the output, then the exit code
     List<String> run(String shell, String script, String input, Map<String, String> environment)
             throws IOException, InterruptedException {
-        String text = Files.readString(SCRIPTS.resolve(script)).replace("/sys/class/net", folder + "/net");
+        String text =
+                Files.readString(SCRIPTS.resolve(script))
+                        .replace("/sys/class/net", folder + "/net");
         var builder =
                 new ProcessBuilder(shell, file("script", text).toString())
                         .redirectErrorStream(true)

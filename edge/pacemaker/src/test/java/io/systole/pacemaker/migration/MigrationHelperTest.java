@@ -1,0 +1,339 @@
+package io.systole.pacemaker.migration;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.systole.scheduler.observe.RunningMigration;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+
+/// The root helper. Real hosts test it with libvirt and Pacemaker's tools.
+@EnabledOnOs(OS.LINUX)
+class MigrationHelperTest {
+    private static final String XML =
+            """
+            <domain type="kvm">
+            \t<name>www</name>
+              <!-- <disk><source file='/gone/old'/></disk>
+                   is - gone -->
+              # a note
+              <description alt="">a  "b"</description>
+              <devices>
+                <disk type="file"><source
+                    file="/gone/a b.img"/></disk>
+                <disk><source dev='/dev/null'/></disk>
+                <disk><source file='/gone/cd' startupPolicy='optional'/></disk>
+                <disk><source file='/gone/a&amp;b'/></disk>
+                <serial><source file='/gone/log'/></serial>
+                <interface><source network='default' bridge='virbr0'/></interface>
+                <interface><source bridge='gonebr0'/></interface>
+              </devices>
+            </domain>
+            """;
+
+    private static final String XEN =
+            """
+            name = "www"
+            # disk = [ 'phy:/gone/old,xvda,w' ]
+            disk = [ 'phy:/gone/a,xvda,w', "/gone/b,raw,xvdb,rw", 'phy:/dev/null,xvdc,w',
+                     'vdev=xvdd, target=/gone/c', 'drbd:r0,xvde,w', 'vdev=xvdf,script=block-iscsi,target=/x', ',hdc:cdrom,r' ]
+            vif = [ 'mac=00:16:3e:00:00:01,bridge=gonebr0' ]
+            """;
+
+    @TempDir private Path folder;
+    private StandIns host;
+    private Path config;
+
+    @BeforeEach
+    void install() throws IOException {
+        host = new StandIns(folder);
+        config = host.file("web.xml", XML);
+        host.program("cibadmin", "cat %s/resources".formatted(folder));
+        host.program("crm_resource", "exit 102");
+        host.program("crm_node", "echo 1 kvm1 member; echo 2 kvm2.lan member; echo 3 kvm3 lost");
+        host.program("pgrep", "exit 1");
+        host.program("ssh", "exit 255");
+        virsh("*domjobinfo*) echo 'Operation: Outgoing migration' ;;");
+        configure("VirtualDomain");
+    }
+
+    private void virsh(String cases) throws IOException {
+        host.program(
+                "virsh", "echo \"$*\" >>%s/calls\ncase \"$*\" in %s esac".formatted(folder, cases));
+    }
+
+    private String calls() throws IOException {
+        Path calls = folder.resolve("calls");
+        String all = Files.exists(calls) ? Files.readString(calls) : "";
+        Files.deleteIfExists(calls);
+        return all;
+    }
+
+    /// @param parameters names and values
+    private void configure(String agent, String... parameters) throws IOException {
+        var pairs = new StringBuilder();
+        for (int i = 0; i < parameters.length; i += 2)
+            pairs.append(
+                    "<nvpair id=\"p%d\" name=\"%s\" value=\"%s\"/>\n"
+                            .formatted(i, parameters[i], parameters[i + 1]));
+        host.file(
+                "resources",
+                """
+                <resources>
+                  <primitive id="web" class="ocf" type="%s">
+                    <instance_attributes id="p">
+                      <nvpair id="c" value="%s" name="%s"/>
+                      %s
+                    </instance_attributes>
+                  </primitive>
+                </resources>
+                """
+                        .formatted(
+                                agent, config, agent.equals("Xen") ? "xmfile" : "config", pairs));
+    }
+
+    private List<String> ask(String request) throws Exception {
+        return ask("sh", request);
+    }
+
+    private List<String> ask(String shell, String request) throws Exception {
+        return host.run(shell, "migration-helper", request, Map.of()).stream()
+                .map(it -> it.replace(config + " ", ""))
+                .toList();
+    }
+
+    /// With each shell and awk that is installed.
+    private void assertFinds(String... findings) throws Exception {
+        for (String awk : List.of("awk", "mawk", "gawk"))
+            for (String shell : List.of("sh", "dash", "bash")) {
+                if (!Files.exists(Path.of("/usr/bin", awk))
+                        || !Files.exists(Path.of("/bin", shell))) continue;
+                host.program("awk", "exec /usr/bin/%s \"$@\"".formatted(awk));
+                assertEquals(
+                        String.join("\n", findings) + "\nok\n0",
+                        String.join("\n", ask(shell, "check /etc/hostname " + config)),
+                        shell + " and " + awk);
+            }
+    }
+
+    /// The checksums here and below are those that commit efea6f85 reports.
+    @Test
+    void theDisksAndBridgesOfALibvirtGuestAreChecked() throws Exception {
+        assertFinds(
+                "defines 3815990430 www",
+                "file-missing /gone/a b.img",
+                "unchecked /gone/a&amp;b",
+                "bridge-missing gonebr0");
+    }
+
+    @Test
+    void theDisksAndBridgesOfAXenGuestAreChecked() throws Exception {
+        host.file("web.xml", XEN);
+        configure("Xen");
+        assertFinds(
+                "defines 3626423023 www",
+                "file-missing /gone/a",
+                "file-missing /gone/b",
+                "file-missing /gone/c",
+                "bridge-missing gonebr0");
+    }
+
+    @Test
+    void aMissingDefinitionIsFound() throws Exception {
+        Files.delete(config);
+        assertFinds("definition-missing " + config);
+    }
+
+    private List<String> bridge(String name) throws Exception {
+        host.file("web.xml", "<interface><source bridge='%s'/></interface>".formatted(name));
+        return ask("bash", "check " + config).stream().filter(it -> it.contains(name)).toList();
+    }
+
+    @Test
+    void aLinuxBridgeMustBeUpAndHaveAnUplink() throws Exception {
+        host.file("net/br0/flags", "0x1003\n");
+        host.file("net/br0/brif/vnet0", "");
+        assertEquals(List.of("bridge-down br0"), bridge("br0"));
+        host.file("net/br0/brif/eth0", "");
+        assertEquals(List.of(), bridge("br0"));
+        host.file("net/br0/flags", "0x1002\n");
+        assertEquals(List.of("bridge-down br0"), bridge("br0"));
+    }
+
+    @Test
+    void aBridgeOfOpenVswitchMayBeDown() throws Exception {
+        host.file("net/ovs0/flags", "0x1002\n");
+        assertEquals(List.of(), bridge("ovs0"));
+    }
+
+    @Test
+    void neitherTheNameNorTheFlagsOfABridgeAreTrusted() throws Exception {
+        for (String bridge : List.of("net/br0", "outside")) {
+            host.file(bridge + "/flags", "first[$(touch %s/evaluated)]\n".formatted(folder));
+            host.file(bridge + "/brif/eth0", "");
+        }
+        assertEquals(List.of("unchecked br0"), bridge("br0"));
+        assertFalse(Files.exists(folder.resolve("evaluated")));
+        host.file("outside/flags", "0x1003\n");
+        assertEquals(List.of("unchecked ../outside"), bridge("../outside"));
+    }
+
+    @Test
+    void aDatabaseWithAParameterConfigIsNoVm() throws Exception {
+        configure("mysql");
+        assertEquals(List.of("ok", "0"), ask("check " + config));
+        assertEquals(List.of("web is not a VM of this cluster", "1"), ask("abort web"));
+    }
+
+    @Test
+    void aTemplateGivesTheAgentAndPacemakerItsParameters() throws Exception {
+        host.file(
+                "resources",
+                """
+                <primitive id="web" template="vm">
+                  <instance_attributes id="p">
+                    <nvpair id="c" name="config" value="%s"/>
+                  </instance_attributes>
+                </primitive>
+                <template id="vm" class="ocf" type="VirtualDomain"/>
+                """
+                        .formatted(config));
+        assertTrue(ask("check " + config).getFirst().startsWith("defines "));
+        assertEquals(
+                List.of("crm_resource can't read the parameter hypervisor of web", "1"),
+                ask("abort web"));
+        host.program("crm_resource", "[ $4 != config ] || echo " + config);
+        assertEquals(List.of("ok", "0"), ask("abort web"));
+    }
+
+    @Test
+    void aToolThatFailsIsNamed() throws Exception {
+        virsh("*) echo 'error: no socket' >&2; exit 1 ;;");
+        assertEquals(List.of("libvirt can't be asked: error: no socket", "1"), ask("abort web"));
+        host.program("cibadmin", "exit 102");
+        assertEquals(
+                List.of("cibadmin can't read the resources of the cluster", "1"),
+                ask("check " + config));
+    }
+
+    @Test
+    void itAbortsOnTheHypervisorsThatTheSchedulerCountsAsAbortable() throws Exception {
+        for (String uri :
+                List.of(
+                        "",
+                        "qemu:///system",
+                        "qemu+unix:///system",
+                        "qemu:///session",
+                        "qemu+ssh://kvm1/system",
+                        "qemu:///system?socket=/run/other",
+                        "xen:///system",
+                        "lxc:///")) {
+            configure("VirtualDomain", "hypervisor", uri);
+            ask("abort web");
+            assertEquals(
+                    RunningMigration.isSystemLibvirt(uri),
+                    calls().contains("domjobabort --domain www"),
+                    uri);
+        }
+    }
+
+    private void assertConnects(String uri, String... parameters) throws Exception {
+        configure("VirtualDomain", parameters);
+        assertEquals(List.of("reachable kvm2.lan", "ok", "0"), ask("connect web kvm2.lan"));
+        assertEquals("--readonly --connect " + uri + " hostname\n", calls());
+    }
+
+    @Test
+    void itConnectsAsTheAgentWould() throws Exception {
+        assertConnects(
+                "qemu+ssh://mig-1@kvm2-m.lan/system",
+                "migration_transport",
+                "ssh",
+                "migration_user",
+                "mig-1",
+                "migration_network_suffix",
+                "-m");
+        assertConnects("qemu://kvm2.lan/system", "migration_user", "Mig_1");
+        assertConnects(
+                "qemu+tls://kvm2.lan:16514/system?no_verify=1",
+                "remoteuri",
+                "qemu+tls://%n:16514/system?no_verify=1");
+    }
+
+    @Test
+    void aUriThatCouldNameAProgramIsNotTried() throws Exception {
+        for (List<String> parameter :
+                List.of(
+                        List.of("remoteuri", "qemu+ext://%n/system?command=stand-in"),
+                        List.of("remoteuri", "qemu+ssh://%n/system?command=stand-in"),
+                        List.of("remoteuri", "qemu+ssh://%n/system?netcat=stand-in"),
+                        List.of("remoteuri", "qemu+ssh://-ostand-in/system"),
+                        List.of("migration_transport", "ext"),
+                        List.of("migration_network_suffix", "/system?command=stand-in#"))) {
+            configure("VirtualDomain", parameter.getFirst(), parameter.getLast());
+            assertTrue(
+                    ask("connect web kvm1").getFirst().startsWith("untested kvm1 only plain URIs"),
+                    parameter::toString);
+            assertEquals("", calls());
+        }
+    }
+
+    @Test
+    void aConnectionWithoutAnAnswerIsNeitherGoodNorBad() throws Exception {
+        virsh("*kvm1*) exec sleep 60 ;; *) echo 'error: refused'; exit 1 ;;");
+        assertEquals(
+                List.of(
+                        "0",
+                        "ok",
+                        "unreachable kvm3 error: refused",
+                        "untested kvm1 no answer within 3 s"),
+                ask("connect web kvm1 kvm3").stream().sorted().toList());
+    }
+
+    private boolean endsVirsh(String resource, String target, String state) throws Exception {
+        var builder = new ProcessBuilder("sh", "-c", "read -r line", "migrate");
+        builder.environment().put("OCF_RESOURCE_INSTANCE", resource);
+        builder.environment().put("OCF_RESKEY_CRM_meta_migrate_target", target);
+        Process waiting = builder.start();
+        host.program("pgrep", "echo " + waiting.pid());
+        virsh(
+                "*domjobinfo*) grep -q domjobabort %s/calls && echo 'Job type: None' || echo 'Operation: Outgoing migration' ;; *domstate*) echo %s ;;"
+                        .formatted(folder, state));
+        assertEquals(List.of("ok", "0"), ask("abort web"));
+        assertTrue(calls().contains("domjobabort"));
+        waiting.getOutputStream().close();
+        assertTrue(waiting.waitFor(1, TimeUnit.MINUTES));
+        return waiting.exitValue() > 128;
+    }
+
+    @Test
+    void anAbortEndsOnlyTheVirshOfThisRunningGuestThatWaitsForALostHost() throws Exception {
+        assertTrue(endsVirsh("web", "kvm3", "running"));
+        assertFalse(endsVirsh("web", "kvm1", "running"));
+        assertFalse(endsVirsh("web2", "kvm3", "running"));
+        assertFalse(endsVirsh("web", "kvm3", "paused"));
+    }
+
+    @Test
+    void anotherUsersProcessIsNoSenderOfXen() throws Exception {
+        configure("Xen");
+        host.program(
+                "pgrep",
+                "case \"$*\" in *'-u 0 '* | *-P*) exit 1 ;; *) echo 99999999 xl migrate www kvm2 ;; esac");
+        host.program("xl", "echo domains");
+        assertEquals(List.of("xl is not sending www", "1"), ask("abort web"));
+        assertEquals(
+                List.of("--", "domains", "--", "ok", "0"),
+                host.run("sh", "xen-domains", "list", Map.of()));
+    }
+}
