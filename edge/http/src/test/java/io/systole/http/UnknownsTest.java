@@ -2,6 +2,7 @@ package io.systole.http;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.systole.cib.patch.Version;
 import io.systole.control.Reported;
 import io.systole.control.TaskFailure;
 import io.systole.http.client.RemoteCluster;
@@ -45,8 +46,12 @@ class UnknownsTest {
             assertEquals(
                     List.of("state"), remote.failures().stream().map(TaskFailure::task).toList());
             server.cluster.hasBug = false;
-            server.cluster.update(it -> it);
+            // A change of the reports, without a new document.
+            server.cluster.isFencerDown = true;
             while (!remote.failures().isEmpty()) remote.pause();
+            assertEquals(
+                    Version.of(server.cluster.document()).toString(),
+                    TestServer.json(server.get("/v1/state")).get("index"));
         }
     }
 }

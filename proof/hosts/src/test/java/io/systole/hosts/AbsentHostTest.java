@@ -49,9 +49,27 @@ class AbsentHostTest {
                     assertTrue(known.contains("vm1 migrated live"), known);
                     String decision = daemon.systole("history show " + known.split(" ")[0]);
                     assertTrue(decision.contains("because vm1 is pinned to " + to), decision);
+                    anotherHostShowsThatTheHistoryCannotBeWritten(absent, daemon, witness);
                 }
             }
         }
+    }
+
+    private static void anotherHostShowsThatTheHistoryCannotBeWritten(
+            Host host, Systoled daemon, Systoled witness) {
+        String failure = "systoled on %s: The history can't be written".formatted(host.name());
+        host.run("chown root /var/lib/systole/journal");
+        daemon.kill();
+        until(
+                "it is shown",
+                Duration.ofSeconds(2),
+                () -> witness.systole("status").contains(failure));
+        host.run("chown hacluster /var/lib/systole/journal");
+        daemon.kill();
+        until(
+                "it is withdrawn",
+                Duration.ofSeconds(2),
+                () -> !witness.systole("status").contains("systoled on"));
     }
 
     private static String last(Systoled daemon) {

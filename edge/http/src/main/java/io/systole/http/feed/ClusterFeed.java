@@ -52,6 +52,10 @@ public final class ClusterFeed implements AutoCloseable {
     private Reported<List<PastFencing>> fencings;
     private final Thread thread;
     private volatile Picture latest;
+
+    /// Newer than the latest state, if that could not be computed.
+    private Element newest;
+
     private volatile Duration worked = Duration.ZERO;
 
     private ClusterFeed(
@@ -65,6 +69,7 @@ public final class ClusterFeed implements AutoCloseable {
         this.policy = policy;
         cluster.watch(document -> inbox.add(document, time.instant()));
         latest = DeepThread.call(() -> picture(cluster.document()));
+        newest = latest.document();
         events = new EventLog(latest.index());
         messages = new ClusterEvents(latest.document(), time.instant());
         decisions = new DecisionWatch(new Arrival(latest.document(), latest.status().at()));
@@ -182,7 +187,8 @@ public final class ClusterFeed implements AutoCloseable {
     }
 
     private void publish(Picture before, List<Arrival> arrivals) {
-        Element document = arrivals.isEmpty() ? before.document() : arrivals.getLast().document();
+        if (!arrivals.isEmpty()) newest = arrivals.getLast().document();
+        Element document = newest;
         Picture now = picture(document);
         var changes = StatusChanges.between(before.status(), now.status());
         changes.addAll(decisions.after(arrivals, now.view().isSettled()));

@@ -61,7 +61,10 @@ public final class DomainWatch {
     /// To be called every second while the document is up to date.
     public void update(NodeName thisHost) {
         Instant began = clock.instant();
-        if (!schedule.isDue(document.get(), began)) return;
+        if (!schedule.isDue(document.get(), began)) {
+            if (schedule.isIdle()) status.succeeded();
+            return;
+        }
         var news = new ArrayList<String>();
         List<Sighting> all = List.of();
         try {

@@ -27,13 +27,18 @@ final class LookSchedule {
 
     boolean isDue(Element document, Instant now) {
         if (document != seen) read(document, now);
-        if (!hasXen && known.isEmpty()) return false;
+        if (isIdle()) return false;
         Duration since = Duration.between(looked, now);
         // The clock may have been set back.
         if (since.isNegative() || since.compareTo(AT_REST) >= 0) return true;
         if (since.compareTo(took.multipliedBy(RESTRAINT)) < 0) return false;
         if (now.isBefore(alertUntil)) return since.compareTo(WHILE_ALERT) >= 0;
         return !known.isEmpty() && since.compareTo(WHILE_TROUBLE_LASTS) >= 0;
+    }
+
+    /// There is nothing to look for.
+    boolean isIdle() {
+        return !hasXen && known.isEmpty();
     }
 
     private void read(Element document, Instant now) {

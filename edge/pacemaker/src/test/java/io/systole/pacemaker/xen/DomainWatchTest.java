@@ -281,5 +281,8 @@ class DomainWatchTest {
         pass(130, xen2, xen1);
         assertEquals(List.of(), destroyed);
         assertEquals(1, log.stream().filter(it -> it.contains("libxl_list_domain")).count());
+        documentWith("'Xen'", "'Dummy'");
+        pass(1, xen1);
+        assertEquals("Listed again.", log.getLast(), "without Xen resources nothing fails");
     }
 }
