@@ -115,6 +115,24 @@ class DoctorTest extends RehearsedCommands {
     }
 
     @Test
+    void maintenanceModeIsTheOnlyFindingThatItAdds() {
+        type("doctor");
+        String before = out;
+        cluster.change(
+                cluster.document(),
+                CibDocument.withOption(cluster.document(), "maintenance-mode", "true"));
+        cluster.runTo(cluster.now().plusSeconds(60));
+        assertEquals(11, type("doctor"));
+        assertEquals(
+                List.of("Danger: The whole cluster is in maintenance mode."),
+                out.lines()
+                        .filter(it -> it.matches("\\d+\\. .*"))
+                        .map(it -> it.split(" ", 2)[1])
+                        .filter(it -> !before.contains(it))
+                        .toList());
+    }
+
+    @Test
     void anInterruptedExchangeIsToBeFinishedAndItsMaintenanceModeNotEndedByHand() {
         cluster =
                 started(document ->

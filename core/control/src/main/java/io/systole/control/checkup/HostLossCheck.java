@@ -25,6 +25,8 @@ final class HostLossCheck {
 
     static void examine(Examined cluster, Consumer<Finding> found) {
         Protection protection = cluster.status().protection();
+        // The mode has a finding of its own, which all of these would only repeat.
+        if (cluster.snapshot().observe().isInMaintenanceMode() && cluster.status().quorum()) return;
         var homeless = homeless(cluster);
         var unpromoted =
                 cluster.audit().stream()
@@ -70,6 +72,7 @@ final class HostLossCheck {
     /// What stays down, with the hosts whose loss causes that.
     private static Map<List<String>, List<NodeName>> homeless(Examined cluster) {
         var homeless = new LinkedHashMap<List<String>, List<NodeName>>();
+        if (cluster.snapshot().observe().isInMaintenanceMode()) return homeless;
         for (Audit audit : cluster.audit().stream().toList())
             for (Trial trial : audit.trials(HostEvent.LOST, cluster.status().policy())) {
                 List<String> resources =

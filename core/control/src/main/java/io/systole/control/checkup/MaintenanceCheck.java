@@ -14,6 +14,7 @@ final class MaintenanceCheck {
     private MaintenanceCheck() {}
 
     static void examine(Examined cluster, Consumer<Finding> found) {
+        if (cluster.snapshot().observe().isInMaintenanceMode()) return;
         if (cluster.audit().isEmpty()) {
             found.accept(
                     Finding.advice(

@@ -19,7 +19,7 @@ final class OptionCheck {
             found.accept(
                     Finding.danger(
                             "The whole cluster is in maintenance mode.",
-                            "It only observes: nothing that fails is started again.",
+                            "It only observes: nothing that fails is started again. Drains and host failures can't be checked until it ends.",
                             delete("maintenance-mode")));
         if (isTrue(cluster, "stop-all-resources"))
             found.accept(
