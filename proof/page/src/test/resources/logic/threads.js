@@ -70,6 +70,7 @@ promise('many moves are summed up, and few are told as the server does', () => {
     const say = (moves) => gist({number: '1', at: at(0), summary: 'as told', moves}, vms).replace('\u00a0', ' ');
     same('3 VMs leave xen2 live', say(leaving));
     same('2 VMs leave xen2 live, a restarts', say([{...leaving[0], how: 'restarted'}, leaving[1], leaving[2]]));
+    same('2 VMs leave xen2 live, the migration of a was cancelled', say([{...leaving[0], failure: 'it was cancelled'}, leaving[1], leaving[2]]));
     same('as told', say(leaving.slice(1)));
 });
 

@@ -1,4 +1,4 @@
-import {fromState} from '/model/cluster.js';
+import {drainProgress, fromState} from '/model/cluster.js';
 import {timetable, withPlan} from '/model/timetable.js';
 import {NINE, at, host, live, moved, plan, state, vm} from './examples.js';
 import {promise, same} from './promise.js';
@@ -41,6 +41,20 @@ promise('a failed migration stays visible, and the VM goes on to wait where it r
     const table = timetable(started, cluster, [failed, moved('web', 'xen2', 'xen1', 20, 10)], [], NINE + 30e3);
     const db = table.rows.find((row) => row.vm === 'db');
     same(['waits', ['failed', 'waits']], [db.phase, db.bars.map((bar) => bar.phase)]);
+});
+
+promise('a group has not left while its members are there, nor a VM while it migrates', () => {
+    const migration = {from: 'xen2', to: 'xen1', began: at(0)};
+    const hosts = [host('xen1'), host('xen2', {state: 'draining', drain: {...drain, ran: ['db', 'web', 'front']}})];
+    const resources = [vm('db', 'xen1', {state: 'migrating', migration}), vm('web', 'xen1'), vm('ip', 'xen2', {group: 'front'})];
+    same({all: ['db', 'web', 'ip'], moved: 1}, drainProgress(fromState(state(hosts, resources)), 'xen2'));
+});
+
+promise('what stays elsewhere after a drain is not awaited', () => {
+    const hosts = [host('xen1'), host('xen2', {state: 'refilling', drain: {...drain, ran: ['db', 'web', 'ip'], remaining: ['db']}})];
+    const cluster = fromState(state(hosts, [vm('db', 'xen1'), vm('web', 'xen2'), vm('ip', 'xen1')]));
+    same({all: ['db', 'web'], moved: 1}, drainProgress(cluster, 'xen2'));
+    same(2, timetable({...planned, kind: 'undrain', since: NINE}, cluster, [], [], NINE).rows.length);
 });
 
 promise('what cannot leave comes last', () => {

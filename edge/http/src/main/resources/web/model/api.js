@@ -275,7 +275,16 @@ export let FenceDevice;
  */
 export let Fencings;
 
-/** @typedef {{state: string, hosts: !Array<{name: string, state: string, remarks: !Array<string>}>}} */
+/**
+ * @typedef {{
+ *   state: string,
+ *   hosts: !Array<{name: string, state: string, remarks: !Array<string>, rebootBegan: (string|undefined)}>,
+ *   reboots: boolean,
+ *   interrupted: boolean,
+ *   next: (string|undefined),
+ *   resume: string
+ * }}
+ */
 export let Maintenance;
 
 /**

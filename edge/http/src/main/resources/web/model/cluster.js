@@ -271,3 +271,21 @@ export function permission({safeToPowerOff, mayShutDown, quorumNote}) {
     if (mayShutDown) return 'May be shut down';
     return quorumNote ? 'Keep it on for the quorum' : 'Keep it on while VMs move';
 }
+
+/**
+ * What leaves a drained host, or comes back to it. A group counts as its members, and what stays elsewhere after the drain doesn't count.
+ *
+ * @param {!Cluster} cluster
+ * @param {string} name of the host
+ * @return {{all: !Array<string>, moved: number}}
+ */
+export function drainProgress(cluster, name) {
+    const host = cluster.hosts.get(name);
+    const {ran = [], remaining = []} = host?.drain ?? {};
+    const isReturn = host?.state === 'refilling';
+    const isIn = (/** !Array<string> */ ids, /** !api.Resource */ it) => ids.includes(it.id) || ids.includes(it.group ?? '');
+    const hasMoved = (/** !api.Resource */ it) =>
+        Boolean(it.host) && !it.migration && it.state !== 'starting' && (it.host === name) === isReturn;
+    const all = [...cluster.resources.values()].filter((it) => isIn(ran, it) && (!isReturn || hasMoved(it) || isIn(remaining, it)));
+    return {all: all.map((it) => it.id), moved: all.filter(hasMoved).length};
+}

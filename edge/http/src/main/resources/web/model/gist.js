@@ -1,6 +1,9 @@
 import * as api from './api.js';
 import {list, many} from './words.js';
 
+/** The `failure` of a migration that an operator has cancelled. */
+const CANCELLED = 'it was cancelled';
+
 /** Fewer moves are told one by one, as the server does. */
 const LEAST = 3;
 
@@ -14,12 +17,14 @@ export function gist({summary = '', moves}, vms) {
     if (ours.length < LEAST) return summary;
     const of = (/** string */ how) => ours.filter((move) => move.how === how && !move.failure);
     const names = (/** !Array<!api.Move> */ some) => list([...new Set(some.map((move) => move.resource))], 2);
-    const failed = ours.filter((move) => move.failure);
+    const cancelled = ours.filter((move) => move.failure === CANCELLED);
+    const failed = ours.filter((move) => move.failure && move.failure !== CANCELLED);
     const said = [];
     if (of('migrated').length) said.push(`${many(of('migrated').length, 'VM')} ${direction(of('migrated'))} live`);
     if (of('restarted').length) said.push(`${names(of('restarted'))} ${of('restarted').length === 1 ? 'restarts' : 'restart'}`);
     if (of('started').length) said.push(`${many(of('started').length, 'VM')} start`);
     if (of('stopped').length) said.push(`${many(of('stopped').length, 'VM')} stop`);
+    if (cancelled.length) said.push(`the migration of ${names(cancelled)} was cancelled`);
     if (failed.length) said.push(`${names(failed)} could not move`);
     return said.join(', ');
 }

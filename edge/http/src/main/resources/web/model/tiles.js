@@ -1,5 +1,5 @@
 import * as api from './api.js';
-import {Cluster, cutOff, machines, machinesOn, memoryOn} from './cluster.js';
+import {Cluster, cutOff, drainProgress, machines, machinesOn, memoryOn} from './cluster.js';
 import {Change, Supposition} from './whatif.js';
 import {clock, gigabytes, memory, many, rate, when} from './words.js';
 
@@ -158,13 +158,13 @@ export function load(host, cluster, {supposed, changes}) {
  */
 function stateWords({name, state, drain}, cluster) {
     const {ran = [], remaining = []} = drain ?? {};
-    const here = ran.filter((id) => cluster.resources.get(id)?.host === name).length;
-    const moved = `${state === 'refilling' ? here : ran.length - here} of ${ran.length}`;
+    const {all, moved} = drainProgress(cluster, name);
+    const progress = `${moved} of ${all.length}`;
     switch (state) {
         case 'draining':
-            return ['move', ran.length ? `${moved} have left` : 'draining'];
+            return ['move', all.length ? `${progress} have left` : 'draining'];
         case 'refilling':
-            return ['move', ran.length ? `${moved} are back` : 'refilling'];
+            return ['move', all.length ? `${progress} are back` : 'refilling'];
         case 'shutting-down':
             return ['move', 'shutting down'];
         case 'blocked':

@@ -1,6 +1,6 @@
 import * as api from './api.js';
 import {changed} from './changed.js';
-import {Cluster} from './cluster.js';
+import {Cluster, drainProgress} from './cluster.js';
 
 /**
  * The timetable of a drain or undrain: the same rows before, during and after the run.
@@ -80,8 +80,7 @@ export function withPlan(run, plan, at) {
  */
 export function timetable(run, cluster, moves, blockers, now) {
     const stuck = new Set(blockers.map((blocker) => blocker.vm));
-    const drain = cluster.hosts.get(run.host)?.drain;
-    const ids = new Set([...run.expected.keys(), ...(run.since ? drain?.ran ?? [] : []), ...stuck]);
+    const ids = new Set([...run.expected.keys(), ...(run.since ? drainProgress(cluster, run.host).all : []), ...stuck]);
     const rows = [...ids].map((id) => row(id, run, cluster, moves, stuck, now));
     delayed(rows, run.since ? now : 0);
     const bars = rows.flatMap((it) => it.bars);

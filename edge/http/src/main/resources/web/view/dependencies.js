@@ -83,8 +83,8 @@ function head(cluster, needs, focus, isLarge) {
             ? `${many(above.length, 'VM needs it. When it migrates, it stays', 'VMs need it. When it migrates, they all stay')} up.`
             : 'nothing needs it.'} <a class="link" href=${address('dependencies', 'vm', focus)}>More</a>`
         : isLarge ? `${many(tiles.size, 'VM')}. VMs with the same dependencies share a box, with their number.`
-            : NARROW.matches ? 'A VM needs the one above it that is less indented. Neither notices a live migration.'
-                : 'Start goes from left to right, stop from right to left. Neither side notices a live migration.';
+            : NARROW.matches ? 'A VM needs the one above it that is less indented. A live migration stops neither.'
+                : 'Start goes from left to right, stop from right to left. A live migration stops neither side.';
     const tab = (/** string */ label, /** string */ host) => html`<a href=${address('dependencies', host && 'on', host)}
         aria-current=${(kind === 'on' ? id : '') === host && !focus}>${label}</a>`;
     return html`<header class="head"><h1>What needs what</h1><p>${said}</p>

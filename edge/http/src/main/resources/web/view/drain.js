@@ -6,7 +6,7 @@ import {drain, move, undrain, forgetWish} from '../live/actions.js';
 import {ask} from '../live/answers.js';
 import {draw, now, page} from '../live/page.js';
 import {changed} from '../model/changed.js';
-import {Cluster, permission} from '../model/cluster.js';
+import {Cluster, drainProgress, permission} from '../model/cluster.js';
 import {command as commandLine, quoted} from '../model/commands.js';
 import {address} from '../model/route.js';
 import {Run, Timetable, timetable, withPlan} from '../model/timetable.js';
@@ -52,7 +52,7 @@ export function drainPanel(kind, host, cluster) {
     const causes = movable.length ? movable : blockers;
     const concerned = (moves ?? []).filter((/** !api.Move */ it) => (kind === 'drain' ? it.from : it.to) === name);
     const table = timetable(run, cluster, concerned, phase === 'running' ? [] : blockers, now());
-    return html`${panelHeader(title)}<p class="lead">${lead(kind, phase, host, table, plan)}</p>${refusal()}
+    return html`${panelHeader(title)}<p class="lead">${lead(kind, phase, host, table, plan, cluster)}</p>${refusal()}
         ${repeat(causes.length && isLastInService(name, cluster) ? [causes] : alike(causes), (some) => some[0].kind, (some) => blockerPart(some, cluster))}
         ${causes.length < blockers.length ? html`<p class="dim">${list(blockers.filter((it) => !causes.includes(it)).map((it) => it.vm))}
             must stay as long as these VMs do.</p>` : nothing}
@@ -109,20 +109,22 @@ function phaseOf(kind, {state}) {
  * @param {!api.Host} host
  * @param {!Timetable} table
  * @param {?api.Plan} plan
+ * @param {!Cluster} cluster
  * @return {!Object}
  */
-function lead(kind, phase, host, {rows, start, end}, plan) {
+function lead(kind, phase, host, {rows, start, end}, plan, cluster) {
     const isDrain = kind === 'drain';
     const there = rows.filter((row) => row.phase === 'there');
     const outages = rows.filter((row) => row.outage);
     const stay = rows.filter((row) => row.phase === 'stays');
-    const progress = `${there.length} of ${rows.length} ${isDrain ? 'have left' : 'are back'}.`;
+    const {all, moved} = drainProgress(cluster, host.name);
+    const progress = `${moved} of ${all.length} ${isDrain ? 'have left' : 'are back'}.`;
     const kept = plan?.cancelled.length ?? 0;
     if (!rows.length && kept) return html`The drain ends. ${many(kept, 'VM')} ${kept === 1 ? 'has' : 'have'} not left yet, and ${kept === 1 ? 'stays' : 'stay'}.`;
     if (!rows.length) return html`${isDrain ? `Nothing runs on ${host.name}.` : `Nothing has to go back to ${host.name}.`}`;
     switch (phase) {
         case 'running':
-            return html`${progress} All VMs keep running.`;
+            return html`${progress} ${outages.length ? '' : 'All VMs keep running.'}`;
         case 'blocked':
             return html`${progress} ${list(stay.map((row) => row.vm), 3)} ${stay.length === 1 ? 'is' : 'are'} still here, and
                 ${stay.length === 1 ? 'runs' : 'run'}.`;

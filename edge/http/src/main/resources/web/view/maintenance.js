@@ -2,13 +2,13 @@ import {html, nothing} from '../lib/lit-html/lit-html.js';
 import * as api from '../model/api.js';
 import {change} from '../live/actions.js';
 import {ask} from '../live/answers.js';
-import {draw} from '../live/page.js';
+import {draw, now} from '../live/page.js';
 import {Cluster, permission} from '../model/cluster.js';
 import {command as commandLine} from '../model/commands.js';
 import {address} from '../model/route.js';
-import {many} from '../model/words.js';
+import {many, when} from '../model/words.js';
 import {icon} from './icons.js';
-import {action, command, panelHeader, refusal, smallAction} from './parts.js';
+import {action, command, panelHeader, prose, refusal, smallAction} from './parts.js';
 
 /**
  * The hosts of the next run, in its order.
@@ -72,18 +72,23 @@ function preparation(cluster, last) {
  * @param {!Cluster} cluster
  * @return {!Object}
  */
-function progress({state, hosts}, cluster) {
+function progress({state, hosts, reboots, interrupted, next, resume}, cluster) {
     const current = hosts.find((host) => ['draining', 'working', 'returning'].includes(host.state));
     const emptied = cluster.hosts.get(current?.name ?? '');
     const step = (/** string */ name) => () => change('POST', `maintenance/${name}`);
     const more = (/** string */ label, /** string */ name) =>
         html`<tr><td>${smallAction(label, step(name))}</td><td>${command(commandLine('maintenance', name))}</td></tr>`;
     return html`<ol class="run">${hosts.map((host) => html`<li class=${host.state}><a href=${address('overview', 'host', host.name)}
-            >${host.name}</a><span>${host.remarks.map((it) => REMARKS[it]).join(', ') || STATES[host.state]}</span></li>`)}</ol>
+            >${host.name}</a><span>${host.remarks.map((it) => REMARKS[it]).join(', ') || (host.rebootBegan
+                ? `is rebooting since ${when(Date.parse(host.rebootBegan), now())}`
+                : reboots && host.state === 'working' ? 'is empty, and has yet to reboot' : STATES[host.state])}</span></li>`)}</ol>
+        ${interrupted ? html`<section class="blocker"><p><b>The run is interrupted:</b> its command has ended. Continue it on a terminal.</p>
+            ${command(resume)}</section>` : nothing}
+        ${next && !interrupted ? html`<section class="blocker calm"><p>${prose(next)}</p></section>` : nothing}
         ${emptied?.quorumNote ? html`<section class="blocker"><p><b>${emptied.name}: ${permission(emptied)}.</b> ${emptied.quorumNote}</p></section>` : nothing}
-        ${current?.state === 'working' ? html`<section class="blocker calm"><p><b>${current.name} is empty.</b> Do your work, and
+        ${current?.state === 'working' && !reboots ? html`<section class="blocker calm"><p><b>${current.name} is empty.</b> Do your work, and
             say so when ${current.name} is in the cluster again.</p>
-            ${action(`The work on ${current.name} is done`, step('worked'), commandLine('maintenance', 'resume'), true)}</section>` : nothing}
+            ${action(`The work on ${current.name} is done`, step('worked'), resume, true)}</section>` : nothing}
         <table class="acts"><tbody>${state === 'paused' ? more('Resume the run', 'resume') : more('Pause after this host', 'pause')}
             ${current ? more(`Leave out ${current.name}`, 'skip') : nothing}${more('Skip all remaining hosts', 'abort')}</tbody></table>`;
 }

@@ -149,10 +149,10 @@ function busiestHost(loads) {
  * @param {!api.Maintenance} run
  * @return {!Object}
  */
-function maintenanceLink({hosts}) {
+function maintenanceLink({hosts, interrupted, resume}) {
     const over = hosts.filter((host) => host.state === 'done' || host.state === 'skipped').length;
     return html`<p><a href=${address('overview', 'maintenance')}>Maintenance run, ${over} of ${many(hosts.length, 'host')}
-        done</a></p>`;
+        done</a>${interrupted ? html`, <span class="warn">interrupted:</span> ${command(resume)}` : nothing}</p>`;
 }
 
 /**

@@ -22,6 +22,13 @@ import {suppose} from './whatif.js';
 let asked = null;
 
 /**
+ * The migrations whose cancel has been requested here: by VM, when each began.
+ *
+ * @type {!Map<string, string>}
+ */
+const cancelling = new Map();
+
+/**
  * Why a VM is where it is, what depends on it, and what can be done.
  *
  * @param {!api.Resource} vm
@@ -51,10 +58,12 @@ export function vmPanel(vm, cluster, needs) {
  * @param {!api.Resource} vm
  * @return {!Object}
  */
-function lead({state, host, hosts, migration, memory: size, since, home, kind, note}) {
+function lead({id, state, host, hosts, migration, memory: size, since, home, kind, note}) {
+    if (migration && cancelling.get(id) === migration.began)
+        return html`<span class="move">Cancelling the migration to ${migration.to}.</span> This takes a few seconds.`;
     if (migration)
-        return html`<span class="move">Runs on ${migration.from} and migrates to ${migration.to}.</span> Its users notice
-            nothing.${migration.limit === undefined ? '' : ` This attempt times out after ${clock(migration.limit)}.`}`;
+        return html`<span class="move">Runs on ${migration.from} and migrates to ${migration.to}.</span> It may be slower meanwhile,
+            and pauses briefly at the end.${migration.limit === undefined ? '' : ` This attempt times out after ${clock(migration.limit)}.`}`;
     const time = since ? when(Date.parse(since), now()) : '';
     switch (state) {
         case 'running':
@@ -112,14 +121,29 @@ function actions(vm, cluster) {
     }
     if (state === 'running') for (const action of ['restart', 'stop'])
         rows.push(line(smallAction(`${action === 'stop' ? 'Stop' : 'Restart'} it…`, () => consider(id, action)), commandLine(action, id)));
-    if (vm.migration)
-        rows.push(line(smallAction('Cancel the migration', () => operate(id, 'cancel')), commandLine('cancel', id)));
+    const began = vm.migration?.began;
+    if (began && cancelling.get(id) !== began)
+        rows.push(line(smallAction('Cancel the migration', () => cancel(id, began)), commandLine('cancel', id)));
     if (state === 'disabled') rows.push(line(smallAction('Start it', () => operate(id, 'start')), commandLine('start', id)));
     if (state === 'failed' || state === 'down' || (state === 'unknown' && host && cluster.hosts.get(host)?.state !== 'lost'))
         rows.push(line(smallAction('Clear its failures, and retry', () => operate(id, 'cleanup')), commandLine('cleanup', id)));
     rows.push(line(html`<span class="dim">Read this on a terminal</span>`, commandLine('why', id)));
     return html`<section><h3>What you can do</h3>${asked ? consent(asked) : nothing}
         <table class="acts"><tbody>${rows}</tbody></table></section>`;
+}
+
+/**
+ * Shows at once that it is under way: planning the request and aborting the migration take seconds.
+ *
+ * @param {string} id
+ * @param {string} began
+ */
+async function cancel(id, began) {
+    cancelling.set(id, began);
+    draw();
+    if (await operate(id, 'cancel')) return;
+    cancelling.delete(id);
+    draw();
 }
 
 /**

@@ -21,11 +21,34 @@ class PromisedCommandsTest {
     /// This many arguments stand for any number.
     private static final int MANY = 3;
 
+    private static final List<String> READ_ONLY =
+            List.of(
+                    ("|status|doctor|why|why-not|history|history show|config|config history|config diff|fence status|maintenance"
+                                    + "|maintenance status|scheduler|scheduler status|simulate|audit|review|dev|conformance|completion|help")
+                            .split("\\|"));
+
     @Test
     void commandsKeepTheirOptionsArgumentsAndExitCodes() throws IOException {
         Promised.assertKept(
                 oneByOne(Files.readAllLines(Promised.file("commands.txt"))),
                 oneByOne(describe("systole", Main.commandLine())));
+    }
+
+    @Test
+    void eachCommandThatChangesSomethingHasAPlan() {
+        assertEquals(
+                List.of(),
+                withoutPlan("", Main.commandLine()).filter(it -> !READ_ONLY.contains(it)).toList());
+    }
+
+    private static Stream<String> withoutPlan(String name, CommandLine command) {
+        return Stream.concat(
+                Stream.of(name).filter(_ -> command.getCommandSpec().findOption("--plan") == null),
+                command.getSubcommands().values().stream()
+                        .distinct()
+                        .filter(it -> !it.getCommandSpec().usageMessage().hidden())
+                        .flatMap(
+                                it -> withoutPlan((name + " " + it.getCommandName()).strip(), it)));
     }
 
     @Test

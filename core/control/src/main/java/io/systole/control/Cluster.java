@@ -53,7 +53,7 @@ public interface Cluster {
 
     /// To be asked as often as one likes; it may be some seconds old.
     default DaemonReports reports() {
-        return new DaemonReports(votes(), fencings(), checks(), failures());
+        return new DaemonReports(votes(), fencings(), checks(), failures(), runCommand());
     }
 
     /// The tasks that fail in the hosts' `systoled`.
@@ -68,6 +68,17 @@ public interface Cluster {
 
     /// Has the hosts check again, and waits up to five seconds for them.
     default void repeatChecks() throws InterruptedException {}
+
+    default RunCommand runCommand() {
+        return RunCommand.UNKNOWN;
+    }
+
+    /// Takes, renews or gives up the lease of the command of a maintenance run.
+    ///
+    /// @return whether that was possible
+    default boolean leaseRun(boolean isHeld) {
+        return false;
+    }
 
     /// The host on which this program runs, if it is one of the cluster.
     default Optional<NodeName> thisHost() {

@@ -14,19 +14,20 @@ public record DaemonReports(
         Optional<Votes> votes,
         Reported<List<PastFencing>> fenceHistory,
         HostChecks checks,
-        List<TaskFailure> failures) {
+        List<TaskFailure> failures,
+        RunCommand runCommand) {
     public static final DaemonReports NONE =
             new DaemonReports(Optional.empty(), List.of(), HostChecks.NONE);
 
     public DaemonReports(Optional<Votes> votes, List<PastFencing> fencings, HostChecks checks) {
-        this(votes, new Reported.Known<>(fencings), checks, List.of());
+        this(votes, new Reported.Known<>(fencings), checks, List.of(), RunCommand.UNKNOWN);
     }
 
     /// Of a cluster that can't be asked.
     public static DaemonReports unknown(String cause, String advice) {
         var failure = TaskFailure.ofReports(cause, advice);
         return new DaemonReports(
-                Optional.empty(), new Reported.Unknown<>(cause), HostChecks.NONE, List.of(failure));
+                Optional.empty(), new Reported.Unknown<>(cause), HostChecks.NONE, List.of(failure), RunCommand.UNKNOWN);
     }
 
     /// Those that are known, the latest first.
@@ -43,6 +44,7 @@ public record DaemonReports(
 
         private DaemonReports reports = NONE;
         private List<List<Boolean>> membership = List.of();
+        private boolean hadCommand;
         private Instant asked = Instant.EPOCH;
 
         public synchronized void clear() {
@@ -70,14 +72,18 @@ public record DaemonReports(
                             .anyMatch(
                                     host -> MaintenanceRun.formerBoot(document, host).isPresent());
             Duration age = Duration.between(asked, now).abs();
+            boolean hasCommand = RunTerms.of(document).hasCommand();
             if (!present.equals(membership)
+                    || hasCommand != hadCommand
                     || age.compareTo(isAnyLost || isAnyRebooting ? WHILE_WAITING : AT_REST) > 0) {
                 reports =
                         new DaemonReports(
                                 cluster.votes(),
                                 cluster.fencings(),
                                 cluster.checks(),
-                                cluster.failures());
+                                cluster.failures(),
+                                hasCommand ? cluster.runCommand() : RunCommand.UNKNOWN);
+                hadCommand = hasCommand;
                 membership = present;
                 asked = now;
             }

@@ -2,9 +2,9 @@ package io.systole.control;
 
 import io.systole.cib.document.Element;
 import io.systole.control.quorum.Shutdown;
-import io.systole.model.LenientParser;
 import io.systole.model.NodeName;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -12,18 +12,21 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
-import java.util.regex.Matcher;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /// Maintenance of several hosts, one after the other: each is emptied, worked on and refilled. An attribute of
 /// each host records the progress, so that any process can continue the run.
 public final class MaintenanceRun {
-    /// `2:draining ran=web,db`: the host's position in the run, its state, and the resources that ran there
-    /// when the run began. A host outside of the run has position 0.
-    private static final String ATTRIBUTE = "systole-run";
+    /// The word with the boot id of a host that is to reboot.
+    private static final String BOOT = "boot";
 
-    /// Before the boot id of a host that is to reboot: `1:working boot=4f9c ran=web`.
-    private static final String BOOT = "boot=";
+    /// When the reboot began, in seconds since the epoch.
+    private static final String SINCE = "since";
+
+    /// The interruptions for which the run has paused before this host.
+    private static final String UNACCEPTED = "unaccepted";
 
     /// The progress of the run with one host.
     public enum State {
@@ -68,41 +71,66 @@ public final class MaintenanceRun {
 
     private MaintenanceRun() {}
 
-    public static List<Remark> remarks(Element document, NodeName host) {
-        List<String> words = List.of(note(document, host).split(" "));
-        return Stream.of(Remark.values()).filter(it -> words.contains(it.toString())).toList();
+    /// With `INTERRUPTED` for an empty host whose command is gone.
+    public static List<Remark> remarks(Snapshot cluster, NodeName host) {
+        Element document = cluster.document();
+        boolean isLeftAlone = awaitsWork(document, host) && isInterrupted(cluster);
+        return Stream.of(Remark.values())
+                .filter(it -> has(document, host, it) || (it == Remark.INTERRUPTED && isLeftAlone))
+                .toList();
+    }
+
+    private static boolean has(Element document, NodeName host, Remark remark) {
+        return value(document, host, remark.toString()).isPresent();
     }
 
     public static Element remarked(Element document, NodeName host, Remark remark) {
-        if (!of(document).containsKey(host) || remarks(document, host).contains(remark))
-            return document;
-        return CibDocument.withAttribute(
-                document,
-                host,
-                ATTRIBUTE,
-                note(document, host).replaceFirst("^\\S+", "$0 " + remark));
+        return of(document).containsKey(host)
+                ? noting(document, host, it -> it.with(remark.toString(), ""))
+                : document;
+    }
+
+    /// Whether the command of the run is gone, and the run can't end without one.
+    public static boolean isInterrupted(Snapshot cluster) {
+        Element document = cluster.document();
+        if (cluster.reports().runCommand() != RunCommand.GONE
+                || !RunTerms.of(document).hasCommand()) return false;
+        Optional<NodeName> current = current(document);
+        if (current.filter(host -> has(document, host, Remark.FAILED)).isPresent()) return false;
+        return of(document).containsValue(State.WAITING)
+                || of(document).containsValue(State.DRAINING)
+                || current.filter(host -> awaitsWork(document, host)).isPresent();
+    }
+
+    private static boolean awaitsWork(Element document, NodeName host) {
+        return of(document).get(host) == State.WORKING && formerBoot(document, host).isEmpty();
     }
 
     /// The host is refilled by itself once it is back with another boot id than this one.
-    public static Element awaitingBoot(Element document, NodeName host, String presentBoot) {
+    public static Element awaitingBoot(
+            Element document, NodeName host, String presentBoot, Instant now) {
         if (of(document).get(host) != State.WORKING) return document;
-        Element plain = working(document, host);
-        return CibDocument.withAttribute(
-                plain,
+        return noting(
+                working(document, host),
                 host,
-                ATTRIBUTE,
-                note(plain, host)
-                        .replaceFirst(
-                                "^\\S+", "$0 " + Matcher.quoteReplacement(BOOT + presentBoot)));
+                it -> it.with(BOOT, presentBoot).with(SINCE, Long.toString(now.getEpochSecond())));
     }
 
     /// The boot id that the host must lose, unless its work has failed.
     public static Optional<String> formerBoot(Element document, NodeName host) {
-        if (remarks(document, host).contains(Remark.FAILED)) return Optional.empty();
-        return Stream.of(note(document, host).split(" "))
-                .filter(it -> it.startsWith(BOOT))
-                .findFirst()
-                .map(it -> it.substring(BOOT.length()));
+        return has(document, host, Remark.FAILED) ? Optional.empty() : value(document, host, BOOT);
+    }
+
+    public static Optional<Instant> rebootBegan(Element document, NodeName host) {
+        return formerBoot(document, host)
+                .flatMap(_ -> value(document, host, SINCE))
+                .filter(it -> it.matches("\\d{1,12}"))
+                .map(it -> Instant.ofEpochSecond(Long.parseLong(it)));
+    }
+
+    /// What the drain of the host would interrupt without consent, if the run has paused for that.
+    public static List<String> unaccepted(Element document, NodeName host) {
+        return RunNote.of(document, host).flatMap(it -> it.list(UNACCEPTED)).orElse(List.of());
     }
 
     /// Whether the host is in the cluster with another boot id than this one.
@@ -126,29 +154,33 @@ public final class MaintenanceRun {
     public static SequencedMap<NodeName, State> of(Element document) {
         var states = new LinkedHashMap<NodeName, State>();
         CibDocument.hosts(document).keySet().stream()
-                .filter(host -> position(document, host) > 0)
-                .sorted(Comparator.comparingInt(host -> position(document, host)))
-                .forEach(host -> state(note(document, host)).ifPresent(it -> states.put(host, it)));
+                .flatMap(host -> RunNote.of(document, host).map(it -> Map.entry(host, it)).stream())
+                .filter(it -> it.getValue().position() > 0)
+                .sorted(Comparator.comparingInt(it -> it.getValue().position()))
+                .forEach(it -> states.put(it.getKey(), it.getValue().state()));
         return states;
     }
 
-    private static String note(Element document, NodeName host) {
-        return CibDocument.attribute(document, host, ATTRIBUTE).orElse("");
+    /// The hosts whose turn is not over.
+    public static List<NodeName> remaining(Element document) {
+        return of(document).entrySet().stream()
+                .filter(host -> !host.getValue().isOver())
+                .map(Map.Entry::getKey)
+                .toList();
     }
 
-    private static int position(Element document, NodeName host) {
-        return LenientParser.atLeast(note(document, host).split(":", 2)[0], 0);
+    private static Optional<String> value(Element document, NodeName host, String word) {
+        return RunNote.of(document, host).flatMap(it -> it.value(word));
     }
 
-    private static Optional<State> state(String note) {
-        String word = note.split(" ", 2)[0];
-        for (State state : State.values())
-            if (word.endsWith(":" + state)) return Optional.of(state);
-        return Optional.empty();
+    static Element noting(Element document, NodeName host, UnaryOperator<RunNote> change) {
+        return RunNote.of(document, host)
+                .map(it -> change.apply(it).in(document, host))
+                .orElse(document);
     }
 
     private static List<String> ran(Element document, NodeName host) {
-        return Drain.parseRan(note(document, host));
+        return RunNote.of(document, host).map(RunNote::ran).orElse(List.of());
     }
 
     public static Element begin(Element document, List<NodeName> hosts) {
@@ -157,28 +189,28 @@ public final class MaintenanceRun {
             int position = hosts.indexOf(host) + 1;
             State state = position > 0 ? State.WAITING : State.SKIPPED;
             List<String> there = Drain.movableOn(document, host);
-            changed = with(changed, host, position, state, there);
+            changed = new RunNote(position, state, List.of(), there).in(changed, host);
+        }
+        return changed;
+    }
+
+    /// The end of the run leaves the resource where it is then.
+    public static Element withoutReturn(Element document, String resource) {
+        Element changed = document;
+        for (NodeName host : CibDocument.hosts(document).keySet()) {
+            var others = new ArrayList<>(ran(document, host));
+            if (others.remove(resource)) changed = noting(changed, host, it -> it.withRan(others));
         }
         return changed;
     }
 
     private static Element with(Element document, NodeName host, State state) {
-        return with(document, host, state, ran(document, host));
-    }
-
-    private static Element with(Element document, NodeName host, State state, List<String> ran) {
-        Element changed = with(document, host, position(document, host), state, ran);
-        return state != State.DONE && remarks(document, host).contains(Remark.ABORTED)
-                ? remarked(changed, host, Remark.ABORTED)
-                : changed;
-    }
-
-    private static Element with(
-            Element document, NodeName host, int position, State state, List<String> ran) {
-        return position == 0 && ran.isEmpty()
-                ? CibDocument.withoutAttribute(document, host, ATTRIBUTE)
-                : CibDocument.withAttribute(
-                        document, host, ATTRIBUTE, position + ":" + state + Drain.ranText(ran));
+        Predicate<String> isKept =
+                word ->
+                        word.equals(Remark.ABORTED.toString())
+                                ? state != State.DONE
+                                : RunTerms.WORDS.contains(word) && !state.isOver();
+        return noting(document, host, it -> it.with(state).keeping(isKept));
     }
 
     private static Element replacing(Element document, State old, State state) {
@@ -233,6 +265,17 @@ public final class MaintenanceRun {
         return with(Drain.end(document, host, now), host, State.RETURNING);
     }
 
+    /// Ends the turn of a host that the operator puts back in service. Without the reboot that the run asks for, it is skipped.
+    /// After a drain that is ended early, no other host is drained until the run is resumed.
+    public static Element undrained(Snapshot cluster, NodeName host) {
+        Element document = cluster.document();
+        if (of(document).get(host) == State.DRAINING)
+            return paused(skipped(document, cluster.now()));
+        return RunTerms.lacksReboot(cluster, host)
+                ? skipped(document, cluster.now())
+                : worked(document, host, cluster.now());
+    }
+
     /// The next step of the run, if it is due.
     static Optional<Element> due(ClusterView view) {
         Element document = view.document();
@@ -246,7 +289,22 @@ public final class MaintenanceRun {
                 .map(Map.Entry::getKey)
                 .findFirst()
                 .filter(host -> view.isSettled(host) && view.allowsChange())
-                .map(host -> with(Drain.begin(document, host, view.now()), host, State.DRAINING));
+                .map(host -> beginTurn(view.snapshot(), host));
+    }
+
+    private static Element beginTurn(Snapshot cluster, NodeName host) {
+        Element drained = Drain.begin(cluster.document(), host, cluster.now());
+        String unaccepted = String.join(",", RunTerms.unaccepted(cluster, host, drained));
+        return unaccepted.isEmpty()
+                ? with(drained, host, State.DRAINING)
+                : noting(paused(cluster.document()), host, it -> it.with(UNACCEPTED, unaccepted));
+    }
+
+    private static Element emptied(Snapshot cluster, NodeName host) {
+        return noting(
+                with(cluster.document(), host, State.WORKING),
+                host,
+                it -> RunTerms.emptied(it, cluster.reports().checks().boot(host)));
     }
 
     /// After the last host, moves all resources back that are still elsewhere. All at once, so that the
@@ -264,8 +322,7 @@ public final class MaintenanceRun {
             for (String resource : ran)
                 if (!there.contains(resource))
                     changed = TemporaryRule.added(changed, resource, host, view.now());
-            State state = state(note(document, host)).orElse(State.DONE);
-            changed = with(changed, host, state, List.of());
+            changed = noting(changed, host, it -> it.withRan(List.of()));
         }
         return CibDocument.isSame(document, changed)
                 ? Optional.empty()
@@ -279,7 +336,7 @@ public final class MaintenanceRun {
                     view.host(host) instanceof HostState.Empty
                                     && !(view.shutdown(host) instanceof Shutdown.CostsQuorum)
                                     && view.allowsChange()
-                            ? Optional.of(with(document, host, State.WORKING))
+                            ? Optional.of(emptied(view.snapshot(), host))
                             : Optional.empty();
             case WORKING ->
                     formerBoot(document, host)

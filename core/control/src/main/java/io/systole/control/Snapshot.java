@@ -179,6 +179,12 @@ public final class Snapshot {
         return with(simulated(Depth.STATUS, losses, List.of()).input().root());
     }
 
+    /// As if this host had joined the cluster.
+    public Snapshot withJoined(NodeName host) {
+        List<Modification> join = List.of(new Modification.NodeUp(host.value()));
+        return with(simulated(Depth.STATUS, join, List.of()).input().root());
+    }
+
     /// After the transition that is due, as if it were carried out now.
     ///
     /// @param failures operations that fail in it, as `RSC_TASK_INTERVAL@NODE=RC`

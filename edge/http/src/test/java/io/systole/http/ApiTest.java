@@ -9,7 +9,10 @@ import io.systole.cib.document.Element;
 import io.systole.cib.xml.CibWriter;
 import io.systole.control.CibDocument;
 import io.systole.control.Drain;
+import io.systole.control.HostChecks;
+import io.systole.control.MaintenanceRun;
 import io.systole.control.ResourceSettings;
+import io.systole.control.RunTerms;
 import io.systole.model.NodeName;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
@@ -65,6 +68,30 @@ class ApiTest {
         assertEquals("/v1/drains/kvm1", accepted.headers().firstValue("Location").get());
         assertTrue(Drain.isOn(server.cluster.document(), KVM1));
         assertEquals("new kernel", Drain.reason(server.cluster.document(), KVM1).get());
+    }
+
+    @Test
+    void theWorkOfARunWithRebootsIsNotDoneWithoutANewBoot() throws Exception {
+        server.cluster.update(document ->
+                asWorking(
+                        new RunTerms(true, false, true)
+                                .in(
+                                        MaintenanceRun.begin(document, List.of(KVM1)),
+                                        HostChecks.NONE)));
+        var run = TestServer.json(server.get("/v1/maintenance"));
+        assertEquals("systole maintenance resume --reboot", run.get("resume"));
+        assertRefused(
+                409,
+                "kvm1 has not rebooted, as the run asks. To continue: systole maintenance resume --reboot. To skip the host: systole maintenance skip",
+                server.send("POST", "/v1/maintenance/worked", ""));
+    }
+
+    private static Element asWorking(Element element) {
+        return element.attribute("name", "").equals("systole-run")
+                ? element.with(
+                        "value", element.attribute("value", "").replace("waiting", "working"))
+                : element.withChildren(
+                        element.children().stream().map(ApiTest::asWorking).toList());
     }
 
     @Test

@@ -13,6 +13,7 @@ import io.systole.control.HostChecks;
 import io.systole.control.MigrationProgress;
 import io.systole.control.PastFencing;
 import io.systole.control.Reported;
+import io.systole.control.RunCommand;
 import io.systole.control.migration.AbortReason;
 import io.systole.control.quorum.Votes;
 import io.systole.model.ExitCode;
@@ -81,6 +82,7 @@ public final class RehearsedCluster implements Cluster {
 
     private final List<PastFencing> fencings = new ArrayList<>();
     private final Set<NodeName> rebooting = new HashSet<>();
+    private volatile RunCommand runCommand = RunCommand.GONE;
     private Optional<SimulatedDaemons> daemons = Optional.empty();
     private final SimulatedLoad load = new SimulatedLoad(this);
     private boolean isFencingBroken;
@@ -302,6 +304,17 @@ public final class RehearsedCluster implements Cluster {
     public HostChecks checks() {
         return daemons.map(it -> it.checks(resources.machines(), load.reports()))
                 .orElse(HostChecks.NONE);
+    }
+
+    @Override
+    public RunCommand runCommand() {
+        return runCommand;
+    }
+
+    @Override
+    public boolean leaseRun(boolean isHeld) {
+        runCommand = isHeld ? RunCommand.RUNNING : RunCommand.GONE;
+        return true;
     }
 
     // ---- Power and membership.

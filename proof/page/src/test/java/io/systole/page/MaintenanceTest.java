@@ -6,6 +6,8 @@ import static com.microsoft.playwright.options.AriaRole.LINK;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.microsoft.playwright.Page;
+import com.microsoft.playwright.Route;
+import java.util.ArrayList;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
@@ -38,7 +40,13 @@ class MaintenanceTest extends PageTest {
             cluster.type("slow domU1 200");
             page.locator("[data-place=domU1]").click();
             assertEquals(0, cluster.run("systole migrate domU1 xen2 --no-wait"));
+            var held = new ArrayList<Route>();
+            page.route("**/cancel", held::add);
             click(page.locator("body"), BUTTON, "Cancel the migration");
+            assertThat(page.getByText("Cancelling the migration to xen2")).isVisible();
+            page.waitForCondition(() -> !held.isEmpty());
+            held.getFirst().resume();
+            assertThat(page.getByText("Cancelling the migration")).hasCount(0);
             assertThat(page.getByText("Cancel the migration")).hasCount(0);
             assertThat(page.locator("[data-host=xen1] .vm.rests")).hasCount(1);
             var summary = cluster.end();

@@ -7,6 +7,7 @@ import io.systole.control.HostChecks;
 import io.systole.control.MigrationProgress;
 import io.systole.control.PastFencing;
 import io.systole.control.Reported;
+import io.systole.control.RunCommand;
 import io.systole.control.quorum.Votes;
 import io.systole.model.NodeName;
 import io.systole.rehearsal.RehearsedCluster;
@@ -25,6 +26,9 @@ final class SharedCluster implements Cluster, InstantSource, DevSession.Clock {
     private final RehearsedCluster cluster;
     private final DevSession.Clock clock;
     private final ReentrantLock turn = new ReentrantLock(true);
+
+    /// In real time, as the command is another process.
+    private volatile Instant leaseRenewed = Instant.EPOCH;
 
     SharedCluster(RehearsedCluster cluster, DevSession.Clock clock) {
         this.cluster = cluster;
@@ -111,6 +115,17 @@ final class SharedCluster implements Cluster, InstantSource, DevSession.Clock {
     @Override
     public Map<String, MigrationProgress> migrations() {
         return inTurn(cluster::migrations);
+    }
+
+    @Override
+    public RunCommand runCommand() {
+        return RunCommand.of(leaseRenewed, Instant.now());
+    }
+
+    @Override
+    public boolean leaseRun(boolean isHeld) {
+        leaseRenewed = isHeld ? Instant.now() : Instant.EPOCH;
+        return true;
     }
 
     @Override

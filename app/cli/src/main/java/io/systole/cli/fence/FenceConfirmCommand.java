@@ -10,6 +10,7 @@ import io.systole.cli.command.Options.Value;
 import io.systole.cli.command.Terminal;
 import io.systole.cli.request.ChangeOptions;
 import io.systole.control.CibDocument;
+import io.systole.control.Drain;
 import io.systole.model.NodeName;
 import java.util.List;
 import picocli.CommandLine;
@@ -17,6 +18,7 @@ import picocli.CommandLine;
 /// `systole fence confirm`: tells the cluster that a lost host is off, if no fence device can.
 final class FenceConfirmCommand extends ClusterCommand {
     private final Value<String> host;
+    private final Flag plan;
     private final Flag yes;
     private final Value<String> reason;
 
@@ -24,6 +26,7 @@ final class FenceConfirmCommand extends ClusterCommand {
         super(access);
         var options = new Options();
         host = options.unnamed("1", String.class, "HOST", "The host that you have seen to be off.");
+        plan = options.named("--plan").flag("Show what would happen, and change nothing.");
         yes = options.named("-y", "--yes").flag("You are sure that the host is off.");
         reason = ChangeOptions.reason(options);
         describe(
@@ -33,6 +36,7 @@ final class FenceConfirmCommand extends ClusterCommand {
                 List.of(
                         " 0:done",
                         " 1:refused by the cluster",
+                        "10:with --plan: the host can be confirmed to be off",
                         "11:--yes is missing",
                         "12:the host is online",
                         "64:invalid usage",
@@ -50,6 +54,18 @@ final class FenceConfirmCommand extends ClusterCommand {
             throw new Failure(ExitCodes.BLOCKED, target + " is online. It is not off.");
         String risk =
                 "If %s still runs, its VMs run twice and destroy their disks.".formatted(target);
+        if (plan.isGiven()) {
+            List<String> there = Drain.movableOn(cluster.document(), target);
+            out().printf(
+                            "%s would count as off%s. %s%n",
+                            target,
+                            there.isEmpty()
+                                    ? ""
+                                    : ", and the cluster would recover " + String.join(", ", there),
+                            risk);
+            out().flush();
+            return ExitCodes.LIVE;
+        }
         boolean isSure =
                 yes.isGiven()
                         || (Terminal.isThere()

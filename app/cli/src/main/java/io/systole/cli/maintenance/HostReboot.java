@@ -48,13 +48,14 @@ final class HostReboot {
         Optional<HostWork.Unfinished> refused =
                 note(document ->
                         isThisHost
-                                ? MaintenanceRun.awaitingBoot(document, host, boot)
+                                ? MaintenanceRun.awaitingBoot(document, host, boot, cluster.now())
                                 : MaintenanceRun.working(document, host));
         if (refused.isPresent()) return refused;
         Optional<HostWork.Unfinished> unfinished = work.on(host);
         if (unfinished.isPresent() && !(unfinished.get().mayBeReboot() && leavesSoon(boot)))
             return unfinished;
-        refused = note(document -> MaintenanceRun.awaitingBoot(document, host, boot));
+        refused =
+                note(document -> MaintenanceRun.awaitingBoot(document, host, boot, cluster.now()));
         return refused.isPresent() ? refused : reboot(boot, isThisHost);
     }
 

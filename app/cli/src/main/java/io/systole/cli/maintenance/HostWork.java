@@ -3,6 +3,7 @@ package io.systole.cli.maintenance;
 import io.systole.cli.command.Failure;
 import io.systole.cli.command.Terminal;
 import io.systole.control.MaintenanceRun.Remark;
+import io.systole.control.RunTerms;
 import io.systole.model.NodeName;
 import java.io.IOException;
 import java.util.Optional;
@@ -28,6 +29,10 @@ record HostWork(Optional<String> command, boolean reboots) {
         if (command.isEmpty() && !reboots && !Terminal.isThere())
             throw new Failure(Failure.USAGE, "Without a terminal, --work COMMAND is needed.");
         return new HostWork(command, reboots);
+    }
+
+    RunTerms terms(boolean hasCommand) {
+        return new RunTerms(reboots, command.isPresent(), hasCommand);
     }
 
     /// The command that continues a run with this work.

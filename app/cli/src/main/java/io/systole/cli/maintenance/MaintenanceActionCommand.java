@@ -2,34 +2,44 @@ package io.systole.cli.maintenance;
 
 import io.systole.cli.access.ClusterAccess;
 import io.systole.cli.access.ClusterCommand;
+import io.systole.cli.command.DisplayOptions;
+import io.systole.cli.command.ExitCodes;
 import io.systole.cli.command.Options;
 import io.systole.cli.command.Options.Value;
 import io.systole.cli.request.ChangeOptions;
+import io.systole.control.CibDocument;
+import io.systole.control.MaintenanceRun;
+import io.systole.control.Snapshot;
+import io.systole.control.request.ChangePlan;
 import io.systole.control.request.MaintenanceRequests;
+import io.systole.control.request.MaintenanceRequests.Action;
+import io.systole.control.request.RunPlan;
+import io.systole.control.text.MaintenanceText;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
 import picocli.CommandLine;
 
 /// Controls a maintenance run, and prints its progress.
 final class MaintenanceActionCommand extends ClusterCommand {
-    private final Function<MaintenanceRequests, Optional<String>> request;
+    private final Action action;
+    private final Options.Flag plan;
     private final Value<String> reason;
+    private final DisplayOptions display;
 
-    /// @param request returns why it was refused, if it was
-    MaintenanceActionCommand(
-            ClusterAccess access,
-            String name,
-            String header,
-            Function<MaintenanceRequests, Optional<String>> request) {
+    MaintenanceActionCommand(ClusterAccess access, String name, String header, Action action) {
         super(access);
-        this.request = request;
+        this.action = action;
         var options = new Options();
+        plan = options.named("--plan").flag("Show what would happen, and change nothing.");
         reason = ChangeOptions.reason(options);
+        display = DisplayOptions.of(options);
         List<String> codes =
                 List.of(
-                        " 0:done",
+                        " 0:done; with --plan: there is nothing to change",
                         " 1:refused: no maintenance run is in progress, or the configuration has changed meanwhile",
+                        "10:with --plan: something would change, without an outage",
+                        "11:with --plan: something would be interrupted",
+                        "12:with --plan: the run would get stuck",
                         "64:invalid usage",
                         "69:no cluster answers on this host",
                         "77:not allowed");
@@ -38,10 +48,39 @@ final class MaintenanceActionCommand extends ClusterCommand {
 
     @Override
     public Integer call() {
-        var requests = new MaintenanceRequests(connect(), reason.given());
-        request.apply(requests).ifPresent(MaintenanceRunCommand::fail);
+        var cluster = connect();
+        var requests = new MaintenanceRequests(cluster, reason.given());
+        if (plan.isGiven()) return show(requests.plan(action));
+        requests.make(action).ifPresent(MaintenanceRunCommand::fail);
         requests.status().forEach(out()::println);
         out().flush();
         return CommandLine.ExitCode.OK;
+    }
+
+    private int show(ChangePlan change) {
+        Snapshot after = change.before().with(change.changed());
+        var run = MaintenanceRun.of(after.document());
+        if (run.isEmpty()) MaintenanceRunCommand.fail(MaintenanceRequests.NO_RUN);
+        out().println("The run afterwards:");
+        run.forEach(
+                (host, state) -> out().println("  " + MaintenanceText.host(after, host, state)));
+        boolean isChange = !CibDocument.isSame(change.before().document(), after.document());
+        int exitCode = isChange ? ExitCodes.LIVE : CommandLine.ExitCode.OK;
+        if (action == Action.SKIP && isChange) {
+            out().print(change.text(display.display()));
+            exitCode = ExitCodes.of(change.verdict());
+        }
+        if (action == Action.SKIP && run.containsValue(MaintenanceRun.State.WAITING)) {
+            RunPlan rest = RunPlan.ofRest(after);
+            rest.lines(display.display()).forEach(out()::println);
+            Optional<String> obstacle = rest.obstacle(true);
+            obstacle.ifPresent(out()::println);
+            exitCode =
+                    obstacle.isPresent()
+                            ? ExitCodes.BLOCKED
+                            : Math.max(exitCode, ExitCodes.of(rest.verdict()));
+        }
+        out().flush();
+        return exitCode;
     }
 }

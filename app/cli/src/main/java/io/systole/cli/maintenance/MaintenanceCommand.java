@@ -5,10 +5,8 @@ import io.systole.cli.access.ClusterCommand;
 import io.systole.cli.command.ExitCodes;
 import io.systole.cli.command.Options;
 import io.systole.cli.request.ResourceCommand;
-import io.systole.control.request.MaintenanceRequests;
+import io.systole.control.request.MaintenanceRequests.Action;
 import io.systole.control.request.ManageResource;
-import java.util.Optional;
-import java.util.function.Function;
 import picocli.CommandLine;
 
 /// `systole maintenance`: maintenance of several hosts, one after the other.
@@ -46,20 +44,15 @@ public final class MaintenanceCommand extends ClusterCommand {
                                         "  systole maintenance off web")
                                 .command());
         command().addSubcommand("status", new MaintenanceStatusCommand(access).command());
-        add(access, "pause", "Stop the run after the current host.", MaintenanceRequests::pause);
-        add(access, "skip", "Skip the current host.", MaintenanceRequests::skip);
-        add(access, "abort", "Skip all remaining hosts.", MaintenanceRequests::abort);
+        add(access, "pause", "Stop the run after the current host.", Action.PAUSE);
+        add(access, "skip", "Skip the current host.", Action.SKIP);
+        add(access, "abort", "Skip all remaining hosts.", Action.ABORT);
     }
 
-    private void add(
-            ClusterAccess access,
-            String name,
-            String header,
-            Function<MaintenanceRequests, Optional<String>> request) {
+    private void add(ClusterAccess access, String name, String header, Action action) {
         command()
                 .addSubcommand(
-                        name,
-                        new MaintenanceActionCommand(access, name, header, request).command());
+                        name, new MaintenanceActionCommand(access, name, header, action).command());
     }
 
     @Override

@@ -1,7 +1,9 @@
 package io.systole.cli.maintenance;
 
+import io.systole.cib.document.Element;
 import io.systole.cli.command.ExitCodes;
 import io.systole.cli.command.Failure;
+import io.systole.cli.request.ChangeOptions;
 import io.systole.cli.request.InterruptMessage;
 import io.systole.cli.request.RequestExecution;
 import io.systole.control.CibDocument;
@@ -11,13 +13,20 @@ import io.systole.control.LiveReturn;
 import io.systole.control.MaintenanceRun;
 import io.systole.control.MaintenanceRun.Remark;
 import io.systole.control.MaintenanceRun.State;
+import io.systole.control.RunTerms;
+import io.systole.control.request.MaintenanceRequests;
 import io.systole.control.request.OperatedCluster;
 import io.systole.control.request.Progress;
+import io.systole.control.request.RunPlan;
 import io.systole.control.text.HostStateText;
+import io.systole.control.text.MaintenanceText;
 import io.systole.control.text.ShutdownText;
 import io.systole.model.NodeName;
+import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import picocli.CommandLine;
 
 /// Continues a maintenance run to its end, and has the work done on each host when it is empty.
@@ -27,16 +36,56 @@ final class MaintenanceDriver {
 
     private final OperatedCluster cluster;
     private final RequestExecution teller;
+    private final ChangeOptions options;
     private final HostWork work;
     private volatile Optional<NodeName> workedOn = Optional.empty();
 
-    MaintenanceDriver(OperatedCluster cluster, RequestExecution teller, HostWork work) {
+    MaintenanceDriver(
+            OperatedCluster cluster,
+            RequestExecution teller,
+            ChangeOptions options,
+            HostWork work) {
+        this.options = options;
         this.cluster = cluster;
         this.teller = teller;
         this.work = work;
     }
 
-    int drive(Instant latest) throws InterruptedException {
+    /// Asks about what the plan interrupts, unless the run in this document has consent for it.
+    void getConsent(RunPlan plan, Element run) {
+        teller.forgetConsent();
+        teller.agreeToOverride(plan.overriddenPins(run));
+        teller.agree(plan.interrupted(run));
+    }
+
+    /// @param request begins or resumes the run, and returns why it was refused, if it was
+    int drive(RunPlan accepted, BiFunction<RunPlan, RunTerms, Optional<String>> request)
+            throws InterruptedException {
+        Instant latest = options.latest(cluster.now());
+        cluster.cluster().checkMayChange();
+        try (var lease = new RunLease(cluster.cluster())) {
+            request.apply(accepted, work.terms(lease.isHeld()))
+                    .ifPresent(MaintenanceRunCommand::fail);
+            teller.follower()
+                    .scope()
+                    .add(List.copyOf(MaintenanceRun.of(cluster.document()).keySet()));
+            accepted.turns().forEach(it -> teller.follower().scope().add(it.drain()));
+            return follow(latest);
+        }
+    }
+
+    /// The run has paused before an interruption that was not in its plan.
+    private void planAgain() {
+        RunPlan plan = RunPlan.ofRest(cluster.snapshot());
+        teller.tell("The cluster has changed, and the run is paused. The new plan:");
+        plan.lines(options.display.display()).forEach(teller::tell);
+        getConsent(plan, cluster.document());
+        new MaintenanceRequests(cluster, Optional.empty())
+                .resume(plan, work.terms(false))
+                .ifPresent(MaintenanceRunCommand::fail);
+    }
+
+    private int follow(Instant latest) throws InterruptedException {
         var follower = teller.follower();
         try (var _ =
                 new InterruptMessage(
@@ -55,6 +104,11 @@ final class MaintenanceDriver {
                 if (progress instanceof Progress.MustStayOn(var sentence)) {
                     teller.tell(sentence);
                     return ExitCodes.MUST_STAY_ON;
+                }
+                if (progress instanceof Progress.Done
+                        && MaintenanceText.unaccepted(cluster.document()).isPresent()) {
+                    planAgain();
+                    continue;
                 }
                 Optional<NodeName> host = emptied(cluster.view());
                 if (progress instanceof Progress.Done(var sentence) && host.isEmpty()) {
@@ -143,10 +197,21 @@ final class MaintenanceDriver {
 
     /// After the work the host may still be booting.
     private Progress back(ClusterView view, NodeName host) {
-        if (work.reboots() && emptied(view).filter(host::equals).isPresent())
+        if (MaintenanceRun.of(view.document()).get(host) == State.SKIPPED)
+            return new Progress.Done("");
+        if (work.reboots() && emptied(view).filter(host::equals).isPresent()) {
+            long minutes =
+                    MaintenanceText.waited(cluster.snapshot(), host)
+                            .map(Duration::toMinutes)
+                            .orElse(0L);
+            // Each new text is printed: after two minutes, then every five.
+            var waited = Duration.ofMinutes(minutes < 5 ? 2 : minutes - minutes % 5);
             return new Progress.UnderWay(
-                    "Waiting for %s to boot, and for Pacemaker and systoled to start there."
-                            .formatted(host));
+                    minutes < 2
+                            ? "Waiting for %s to boot, and for Pacemaker and systoled to start there."
+                                    .formatted(host)
+                            : MaintenanceText.notBack(view.document(), host, Optional.of(waited)));
+        }
         return CibDocument.hasJoined(view.document(), host)
                 ? new Progress.Done("")
                 : new Progress.UnderWay(host + " is not in the cluster yet.");
@@ -158,7 +223,7 @@ final class MaintenanceDriver {
         cluster.change(document ->
                         LiveReturn.only(
                                 cluster.snapshot().with(document),
-                                MaintenanceRun.worked(document, host, cluster.now())))
+                                MaintenanceRun.undrained(cluster.snapshot().with(document), host)))
                 .ifPresent(refusal -> {
                     throw new Failure(ExitCodes.FAILED, "The cluster refused it: " + refusal);
                 });

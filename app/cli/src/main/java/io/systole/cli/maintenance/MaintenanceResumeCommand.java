@@ -7,7 +7,10 @@ import io.systole.cli.command.Options;
 import io.systole.cli.command.Options.Value;
 import io.systole.cli.request.ChangeOptions;
 import io.systole.cli.request.RequestExecution;
+import io.systole.control.MaintenanceRun;
+import io.systole.control.RunTerms;
 import io.systole.control.request.MaintenanceRequests;
+import io.systole.control.request.RunPlan;
 import picocli.CommandLine;
 
 /// `systole maintenance resume`: continues a run that was paused or interrupted.
@@ -32,22 +35,38 @@ final class MaintenanceResumeCommand extends ClusterCommand {
 
     @Override
     public Integer call() throws InterruptedException {
-        boolean isDriven = !change.noWait.isGiven() && !change.plan.isGiven();
-        var hostWork =
-                isDriven
-                        ? HostWork.of(work.given(), reboot.isGiven())
-                        : new HostWork(work.given(), reboot.isGiven());
         var cluster = connect();
         var teller = new RequestExecution(cluster, change, this);
         var requests = new MaintenanceRequests(cluster, change.reason.given());
-        if (!change.plan.isGiven()) requests.resume().ifPresent(MaintenanceRunCommand::fail);
-        if (!isDriven) {
+        RunTerms terms = RunTerms.of(cluster.document());
+        boolean reboots = reboot.isGiven() || terms.reboots();
+        var hostWork =
+                change.noWait.isGiven() || change.plan.isGiven()
+                        ? new HostWork(work.given(), reboots)
+                        : HostWork.of(work.given(), reboots);
+        if (change.plan.isGiven()) requests.status().forEach(teller::tell);
+        else if (MaintenanceRun.of(cluster.document()).isEmpty())
+            MaintenanceRunCommand.fail(MaintenanceRequests.NO_RUN);
+        if (reboots && !reboot.isGiven())
+            teller.tell("The run was begun with --reboot, so each remaining host is rebooted.");
+        if (terms.hasWork() && work.given().isEmpty())
+            teller.tell(
+                    "The run was begun with --work. That command is not kept, and is not run unless it is given again.");
+        RunPlan plan = RunPlan.ofRest(cluster.snapshot());
+        plan.lines(change.display.display()).forEach(teller::tell);
+        if (change.plan.isGiven()) {
+            out().print(change.layout.tell(plan::reports));
+            out().flush();
+            return ExitCodes.of(plan.verdict());
+        }
+        var driver = new MaintenanceDriver(cluster, teller, change, hostWork);
+        driver.getConsent(plan, cluster.document());
+        if (change.noWait.isGiven()) {
+            requests.resume(plan, hostWork.terms(false)).ifPresent(MaintenanceRunCommand::fail);
             requests.status().forEach(teller::tell);
             return CommandLine.ExitCode.OK;
         }
-        int exitCode =
-                new MaintenanceDriver(cluster, teller, hostWork)
-                        .drive(change.latest(cluster.now()));
+        int exitCode = driver.drive(plan, requests::resume);
         out().print(change.layout.tell(cluster::status));
         out().flush();
         return exitCode;

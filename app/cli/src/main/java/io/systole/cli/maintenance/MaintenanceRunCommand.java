@@ -10,17 +10,13 @@ import io.systole.cli.command.Options.Values;
 import io.systole.cli.request.ChangeOptions;
 import io.systole.cli.request.RequestExecution;
 import io.systole.control.HostChecks;
-import io.systole.control.request.ChangePlan;
+import io.systole.control.MaintenanceRun;
 import io.systole.control.request.MaintenanceRequests;
 import io.systole.control.request.OperatedCluster;
-import io.systole.control.request.PlanReport;
-import io.systole.control.request.Request;
-import io.systole.control.request.Supposition;
+import io.systole.control.request.RunPlan;
 import io.systole.model.NodeName;
-import io.systole.scheduler.outage.ResourceImpact.Outage;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import picocli.CommandLine;
 
 /// `systole maintenance run`: empties and refills several hosts, one after the other.
@@ -71,59 +67,34 @@ final class MaintenanceRunCommand extends ClusterCommand {
         List<NodeName> names = inOrder(cluster, teller);
         cluster.cluster().repeatChecks();
         if (reboot.isGiven()) requireBootIds(cluster, names);
-        List<ChangePlan> plans = names.stream().map(host -> plan(cluster, host)).toList();
-        for (int i = 0; i < names.size(); i++)
-            teller.tell(
-                    "%s: %s"
-                            .formatted(
-                                    names.get(i),
-                                    plans.get(i).text(change.display.display()).stripTrailing()));
-        plans.stream()
-                .flatMap(plan -> plan.problems().stream())
-                .forEach(it -> teller.tell(it.sentence()));
-        var pins = plans.stream().flatMap(plan -> plan.overriddenPins().stream()).toList();
-        pins.forEach(pin -> teller.tell(pin.tell()));
-        for (int i = 0; i < names.size(); i++)
-            MaintenanceRequests.obstacle(plans.get(i), names.get(i), change.isForced())
-                    .ifPresent(obstacle -> {
-                        throw new Failure(
-                                ExitCodes.BLOCKED, obstacle + "\nNothing has been changed.");
-                    });
+        var requests = new MaintenanceRequests(cluster, change.reason.given());
+        RunPlan plan = RunPlan.of(cluster.snapshot(), names);
+        plan.lines(change.display.display()).forEach(teller::tell);
+        plan.obstacle(change.isForced())
+                .ifPresent(obstacle -> {
+                    throw new Failure(ExitCodes.BLOCKED, obstacle + "\nNothing has been changed.");
+                });
         if (change.plan.isGiven()) {
-            out().print(
-                            change.layout.tell(() ->
-                                    names.stream()
-                                            .map(host ->
-                                                    PlanReport.of(
-                                                            cluster.snapshot(),
-                                                            Supposition.of(Request.drain(host))))
-                                            .toList()));
+            out().print(change.layout.tell(plan::reports));
             out().flush();
-            return plans.stream().mapToInt(plan -> ExitCodes.of(plan.verdict())).max().orElse(0);
+            return ExitCodes.of(plan.verdict());
         }
-        Optional<HostWork> hostWork =
+        var hostWork =
                 change.noWait.isGiven()
-                        ? Optional.empty()
-                        : Optional.of(HostWork.of(work.given(), reboot.isGiven()));
-        teller.agreeToOverride(pins);
-        teller.agree(
-                plans.stream()
-                        .flatMap(plan -> plan.outages().stream())
-                        .map(Outage::resource)
-                        .distinct()
-                        .toList());
-        new MaintenanceRequests(cluster, change.reason.given())
-                .run(names)
-                .ifPresent(MaintenanceRunCommand::fail);
-        if (hostWork.isEmpty()) {
+                        ? new HostWork(work.given(), reboot.isGiven())
+                        : HostWork.of(work.given(), reboot.isGiven());
+        // Before the lease is taken, which may be another command's.
+        requests.objection().ifPresent(MaintenanceRunCommand::fail);
+        var driver = new MaintenanceDriver(cluster, teller, change, hostWork);
+        driver.getConsent(plan, MaintenanceRun.begin(cluster.document(), names));
+        if (change.noWait.isGiven()) {
+            requests.run(plan, hostWork.terms(false)).ifPresent(MaintenanceRunCommand::fail);
             teller.tell(
                     "The cluster has the request. To have the work done on each host: "
-                            + new HostWork(work.given(), reboot.isGiven()).resumption());
+                            + hostWork.resumption());
             return CommandLine.ExitCode.OK;
         }
-        int exitCode =
-                new MaintenanceDriver(cluster, teller, hostWork.get())
-                        .drive(change.latest(cluster.now()));
+        int exitCode = driver.drive(plan, requests::run);
         out().print(change.layout.tell(cluster::status));
         out().flush();
         return exitCode;
@@ -153,10 +124,6 @@ final class MaintenanceRunCommand extends ClusterCommand {
                 throw new Failure(
                         ExitCodes.BLOCKED,
                         HostReboot.unknownBoot(host) + "\nNothing has been changed.");
-    }
-
-    private static ChangePlan plan(OperatedCluster cluster, NodeName host) {
-        return ChangePlan.of(cluster.snapshot(), Request.drain(host));
     }
 
     static void fail(String refusal) {

@@ -170,6 +170,9 @@ public final class HistoryText {
                                     seconds(movement.down().orElse(took)),
                                     pause.map(it -> ", paused for %d ms".formatted(it.toMillis()))
                                             .orElse(""));
+            case Result.Failed failed when failed.isCancel() ->
+                    "%s stayed on %s: its migration to %s was cancelled"
+                            .formatted(resource, from, to);
             case Result.Failed(var reason, _) ->
                     "%s%s could not %s: %s".formatted(resource, stop, attempt, reason);
             case Result.Unfinished _ ->

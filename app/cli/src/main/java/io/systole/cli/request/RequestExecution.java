@@ -55,6 +55,7 @@ public final class RequestExecution implements Submission.Requester {
     public int run(Request request) throws InterruptedException {
         if (options.plan.isGiven()) return showPlan(request);
         Instant latest = options.latest(cluster.now());
+        follower.scope().add(request, cluster.document());
         Optional<String> objection = request.objection(cluster.document());
         objection.ifPresent(this::tell);
         if (objection.isEmpty()) {
@@ -102,6 +103,7 @@ public final class RequestExecution implements Submission.Requester {
     @Override
     public Checked plan(Supplier<Checked> planning) {
         Checked checked = planning.get();
+        follower.scope().add(checked.plan());
         String text = checked.plan().text(checked.request(), display);
         if (!text.equals(shown))
             story.print(
@@ -147,6 +149,12 @@ public final class RequestExecution implements Submission.Requester {
         return true;
     }
 
+    /// Earlier answers don't count for the next question.
+    public void forgetConsent() {
+        agreed = List.of();
+        overridden = List.of();
+    }
+
     /// The same for resources that leave the hosts to which they are pinned.
     public boolean agreeToOverride(List<ChangePlan.OverriddenPin> pins) {
         if (options.yes.isGiven() || overridden.containsAll(pins)) return false;
@@ -171,6 +179,7 @@ public final class RequestExecution implements Submission.Requester {
     // ---- The progress.
 
     int follow(Request request, Instant latest) throws InterruptedException {
+        follower.scope().add(request, cluster.document());
         try (var _ = new InterruptMessage(request.meanwhile())) {
             return switch (follower.until(request::progress, latest)) {
                 case Progress.Done(var sentence) -> {

@@ -1,10 +1,13 @@
 package io.systole.cli.scheduler;
 
+import io.systole.cli.command.Options;
 import io.systole.pacemaker.handover.Consent;
 import java.util.Optional;
 
 /// `systole scheduler finish`: does what an interrupted exchange has left undone.
 final class SchedulerFinishCommand extends SchedulerSubcommand {
+    private final Options.Flag plan =
+            options.named("--plan").flag("Show what would happen, and change nothing.");
 
     SchedulerFinishCommand(SchedulerCommand parent) {
         super(parent);
@@ -20,8 +23,8 @@ final class SchedulerFinishCommand extends SchedulerSubcommand {
     public Integer call() {
         return parent.answer(
                 command.commandLine(),
-                Consent.IF_HARMLESS,
+                plan.isGiven() ? Consent.PLAN_ONLY : Consent.IF_HARMLESS,
                 Optional.empty(),
-                (handover, _) -> handover.finish());
+                (handover, _) -> plan.isGiven() ? handover.planFinish() : handover.finish());
     }
 }

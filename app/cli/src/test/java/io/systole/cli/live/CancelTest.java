@@ -168,6 +168,17 @@ class CancelTest extends RehearsedCommands {
     }
 
     @Test
+    void aMaintenanceRunDoesNotRepeatACancelledMigration() {
+        assertEquals(1, type("maintenance run xen1 --work false"), () -> out + err);
+        begin("undrain xen1");
+        assertEquals(0, type("cancel domU1"), () -> out + err);
+        assertEquals(0, type("maintenance resume --work true"), () -> out + err);
+        cluster.runTo(cluster.now().plusSeconds(600));
+        assertEquals(Optional.of(XEN2), host("domU1"));
+        assertEquals(1, cluster.running().measured("domU1", cluster.now()).migrations());
+    }
+
+    @Test
     void aShutdownMigratesAVmThatWasToStay() {
         begin("drain xen1");
         type("cancel domU1");

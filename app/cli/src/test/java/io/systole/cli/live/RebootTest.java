@@ -3,10 +3,12 @@ package io.systole.cli.live;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import io.systole.cib.document.Element;
 import io.systole.control.CibDocument;
 import io.systole.control.ClusterView;
 import io.systole.control.FollowUp;
 import io.systole.control.MaintenanceRun;
+import io.systole.control.MaintenanceRun.State;
 import io.systole.control.Snapshot;
 import io.systole.model.Policy;
 import java.util.ArrayList;
@@ -43,6 +45,83 @@ class RebootTest extends RehearsedCommands {
         assertEquals(
                 MaintenanceRun.State.RETURNING,
                 MaintenanceRun.of(FollowUp.due(view()).orElseThrow()).get(XEN1));
+    }
+
+    @Test
+    void aRunWhoseCommandIsGoneSaysSoAndNamesTheWholeCommand() {
+        var withCommand = new ArrayList<Boolean>();
+        typeAndInterrupt(
+                "maintenance run xen1 xen2 --reboot",
+                () -> withCommand.add(MaintenanceRun.isInterrupted(view().snapshot())));
+        assertEquals(List.of(false), withCommand);
+        continueAsSystoled();
+        for (String command : List.of("status", "maintenance status", "why xen1")) {
+            type(command);
+            assertTold("interrupted: systole maintenance resume --reboot");
+            assertFalse(out.contains("undrain") || out.contains("working"), out);
+        }
+        assertEquals(0, type("maintenance resume --work true"), () -> out + err);
+        assertEquals(Optional.of("2"), cluster.checks().boot(XEN1));
+        assertEquals(Optional.of("2"), cluster.checks().boot(XEN2));
+    }
+
+    @Test
+    void aHostThatIsPutBackWithoutItsRebootIsNotDone() {
+        type("maintenance run xen1 --reboot --no-wait");
+        continueAsSystoled();
+        assertEquals(0, type("undrain xen1"), () -> out + err);
+        assertTold("The maintenance run skips xen1");
+        assertEquals(State.SKIPPED, MaintenanceRun.of(cluster.document()).get(XEN1));
+    }
+
+    @Test
+    void aHostThatStaysAwayIsShownWithTheTimeAndTheWaysOut() {
+        type("maintenance run xen1 --reboot --no-wait");
+        continueAsSystoled();
+        cluster.change(
+                cluster.document(),
+                MaintenanceRun.awaitingBoot(cluster.document(), XEN1, "1", cluster.now()));
+        cluster.shutDown(XEN1);
+        cluster.runTo(cluster.now().plusSeconds(60));
+        assertEquals(75, type("maintenance resume --reboot --timeout 6m"), () -> out + err);
+        assertTold("xen1 has been away for 2 min");
+        assertTold("xen1 has been away for 5 min");
+        for (String command : List.of("status", "maintenance status", "why xen1")) {
+            type(command);
+            assertTold("xen1 has been away for 7 min");
+            assertTold("To continue without it: systole maintenance skip");
+            assertFalse(out.contains("safe to power off") || out.contains("undrain"), out);
+        }
+    }
+
+    @Test
+    void aRunOfAnEarlierVersionContinues() {
+        type("maintenance run xen1 xen2 --no-wait");
+        continueAsSystoled();
+        cluster.change(cluster.document(), asEarlier(cluster.document()));
+        cluster.reboot(XEN1);
+        type("maintenance status");
+        assertTold("xen1: waiting for its reboot\nxen2: waiting\n");
+        assertEquals(0, type("maintenance resume --reboot"), () -> out + err);
+        type("maintenance status");
+        assertTold("xen1: done\nxen2: done\n");
+        assertEquals(Optional.of(XEN1), host("domU1"));
+    }
+
+    private static Element asEarlier(Element element) {
+        if (!element.attribute("name", "").equals("systole-run"))
+            return element.withChildren(
+                    element.children().stream().map(RebootTest::asEarlier).toList());
+        boolean isFirst = element.attribute("value", "").startsWith("1:");
+        return element.with(
+                "value", isFirst ? "1:working boot=1 ran=domU1" : "2:waiting ran=domU2");
+    }
+
+    private void continueAsSystoled() {
+        for (int i = 0; i < 20; i++) {
+            FollowUp.due(view()).ifPresent(it -> cluster.change(cluster.document(), it));
+            cluster.runTo(cluster.now().plusSeconds(10));
+        }
     }
 
     @Test

@@ -8,7 +8,12 @@ import java.util.List;
 /// Tells from each document of a series what has happened since the one before. Events and histories are both made of it.
 final class ClusterChanges {
     /// @param operations begun or ended, the oldest first. Not the stops that only clear up after a migration
-    record News(List<HostEvent> hosts, List<PastOperation> operations, List<FalseAlarm> alarms) {}
+    /// @param removedCopies the stops of what a probe had found on the target of a failed migration
+    record News(
+            List<HostEvent> hosts,
+            List<PastOperation> operations,
+            List<FalseAlarm> alarms,
+            List<PastOperation> removedCopies) {}
 
     private final NewOperations operations = new NewOperations();
     private final FalseAlarms alarms = new FalseAlarms();
@@ -24,7 +29,10 @@ final class ClusterChanges {
     News in(Element document, Instant at) {
         List<HostEvent> hosts = membership.in(document, at);
         var found = new ArrayList<PastOperation>();
+        var removed = new ArrayList<PastOperation>();
         for (PastOperation operation : operations.in(document)) {
+            if (operation.hasWorked() && leftovers.stopsFoundCopy(operation))
+                removed.add(operation);
             if (!leftovers.follow(operation)) found.add(operation);
             arrivals.follow(operation)
                     .ifPresent(arrival -> {
@@ -35,6 +43,6 @@ final class ClusterChanges {
         var refuted = new ArrayList<FalseAlarm>();
         for (PastOperation operation : found)
             alarms.follow(operation, document).ifPresent(refuted::add);
-        return new News(hosts, found, refuted);
+        return new News(hosts, found, refuted, removed);
     }
 }

@@ -6,6 +6,31 @@ import java.util.List;
 
 /// Something that has just happened in the cluster, and that an operator is informed of.
 public sealed interface ClusterEvent {
+    /// The `reason` of a failure is empty if the agent has given none.
+    sealed interface OfResource extends ClusterEvent {
+        String resource();
+
+        /// The hosts on which it starts, stops or changes its role, or between which it migrates.
+        default List<NodeName> hosts() {
+            return switch (this) {
+                case MigrationBegan it -> List.of(it.source(), it.target());
+                case MigrationFailed it -> List.of(it.source(), it.target());
+                case Arrived it -> List.of(it.host());
+                case FoundRunning it -> List.of(it.host());
+                case Started it -> List.of(it.host());
+                case Stopped it -> List.of(it.host());
+                case Promoted it -> List.of(it.host());
+                case Demoted it -> List.of(it.host());
+                case CopyRemoved it -> List.of(it.host());
+                case ArrivalFailed it -> List.of(it.host());
+                case OperationFailed it -> List.of(it.host());
+                case MonitorFailed it -> List.of(it.host());
+                case AlarmRefuted it -> List.of(it.host());
+                case MigrationExplained _ -> List.of();
+            };
+        }
+    }
+
     record DrainBegan(NodeName host) implements ClusterEvent {}
 
     record DrainEnded(NodeName host) implements ClusterEvent {}
@@ -16,36 +41,39 @@ public sealed interface ClusterEvent {
             implements ClusterEvent {}
 
     record MigrationBegan(String resource, NodeName source, NodeName target)
-            implements ClusterEvent {}
+            implements OfResource {}
 
-    record Arrived(String resource, NodeName host) implements ClusterEvent {}
+    record Arrived(String resource, NodeName host) implements OfResource {}
 
     /// A probe has found it on the target of a migration.
-    record FoundRunning(String resource, NodeName host) implements ClusterEvent {}
+    record FoundRunning(String resource, NodeName host) implements OfResource {}
 
-    record Started(String resource, NodeName host) implements ClusterEvent {}
+    record Started(String resource, NodeName host) implements OfResource {}
 
-    record Stopped(String resource, NodeName host) implements ClusterEvent {}
+    record Stopped(String resource, NodeName host) implements OfResource {}
 
-    record Promoted(String resource, NodeName host) implements ClusterEvent {}
+    /// What a failed migration has left on its target.
+    record CopyRemoved(String resource, NodeName host) implements OfResource {}
 
-    record Demoted(String resource, NodeName host) implements ClusterEvent {}
+    record Promoted(String resource, NodeName host) implements OfResource {}
+
+    record Demoted(String resource, NodeName host) implements OfResource {}
 
     record MigrationFailed(String resource, NodeName source, NodeName target, String reason)
-            implements ClusterEvent {}
+            implements OfResource {}
 
     /// The hypervisor's error, which comes after the failure.
-    record MigrationExplained(String resource, String error) implements ClusterEvent {}
+    record MigrationExplained(String resource, String error) implements OfResource {}
 
-    record ArrivalFailed(String resource, NodeName host, String reason) implements ClusterEvent {}
+    record ArrivalFailed(String resource, NodeName host, String reason) implements OfResource {}
 
     /// @param task a start, stop, promote or demote
     record OperationFailed(String resource, NodeName host, Task task, String reason)
-            implements ClusterEvent {}
+            implements OfResource {}
 
-    record MonitorFailed(String resource, NodeName host, String reason) implements ClusterEvent {}
+    record MonitorFailed(String resource, NodeName host, String reason) implements OfResource {}
 
-    record AlarmRefuted(String resource, NodeName host) implements ClusterEvent {}
+    record AlarmRefuted(String resource, NodeName host) implements OfResource {}
 
     default String message() {
         return switch (this) {
@@ -67,25 +95,31 @@ public sealed interface ClusterEvent {
                     "%s is started on %s.".formatted(resource, host);
             case Stopped(var resource, var host) ->
                     "%s is stopped on %s.".formatted(resource, host);
+            case CopyRemoved(var resource, var host) ->
+                    "The incomplete copy of %s on %s is removed.".formatted(resource, host);
             case Promoted(var resource, var host) ->
                     "%s is promoted on %s.".formatted(resource, host);
             case Demoted(var resource, var host) ->
                     "%s is demoted on %s.".formatted(resource, host);
             case MigrationFailed(var resource, var source, var target, var reason) ->
-                    "%s could not migrate from %s to %s: %s."
-                            .formatted(resource, source, target, reason);
+                    "%s could not migrate from %s to %s%s."
+                            .formatted(resource, source, target, cause(reason));
             case MigrationExplained(var resource, var error) ->
                     "The hypervisor reports about %s: %s.".formatted(resource, error);
             case ArrivalFailed(var resource, var host, var reason) ->
-                    "%s could not finish its migration to %s: %s."
-                            .formatted(resource, host, reason);
+                    "%s could not finish its migration to %s%s."
+                            .formatted(resource, host, cause(reason));
             case OperationFailed(var resource, var host, var task, var reason) ->
-                    "%s could not %s on %s: %s.".formatted(resource, task, host, reason);
+                    "%s could not %s on %s%s.".formatted(resource, task, host, cause(reason));
             case MonitorFailed(var resource, var host, var reason) ->
-                    "%s is reported as failed on %s: %s.".formatted(resource, host, reason);
+                    "%s is reported as failed on %s%s.".formatted(resource, host, cause(reason));
             case AlarmRefuted(var resource, var host) ->
                     "%s runs on %s after all: it was a false alarm.".formatted(resource, host);
         };
+    }
+
+    private static String cause(String reason) {
+        return reason.isEmpty() ? "" : ": " + reason;
     }
 
     private static String describe(HostEvent.Kind what) {

@@ -6,6 +6,7 @@ import io.systole.cib.status.MigrationReport;
 import io.systole.cib.xml.CibReader;
 import io.systole.control.CibDocument;
 import io.systole.control.Drain;
+import io.systole.model.ExitCode;
 import io.systole.model.NodeName;
 import io.systole.model.Task;
 import io.systole.scheduler.Scheduler;
@@ -56,6 +57,8 @@ public final class ClusterEvents {
             if (operation.isPending() || !operation.ended().isBefore(beginning))
                 eventOf(operation.with(reports)).ifPresent(events::add);
         events.addAll(lateErrors(news.operations(), reports));
+        for (PastOperation stop : news.removedCopies())
+            events.add(new ClusterEvent.CopyRemoved(stop.resource(), stop.host()));
         for (FalseAlarm alarm : news.alarms())
             events.add(new ClusterEvent.AlarmRefuted(alarm.resource(), alarm.host()));
         return events;
@@ -119,7 +122,9 @@ public final class ClusterEvents {
         if (!(operation.task() instanceof Task task)) return Optional.empty();
         String resource = operation.resource();
         NodeName host = operation.host();
-        String reason = Secrets.of(last).maskedIn(operation.failure().orElseThrow());
+        String failure = operation.failure().orElseThrow();
+        boolean saysNothing = failure.equalsIgnoreCase(ExitCode.text(ExitCode.ERROR));
+        String reason = saysNothing ? "" : Secrets.of(last).maskedIn(failure);
         return Optional.ofNullable(
                 switch (task) {
                     case MIGRATE_TO ->

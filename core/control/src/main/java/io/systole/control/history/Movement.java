@@ -64,7 +64,12 @@ public record Movement(
 
         /// @param reason without a subject
         /// @param took   until it failed
-        record Failed(String reason, Duration took) implements Result {}
+        record Failed(String reason, Duration took) implements Result {
+            /// By an operator. Hosts of all versions report it in these words.
+            public boolean isCancel() {
+                return reason.equals("it was cancelled");
+            }
+        }
 
         /// Nothing was heard of its end.
         record Unfinished() implements Result {}

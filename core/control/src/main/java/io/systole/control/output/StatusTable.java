@@ -14,6 +14,7 @@ import io.systole.model.NodeName;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /// The status of hosts and virtual machines, a line each.
@@ -43,7 +44,10 @@ public final class StatusTable {
         var machines = status.machines().stream().map(it -> MachineLine.of(it, status)).toList();
         var table = new StatusTable(view, status.hosts(), machines, ink);
         var lines = table.linesWith(status.resources(), status.loads());
-        MaintenanceText.summary(view.document()).ifPresent(lines::add);
+        MaintenanceText.summary(view.snapshot()).ifPresent(lines::add);
+        MaintenanceText.next(view.snapshot())
+                .filter(it -> !status.protection().remedy().equals(Optional.of(it)))
+                .ifPresent(lines::add);
         status.hosts().forEach(host -> host.quorumNote().ifPresent(lines::add));
         status.troubles().forEach(trouble -> lines.add(trouble.sentence()));
         status.failures().forEach(failure -> lines.add(failure.sentence()));
@@ -225,6 +229,8 @@ public final class StatusTable {
             case EMPTY, OFF -> {
                 if (!host.mayShutDown())
                     yield ink.bad("empty · " + ShutdownText.brief(view.shutdown(host.name())));
+                var reboot = MaintenanceText.reboot(view.snapshot(), host.name());
+                if (reboot.isPresent() && fencing.isEmpty()) yield ink.busy(reboot.get());
                 if (!host.safeToPowerOff()) yield ink.good("empty · may be shut down");
                 if (fencing.isEmpty()) yield ink.good("safe to power off");
                 yield ink.bad(

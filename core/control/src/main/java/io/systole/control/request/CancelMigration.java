@@ -6,6 +6,7 @@ import io.systole.cib.status.RecordedMigration;
 import io.systole.control.ActiveOnHost;
 import io.systole.control.ClusterView;
 import io.systole.control.Drain;
+import io.systole.control.MaintenanceRun;
 import io.systole.control.Migration;
 import io.systole.control.Snapshot;
 import io.systole.control.migration.Abort;
@@ -35,6 +36,10 @@ public record CancelMigration(String resource, Optional<NodeName> origin)
 
     @Override
     public Element in(Element document, Instant now) {
+        return MaintenanceRun.withoutReturn(cancelled(document, now), movable(document));
+    }
+
+    private Element cancelled(Element document, Instant now) {
         Optional<NodeName> drained = source(document).filter(it -> Drain.isOn(document, it));
         if (drained.isPresent())
             return Drain.cancel(

@@ -6,18 +6,23 @@ import io.systole.control.HostState;
 import io.systole.control.LiveReturn;
 import io.systole.control.MaintenanceRun;
 import io.systole.control.MaintenanceRun.State;
+import io.systole.control.RunTerms;
+import io.systole.control.Snapshot;
 import io.systole.control.text.HostStateText;
 import io.systole.control.text.MaintenanceText;
 import io.systole.control.text.ShutdownText;
 import io.systole.model.NodeName;
+import io.systole.scheduler.Schedule;
+import io.systole.simulator.remedy.Advisor;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /// Starts and controls a maintenance run. Each method returns the reason if the request was refused.
 public final class MaintenanceRequests {
+    public static final String NO_RUN = "No maintenance run is in progress.";
+
     private final OperatedCluster cluster;
 
     private final Optional<String> reason;
@@ -28,21 +33,32 @@ public final class MaintenanceRequests {
         this.reason = reason;
     }
 
-    /// Empties these hosts one after the other, and refills each after the work on it.
+    /// Empties these hosts one after the other, and refills each after the work on it. All interruptions are accepted.
     public Optional<String> run(List<NodeName> hosts) {
-        if (MaintenanceRun.current(cluster.document()).isPresent())
-            return Optional.of("Another maintenance run is under way.");
-        return change(document -> because(MaintenanceRun.begin(document, hosts), hosts));
+        return run(hosts, document -> document);
     }
 
-    /// Why a run would get stuck at this host as things are now.
-    ///
-    /// @param drain the plan of its drain
-    /// @param isForced the operator overrides the pre-flight checks
-    public static Optional<String> obstacle(ChangePlan drain, NodeName host, boolean isForced) {
-        return DrainOutlook.obstacles(drain, List.of(host))
-                .or(() -> isForced ? Optional.empty() : drain.failedChecks())
-                .or(() -> DrainOutlook.quorum(drain, List.of(host)).stream().findFirst());
+    /// The same, but the run pauses before an interruption that is not in this plan.
+    public Optional<String> run(RunPlan accepted, RunTerms terms) {
+        return run(
+                accepted.turns().stream().map(RunPlan.Turn::host).toList(),
+                document -> noted(document, accepted, terms));
+    }
+
+    private Optional<String> run(List<NodeName> hosts, UnaryOperator<Element> note) {
+        return objection()
+                .or(() ->
+                        change(it -> because(note.apply(MaintenanceRun.begin(it, hosts)), hosts)));
+    }
+
+    /// Why no run can begin.
+    public Optional<String> objection() {
+        return MaintenanceRun.current(cluster.document())
+                .map(_ -> "Another maintenance run is under way.");
+    }
+
+    private Element noted(Element run, RunPlan accepted, RunTerms terms) {
+        return terms.in(accepted.acceptedIn(run), cluster.cluster().reports().checks());
     }
 
     private Element because(Element document, List<NodeName> hosts) {
@@ -52,39 +68,51 @@ public final class MaintenanceRequests {
         return changed;
     }
 
-    public Optional<String> pause() {
-        return changeRun(MaintenanceRun::paused);
+    /// What an operator may do to a run that is open.
+    public enum Action {
+        PAUSE,
+        /// Leaves out the current host.
+        SKIP,
+        /// Leaves out all remaining hosts.
+        ABORT;
+
+        private Element in(Snapshot cluster) {
+            Element document = cluster.document();
+            return switch (this) {
+                case PAUSE -> MaintenanceRun.paused(document);
+                case SKIP ->
+                        LiveReturn.only(cluster, MaintenanceRun.skipped(document, cluster.now()));
+                case ABORT -> MaintenanceRun.aborted(document);
+            };
+        }
     }
 
+    public Optional<String> make(Action action) {
+        return changeRun(document -> action.in(cluster.snapshot().with(document)));
+    }
+
+    /// What the action would do, without the hosts that follow.
+    public ChangePlan plan(Action action) {
+        Snapshot now = cluster.snapshot();
+        Element changed = action.in(now);
+        Schedule schedule = now.with(changed).schedule();
+        return new ChangePlan(now, changed, schedule, Advisor.impact(schedule));
+    }
+
+    /// Refused if the run waits for consent.
     public Optional<String> resume() {
-        return changeRun(MaintenanceRun::resumed);
+        return MaintenanceText.unaccepted(cluster.document())
+                .or(() -> changeRun(MaintenanceRun::resumed));
     }
 
-    /// Leaves out the current host.
-    public Optional<String> skip() {
-        return changeRun(document ->
-                LiveReturn.only(
-                        cluster.snapshot().with(document),
-                        MaintenanceRun.skipped(document, cluster.now())));
-    }
-
-    /// Leaves out all remaining hosts.
-    public Optional<String> abort() {
-        return changeRun(MaintenanceRun::aborted);
+    public Optional<String> resume(RunPlan accepted, RunTerms terms) {
+        return changeRun(document -> noted(MaintenanceRun.resumed(document), accepted, terms));
     }
 
     private Optional<String> changeRun(UnaryOperator<Element> request) {
         return MaintenanceRun.of(cluster.document()).isEmpty()
-                ? Optional.of("No maintenance run is in progress.")
-                : change(document -> because(request.apply(document), left(document)));
-    }
-
-    /// The hosts whose turn is not over.
-    private static List<NodeName> left(Element document) {
-        return MaintenanceRun.of(document).entrySet().stream()
-                .filter(host -> !host.getValue().isOver())
-                .map(Map.Entry::getKey)
-                .toList();
+                ? Optional.of(NO_RUN)
+                : change(it -> because(request.apply(it), MaintenanceRun.remaining(it)));
     }
 
     private Optional<String> change(UnaryOperator<Element> request) {
@@ -93,11 +121,12 @@ public final class MaintenanceRequests {
 
     /// The progress of the run, a line for each host.
     public List<String> status() {
-        var run = MaintenanceRun.of(cluster.document());
-        if (run.isEmpty()) return List.of("No maintenance run is in progress.");
+        Snapshot now = cluster.snapshot();
+        var run = MaintenanceRun.of(now.document());
+        if (run.isEmpty()) return List.of(NO_RUN);
         var lines = new ArrayList<String>();
         run.forEach((host, state) -> {
-            lines.add(MaintenanceText.host(cluster.document(), host, state));
+            lines.add(MaintenanceText.host(now, host, state));
             if (state == State.DRAINING
                     && cluster.view().host(host) instanceof HostState.Blocked blocked)
                 lines.add(HostStateText.blocked(host, blocked));
@@ -106,7 +135,7 @@ public final class MaintenanceRequests {
                     && !cluster.view().shutdown(host).isHarmless())
                 lines.add(ShutdownText.ofEmpty(host, cluster.view().shutdown(host)));
         });
-        MaintenanceText.next(cluster.document()).ifPresent(lines::add);
+        MaintenanceText.next(now).ifPresent(lines::add);
         return lines;
     }
 }

@@ -5,6 +5,7 @@ import io.systole.control.Cluster;
 import io.systole.control.ClusterView;
 import io.systole.control.FollowUp;
 import io.systole.control.Snapshot;
+import io.systole.control.history.ClusterEvent;
 import io.systole.control.history.ClusterEvents;
 import io.systole.control.status.ClusterStatus;
 import io.systole.model.Policy;
@@ -21,7 +22,7 @@ import java.util.function.UnaryOperator;
 /// The cluster may report changes from any thread. Everything else is for one thread.
 public final class OperatedCluster {
     /// Something that has happened, as a sentence.
-    public record Event(Instant at, String sentence) {}
+    public record Event(Instant at, String sentence, Optional<ClusterEvent> source) {}
 
     /// How long a view is reused after the time for the next decision. In a large cluster a decision may take seconds.
     private static final Duration LONGEST_VIEW = Duration.ofSeconds(10);
@@ -65,11 +66,12 @@ public final class OperatedCluster {
     // ---- Events.
 
     private synchronized void changed(ClusterEvents messages, Element document) {
-        messages.after(document, time.instant()).forEach(event -> tell(event.message()));
+        for (ClusterEvent event : messages.after(document, time.instant()))
+            events.add(new Event(time.instant(), event.message(), Optional.of(event)));
     }
 
     public synchronized void tell(String sentence) {
-        events.add(new Event(time.instant(), sentence));
+        events.add(new Event(time.instant(), sentence, Optional.empty()));
     }
 
     /// All events after the first `known` ones.

@@ -18,17 +18,22 @@ public final class ProgressWatcher {
 
     private final OperatedCluster cluster;
     private final Consumer<Event> news;
+    private final RequestScope scope = new RequestScope();
     private int told;
     private Instant lastNews;
     private String awaited = "";
     private List<DomainTrouble> troubles = List.of();
 
-    /// @param news gets all events from now on
+    /// @param news gets the events from now on, as far as they are in [#scope]
     public ProgressWatcher(OperatedCluster cluster, Consumer<Event> news) {
         this.cluster = cluster;
         this.news = news;
         this.lastNews = cluster.now();
         this.told = cluster.eventsAfter(0).size();
+    }
+
+    public RequestScope scope() {
+        return scope;
     }
 
     /// @param latest when to give up
@@ -71,8 +76,11 @@ public final class ProgressWatcher {
     private void tellNews() {
         var events = cluster.eventsAfter(told);
         told += events.size();
-        if (!events.isEmpty()) lastNews = cluster.now();
-        events.forEach(news);
+        for (Event event : events)
+            if (event.source().map(scope::follow).orElse(true)) {
+                lastNews = cluster.now();
+                news.accept(event);
+            }
     }
 
     private void breakSilence() {

@@ -16,6 +16,7 @@ import io.systole.control.text.HostStateText;
 import io.systole.control.text.WhyText;
 import io.systole.model.NameList;
 import io.systole.model.NodeName;
+import io.systole.model.Policy;
 import io.systole.scheduler.migrationhistory.Doubt;
 import io.systole.scheduler.outage.HeldResource;
 import io.systole.scheduler.outage.ResourceImpact.Outage;
@@ -23,6 +24,7 @@ import io.systole.simulator.remedy.Advised;
 import io.systole.simulator.remedy.Advisor;
 import io.systole.simulator.remedy.Goal;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -207,17 +209,20 @@ public sealed interface Request
     ///
     /// @param isAlone leaves the resources that ran there where they are now
     record UndrainHosts(List<NodeName> hosts, boolean isAlone) implements Request {
-        /// If a maintenance run waits for the work on a host, the run continues.
         @Override
         public Element in(Element document, Instant now) {
-            Element changed = document;
+            return ended(new Snapshot(document, now, named -> named.orElse(Policy.PACEMAKER)));
+        }
+
+        /// In a maintenance run this ends the turn of the host.
+        private Element ended(Snapshot cluster) {
+            Element changed = cluster.document();
             for (NodeName host : hosts) {
-                if (!Drain.isOn(document, host)) continue;
-                boolean isWorkedOn =
-                        MaintenanceRun.of(document).get(host) == MaintenanceRun.State.WORKING;
-                if (isWorkedOn) changed = MaintenanceRun.worked(changed, host, now);
+                if (!Drain.isOn(changed, host)) continue;
+                boolean isCurrent = MaintenanceRun.current(changed).equals(Optional.of(host));
+                if (isCurrent) changed = MaintenanceRun.undrained(cluster.with(changed), host);
                 else if (isAlone) changed = Drain.endAlone(changed, host);
-                else changed = Drain.end(changed, host, now);
+                else changed = Drain.end(changed, host, cluster.now());
             }
             return changed;
         }
@@ -239,12 +244,20 @@ public sealed interface Request
 
         @Override
         public Element in(Snapshot cluster) {
-            return LiveReturn.only(cluster, in(cluster.document(), cluster.now()));
+            return LiveReturn.only(cluster, ended(cluster));
         }
 
         @Override
         public List<String> notes(ChangePlan plan) {
-            return isAlone ? List.of() : DrainOutlook.leftElsewhere(plan, hosts);
+            var notes = new ArrayList<String>();
+            if (!isAlone) notes.addAll(DrainOutlook.leftElsewhere(plan, hosts));
+            MaintenanceRun.current(plan.before().document())
+                    .filter(it ->
+                            MaintenanceRun.of(plan.changed()).get(it)
+                                    == MaintenanceRun.State.SKIPPED)
+                    .map("The maintenance run skips %s: the work on it is not finished."::formatted)
+                    .ifPresent(notes::add);
+            return notes;
         }
 
         /// Before the host has joined, its resources can't be moved back.

@@ -4,12 +4,15 @@ import io.systole.control.CibDocument;
 import io.systole.control.ClusterView;
 import io.systole.control.Drain;
 import io.systole.control.HostState;
+import io.systole.control.MaintenanceRun;
+import io.systole.control.RunTerms;
 import io.systole.control.SchedulerNotice;
 import io.systole.control.Snapshot;
 import io.systole.control.quorum.QuorumLoss;
 import io.systole.control.status.PlacedResource.State;
 import io.systole.control.status.Protection.Level;
 import io.systole.control.text.HostStateText;
+import io.systole.control.text.MaintenanceText;
 import io.systole.control.text.ShutdownText;
 import io.systole.model.NameList;
 import io.systole.model.NodeName;
@@ -340,6 +343,15 @@ final class ProtectionCheck {
             parts.add(
                     "until %s back, the cluster can lose no other host"
                             .formatted(drained.size() == 1 ? "it is" : "they are"));
+        if (MaintenanceRun.current(snapshot.document()).filter(drained::contains).isPresent()) {
+            Optional<String> next = MaintenanceText.next(snapshot);
+            if (next.isPresent() || RunTerms.of(snapshot.document()).hasCommand())
+                return Protection.of(
+                                Level.IN_MAINTENANCE,
+                                String.join("; ", parts),
+                                next.orElse("`systole maintenance status` shows the progress."))
+                        .by("systole maintenance status");
+        }
         String command =
                 "systole undrain "
                         + drained.stream().map(NodeName::value).collect(Collectors.joining(" "));

@@ -3,6 +3,7 @@ package io.systole.control.text;
 import io.systole.control.ClusterView;
 import io.systole.control.Drain;
 import io.systole.control.HostState;
+import io.systole.control.MaintenanceRun;
 import io.systole.control.PastFencing;
 import io.systole.model.NodeName;
 import io.systole.scheduler.migrationhistory.Doubt;
@@ -10,6 +11,7 @@ import io.systole.scheduler.observe.PrimitiveState;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /// The state of hosts, in words.
@@ -22,6 +24,19 @@ public final class HostStateText {
 
     /// The state of a host and its reason, in a sentence.
     public static String why(ClusterView view, NodeName host) {
+        Optional<String> run =
+                MaintenanceRun.current(view.document())
+                        .filter(host::equals)
+                        .flatMap(_ -> MaintenanceText.next(view.snapshot()));
+        boolean isRebooting =
+                MaintenanceRun.formerBoot(view.document(), host).isPresent()
+                        && view.host(host) instanceof HostState.Off
+                        && view.snapshot().fencing(host).isEmpty();
+        return (isRebooting ? host + " is in a maintenance run." : state(view, host))
+                + run.map(it -> " " + it).orElse("");
+    }
+
+    private static String state(ClusterView view, NodeName host) {
         String reason = Drain.reason(view.document(), host).map(it -> " (" + it + ")").orElse("");
         return switch (view.host(host)) {
             case HostState.Active() -> host + " is in service.";

@@ -1,10 +1,15 @@
 package io.systole.control.text;
 
 import io.systole.cib.document.Element;
+import io.systole.control.CibDocument;
 import io.systole.control.MaintenanceRun;
 import io.systole.control.MaintenanceRun.Remark;
 import io.systole.control.MaintenanceRun.State;
+import io.systole.control.RunTerms;
+import io.systole.control.Snapshot;
+import io.systole.model.NameList;
 import io.systole.model.NodeName;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -14,42 +19,100 @@ public final class MaintenanceText {
     private MaintenanceText() {}
 
     /// `xen2: failed`
-    public static String host(Element document, NodeName host, State state) {
-        List<Remark> remarks = MaintenanceRun.remarks(document, host);
+    public static String host(Snapshot cluster, NodeName host, State state) {
+        List<Remark> remarks = MaintenanceRun.remarks(cluster, host);
         String word =
                 remarks.stream()
                         .filter(it -> it != Remark.ABORTED)
                         .findFirst()
                         .map(Remark::toString)
                         .orElse(state.toString());
-        if (MaintenanceRun.formerBoot(document, host).isPresent()) word = "waiting for its reboot";
         return host
                 + ": "
-                + word
+                + reboot(cluster, host).orElse(word)
                 + (remarks.contains(Remark.ABORTED) ? ", the run was aborted" : "");
     }
 
+    /// `waiting for its reboot for 3 min`
+    public static Optional<String> reboot(Snapshot cluster, NodeName host) {
+        return MaintenanceRun.formerBoot(cluster.document(), host)
+                .map(_ -> "waiting for its reboot" + lasting(waited(cluster, host)));
+    }
+
+    /// Unknown for a reboot that an earlier version has begun.
+    public static Optional<Duration> waited(Snapshot cluster, NodeName host) {
+        return MaintenanceRun.rebootBegan(cluster.document(), host)
+                .map(it -> Duration.between(it, cluster.now()));
+    }
+
+    private static String lasting(Optional<Duration> time) {
+        return time.filter(it -> it.toMinutes() > 0)
+                .map(it -> " for %d min".formatted(it.toMinutes()))
+                .orElse("");
+    }
+
     /// Of a run that is not over.
-    public static Optional<String> summary(Element document) {
-        var run = MaintenanceRun.of(document);
+    public static Optional<String> summary(Snapshot cluster) {
+        var run = MaintenanceRun.of(cluster.document());
         if (run.values().stream().allMatch(State::isOver)) return Optional.empty();
         return Optional.of(
                 run.entrySet().stream()
-                                .map(it -> host(document, it.getKey(), it.getValue()))
-                                .collect(
-                                        Collectors.joining(
-                                                "; ", "A maintenance run is open (", ")."))
-                        + next(document).map(it -> " " + it).orElse(""));
+                        .map(it -> host(cluster, it.getKey(), it.getValue()))
+                        .collect(Collectors.joining("; ", "A maintenance run is open (", ").")));
     }
 
-    /// What to do about a run that will not go on by itself.
-    public static Optional<String> next(Element document) {
-        return MaintenanceRun.current(document)
-                .filter(host ->
-                        !MaintenanceRun.remarks(document, host).isEmpty()
-                                && MaintenanceRun.formerBoot(document, host).isEmpty())
+    /// What to do about a run that may not go on by itself.
+    public static Optional<String> next(Snapshot cluster) {
+        Element document = cluster.document();
+        RunTerms terms = RunTerms.of(document);
+        Optional<NodeName> current = MaintenanceRun.current(document);
+        Optional<String> away =
+                current.filter(host -> MaintenanceRun.formerBoot(document, host).isPresent())
+                        .map(host -> notBack(document, host, waited(cluster, host)));
+        String skip =
+                current.filter(host -> MaintenanceRun.of(document).get(host) == State.WORKING)
+                        .map(
+                                ". To put %s back in service as it is: systole maintenance skip"
+                                        ::formatted)
+                        .orElse("");
+        if (MaintenanceRun.isInterrupted(cluster)) {
+            String interrupted = "The run is interrupted: " + terms.resumption();
+            return Optional.of(away.map(it -> interrupted + ". " + it).orElse(interrupted + skip));
+        }
+        if (away.isPresent()) return away;
+        if (skip.isEmpty()) return unaccepted(document);
+        boolean isWaiting =
+                (terms.reboots() && !terms.hasCommand())
+                        || MaintenanceRun.remarks(cluster, current.orElseThrow()).stream()
+                                .anyMatch(it -> it != Remark.ABORTED || !terms.hasCommand());
+        var resumed = new RunTerms(terms.reboots(), terms.hasWork() || !terms.reboots(), false);
+        return current.filter(_ -> isWaiting)
                 .map(host ->
-                        "To do the work on %s: systole maintenance resume --work COMMAND. To put it back in service without: systole maintenance skip"
-                                .formatted(host));
+                        "To do the work on %s: %s%s".formatted(host, resumed.resumption(), skip));
+    }
+
+    /// The ways out if a host does not come back from its reboot.
+    public static String notBack(Element document, NodeName host, Optional<Duration> waited) {
+        String state =
+                CibDocument.isOnline(document, host)
+                        ? "%s has not reported a new boot%s. If it stays so, check that it has rebooted, and that systoled runs there."
+                        : "%s has been away%s since its reboot began. If it stays away, check its console, and that Pacemaker starts there.";
+        return state.formatted(host, lasting(waited))
+                + " To continue without it: systole maintenance skip. To skip the remaining hosts: systole maintenance abort";
+    }
+
+    /// Why the run has paused by itself.
+    public static Optional<String> unaccepted(Element document) {
+        for (NodeName host : MaintenanceRun.remaining(document)) {
+            List<String> names = MaintenanceRun.unaccepted(document, host);
+            if (!names.isEmpty())
+                return Optional.of(
+                        "The run is paused: the drain of %s would interrupt %s, which was not in its plan. To see the new plan and accept it: %s"
+                                .formatted(
+                                        host,
+                                        NameList.and(names),
+                                        RunTerms.of(document).resumption()));
+        }
+        return Optional.empty();
     }
 }

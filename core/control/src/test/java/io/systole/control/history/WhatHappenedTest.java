@@ -220,7 +220,21 @@ class WhatHappenedTest {
     void clearingTheTargetOfAFailedMigrationStopsNothing() {
         result(1, "migrate_to", 1);
         result(2, "stop", 0);
-        assertEquals(List.of("vm could not migrate from xen1 to xen2: error occurred."), events());
+        assertEquals(List.of("vm could not migrate from xen1 to xen2."), events());
+        assertEquals(1, movements().size());
+    }
+
+    @Test
+    void theCopyThatAProbeFindsBesideTheRunningGuestIsRemovedAndNotStopped() {
+        result(1, "migrate_to", 1);
+        result(2, "monitor", 0);
+        result(1, "monitor", 0);
+        result(2, "stop", 0);
+        assertEquals(
+                List.of(
+                        "vm could not migrate from xen1 to xen2.",
+                        "The incomplete copy of vm on xen2 is removed."),
+                events());
         assertEquals(1, movements().size());
     }
 

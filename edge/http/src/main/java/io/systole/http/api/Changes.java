@@ -3,10 +3,10 @@ package io.systole.http.api;
 import io.systole.control.Cluster;
 import io.systole.control.Snapshot;
 import io.systole.control.request.ChangePlan;
-import io.systole.control.request.MaintenanceRequests;
 import io.systole.control.request.OperatedCluster;
 import io.systole.control.request.Progress;
 import io.systole.control.request.Request;
+import io.systole.control.request.RunPlan;
 import io.systole.control.request.Submission;
 import io.systole.control.request.Submission.Checked;
 import io.systole.http.feed.ClusterFeed;
@@ -106,13 +106,7 @@ final class Changes {
         Cluster cluster = operated.apply(call.user()).cluster();
         cluster.repeatChecks();
         Snapshot now = feed.present().with(cluster.reports());
-        for (NodeName host : hosts)
-            check(
-                    questions.work(() ->
-                            MaintenanceRequests.obstacle(
-                                    ChangePlan.of(now, Request.drain(host)),
-                                    host,
-                                    call.isSet(Route.FORCE))));
+        check(questions.work(() -> RunPlan.of(now, hosts).obstacle(call.isSet(Route.FORCE))));
     }
 
     /// Whether nothing is left to change.

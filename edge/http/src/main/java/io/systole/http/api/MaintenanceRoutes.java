@@ -1,17 +1,24 @@
 package io.systole.http.api;
 
 import io.systole.cib.document.Element;
+import io.systole.control.Cluster;
 import io.systole.control.MaintenanceRun;
 import io.systole.control.MaintenanceRun.State;
+import io.systole.control.RunCommand;
+import io.systole.control.RunTerms;
+import io.systole.control.Snapshot;
 import io.systole.control.request.MaintenanceRequests;
+import io.systole.control.request.MaintenanceRequests.Action;
 import io.systole.control.request.OperatedCluster;
 import io.systole.control.request.Request;
+import io.systole.control.text.MaintenanceText;
 import io.systole.http.api.Answer.Accepted;
 import io.systole.http.api.Answer.Data;
 import io.systole.http.api.Changes.Outages;
 import io.systole.http.api.Route.Verb;
 import io.systole.http.feed.ClusterFeed;
 import io.systole.model.NodeName;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -23,6 +30,10 @@ final class MaintenanceRoutes {
 
     public record NewRun(List<String> hosts) {}
 
+    public record Lease(boolean held) {}
+
+    public record Command(RunCommand state) {}
+
     public enum Progress {
         NONE,
         RUNNING,
@@ -30,18 +41,43 @@ final class MaintenanceRoutes {
         DONE
     }
 
-    public record HostOfRun(NodeName name, State state, List<MaintenanceRun.Remark> remarks) {}
+    /// @param rebootBegan while the run waits for its reboot
+    public record HostOfRun(
+            NodeName name,
+            State state,
+            List<MaintenanceRun.Remark> remarks,
+            Optional<Instant> rebootBegan) {}
 
-    public record Run(Progress state, List<HostOfRun> hosts) {
-        static Run of(ClusterFeed feed) {
+    /// @param reboots     a host is done only after a new boot
+    /// @param interrupted the command of the run is gone, and the run can't end without one
+    /// @param next        what to do about a run that may not go on by itself, as sentences
+    /// @param resume      the command that continues the run
+    public record Run(
+            Progress state,
+            List<HostOfRun> hosts,
+            boolean reboots,
+            boolean interrupted,
+            Optional<String> next,
+            String resume) {
+        static Run of(Snapshot cluster) {
             var hosts = new ArrayList<HostOfRun>();
-            Element document = feed.present().document();
+            Element document = cluster.document();
             MaintenanceRun.of(document)
                     .forEach((host, state) ->
                             hosts.add(
                                     new HostOfRun(
-                                            host, state, MaintenanceRun.remarks(document, host))));
-            return new Run(progress(hosts), List.copyOf(hosts));
+                                            host,
+                                            state,
+                                            MaintenanceRun.remarks(cluster, host),
+                                            MaintenanceRun.rebootBegan(document, host))));
+            RunTerms terms = RunTerms.of(document);
+            return new Run(
+                    progress(hosts),
+                    List.copyOf(hosts),
+                    terms.reboots(),
+                    MaintenanceRun.isInterrupted(cluster),
+                    MaintenanceText.next(cluster),
+                    terms.resumption());
         }
 
         private static Progress progress(List<HostOfRun> hosts) {
@@ -72,7 +108,18 @@ final class MaintenanceRoutes {
                         PATH,
                         Run.class,
                         "The present maintenance run, or else the last one",
-                        _ -> Data.of(Run.of(feed))),
+                        call -> Data.of(Run.of(routes.present(call)))),
+                Route.get(
+                        PATH + "/command",
+                        Command.class,
+                        "Whether a command holds the lease of the run",
+                        call -> Data.of(new Command(routes.cluster(call).runCommand()))),
+                Route.change(
+                        Verb.POST,
+                        PATH + "/command",
+                        Lease.class,
+                        "Take, renew or give up that lease",
+                        routes::lease),
                 Route.change(
                                 Verb.POST,
                                 PATH,
@@ -80,16 +127,30 @@ final class MaintenanceRoutes {
                                 "Take these hosts out of service one after the other",
                                 routes::begin)
                         .with(Route.FORCE),
-                routes.control("pause", "Begin with no further host", MaintenanceRequests::pause),
+                routes.control("pause", "Begin with no further host", it -> it.make(Action.PAUSE)),
                 routes.control("resume", "Go on after a pause", MaintenanceRequests::resume),
-                routes.control("skip", "Leave out the present host", MaintenanceRequests::skip),
+                routes.control("skip", "Leave out the present host", it -> it.make(Action.SKIP)),
                 routes.control(
-                        "abort", "Leave out all hosts that remain", MaintenanceRequests::abort),
+                        "abort", "Leave out all hosts that remain", it -> it.make(Action.ABORT)),
                 Route.change(
                         Verb.POST,
                         PATH + "/worked",
                         "The work on the present host is done",
                         routes::worked));
+    }
+
+    private Cluster cluster(Call call) {
+        return operated.apply(call.user()).cluster();
+    }
+
+    private Snapshot present(Call call) {
+        return feed.present().with(cluster(call).reports());
+    }
+
+    private Answer lease(Call call, Lease wanted) {
+        if (!cluster(call).leaseRun(wanted.held()))
+            throw Changes.refusal("The cluster can't note the lease.");
+        return new Accepted(PATH + "/command");
     }
 
     private Answer begin(Call call, NewRun wanted) throws InterruptedException {
@@ -127,6 +188,12 @@ final class MaintenanceRoutes {
                         .filter(it -> it.getValue() == State.WORKING)
                         .map(it -> it.getKey())
                         .findFirst();
+        Snapshot now = present(call);
+        Changes.check(
+                host.filter(it -> RunTerms.lacksReboot(now, it))
+                        .map(it ->
+                                "%s has not rebooted, as the run asks. To continue: %s. To skip the host: systole maintenance skip"
+                                        .formatted(it, RunTerms.of(now.document()).resumption())));
         changes.make(
                 call,
                 new Request.UndrainHosts(

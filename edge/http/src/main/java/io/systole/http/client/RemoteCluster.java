@@ -12,6 +12,7 @@ import io.systole.control.HostChecks;
 import io.systole.control.MigrationProgress;
 import io.systole.control.PastFencing;
 import io.systole.control.Reported;
+import io.systole.control.RunCommand;
 import io.systole.control.TaskFailure;
 import io.systole.control.history.ConfigurationHistory;
 import io.systole.control.history.ConfigurationHistory.Change;
@@ -286,6 +287,28 @@ public final class RemoteCluster implements Cluster, ClusterTime, AutoCloseable 
         } catch (RemoteException unknown) {
             return HostChecks.unreadable(
                     String.valueOf(unknown.getMessage()).replaceFirst("\\.$", ""));
+        }
+    }
+
+    @Override
+    public RunCommand runCommand() {
+        record Command(RunCommand state) {}
+        try {
+            return server.get("/v1/maintenance/command", Command.class).state();
+        } catch (RemoteException unknown) {
+            return RunCommand.UNKNOWN;
+        }
+    }
+
+    @Override
+    public boolean leaseRun(boolean isHeld) {
+        try {
+            return server.post("/v1/maintenance/command", "{\"held\":%s}".formatted(isHeld))
+                    .isEmpty();
+        } catch (RemoteException away) {
+            return false;
+        } finally {
+            reports.clear();
         }
     }
 

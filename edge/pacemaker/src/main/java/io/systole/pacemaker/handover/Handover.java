@@ -222,6 +222,14 @@ public final class Handover {
                 "The exchange is finished. `systole scheduler status` shows which scheduler each host has now.");
     }
 
+    /// What [#finish] would do.
+    public Outcome planFinish() throws ToolException {
+        return new Done(
+                status().exchange().isEmpty()
+                        ? "No exchange is unfinished."
+                        : "The host would get its transient attributes back, and the maintenance mode of the exchange would end.");
+    }
+
     /// By which policy Systole decides, in the whole cluster. With consent also if a host is offline.
     public Outcome usePolicy(Policy policy, Consent consent) throws ToolException {
         SchedulerStatus before = begin(consent);

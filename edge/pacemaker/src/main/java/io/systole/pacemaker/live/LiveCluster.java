@@ -12,6 +12,7 @@ import io.systole.control.HostChecks;
 import io.systole.control.MigrationProgress;
 import io.systole.control.PastFencing;
 import io.systole.control.Reported;
+import io.systole.control.RunCommand;
 import io.systole.control.TaskFailure;
 import io.systole.control.history.CibUpdate;
 import io.systole.control.quorum.Votes;
@@ -267,6 +268,18 @@ public final class LiveCluster implements Cluster, AutoCloseable {
     public void repeatChecks() throws InterruptedException {
         checks.repeat(document());
         reports.clear();
+    }
+
+    @Override
+    public RunCommand runCommand() {
+        return RunLeases.read(tools, Instant.now());
+    }
+
+    @Override
+    public boolean leaseRun(boolean isHeld) {
+        boolean isWritten = RunLeases.write(tools, isHeld ? Instant.now() : Instant.EPOCH);
+        reports.clear();
+        return isWritten;
     }
 
     @Override

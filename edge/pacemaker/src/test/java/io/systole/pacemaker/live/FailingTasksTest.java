@@ -9,6 +9,7 @@ import io.systole.control.ClusterView;
 import io.systole.control.DaemonReports;
 import io.systole.control.HostChecks;
 import io.systole.control.Reported;
+import io.systole.control.RunCommand;
 import io.systole.control.Snapshot;
 import io.systole.control.TaskFailure;
 import io.systole.control.TaskStatus;
@@ -119,7 +120,7 @@ class FailingTasksTest {
                         Optional.empty(),
                         new Reported.Known<>(List.of()),
                         HostChecks.NONE,
-                        FailingTasks.of(tools, DOCUMENT, Optional.empty()));
+                        FailingTasks.of(tools, DOCUMENT, Optional.empty()), RunCommand.UNKNOWN);
         var snapshot = new Snapshot(DOCUMENT, Instant.EPOCH, _ -> Policy.CONTINUITY, reports);
         var view = ClusterView.of(snapshot);
         var status = ClusterStatus.of(snapshot, view, Map.of());

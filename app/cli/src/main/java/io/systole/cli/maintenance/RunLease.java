@@ -1,0 +1,46 @@
+package io.systole.cli.maintenance;
+
+import io.systole.control.Cluster;
+import io.systole.control.RunCommand;
+
+/// Lets the cluster know that the command of a maintenance run is alive. If the command is killed, the lease expires.
+final class RunLease implements AutoCloseable {
+    private final Cluster cluster;
+    private final boolean isHeld;
+    private final Thread renewal;
+    private boolean isClosed;
+
+    RunLease(Cluster cluster) {
+        this.cluster = cluster;
+        isHeld = cluster.leaseRun(true);
+        renewal = Thread.startVirtualThread(this::keepRenewing);
+        Runtime.getRuntime().addShutdownHook(new Thread(this::close));
+    }
+
+    boolean isHeld() {
+        return isHeld;
+    }
+
+    private void keepRenewing() {
+        try {
+            while (true) {
+                Thread.sleep(RunCommand.RENEWAL);
+                renew();
+            }
+        } catch (InterruptedException closed) {
+            // The command has ended.
+        }
+    }
+
+    private synchronized void renew() {
+        if (!isClosed) cluster.leaseRun(true);
+    }
+
+    @Override
+    public synchronized void close() {
+        if (isClosed) return;
+        isClosed = true;
+        renewal.interrupt();
+        cluster.leaseRun(false);
+    }
+}

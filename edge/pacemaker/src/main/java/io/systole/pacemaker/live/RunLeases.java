@@ -1,0 +1,38 @@
+package io.systole.pacemaker.live;
+
+import io.systole.control.RunCommand;
+import io.systole.pacemaker.tools.PacemakerTools;
+import io.systole.pacemaker.tools.ToolException;
+import java.time.Instant;
+
+/// The lease of a maintenance run's command, as a private attribute of its host with the time of the last renewal. Pacemaker drops
+/// it when that host leaves or is lost.
+final class RunLeases {
+    private static final String ATTRIBUTE = "systole-run-command";
+
+    private RunLeases() {}
+
+    static RunCommand read(PacemakerTools tools, Instant now) {
+        try {
+            long renewed =
+                    tools.attribute(ATTRIBUTE).values().stream()
+                            .filter(it -> it.matches("\\d{1,12}"))
+                            .mapToLong(Long::parseLong)
+                            .max()
+                            .orElse(0);
+            return RunCommand.of(Instant.ofEpochSecond(renewed), now);
+        } catch (ToolException unknown) {
+            return RunCommand.UNKNOWN;
+        }
+    }
+
+    /// @return whether it was written
+    static boolean write(PacemakerTools tools, Instant renewed) {
+        try {
+            tools.setPrivateAttribute(ATTRIBUTE, Long.toString(renewed.getEpochSecond()));
+            return true;
+        } catch (ToolException notAllowed) {
+            return false;
+        }
+    }
+}
