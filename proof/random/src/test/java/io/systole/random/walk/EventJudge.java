@@ -81,6 +81,8 @@ final class EventJudge {
                     wasCalled(Task.START, resource, host) && runs(resource, host);
             case ClusterEvent.Stopped(var resource, var host) ->
                     wasCalled(Task.STOP, resource, host) && !runs(resource, host);
+            case ClusterEvent.CopyRemoved(var resource, var host) ->
+                    wasCalled(Task.STOP, resource, host) && !runs(resource, host);
             case ClusterEvent.Promoted(var resource, var host) ->
                     wasCalled(Task.PROMOTE, resource, host);
             case ClusterEvent.Demoted(var resource, var host) ->
