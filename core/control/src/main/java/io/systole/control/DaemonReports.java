@@ -27,7 +27,11 @@ public record DaemonReports(
     public static DaemonReports unknown(String cause, String advice) {
         var failure = TaskFailure.ofReports(cause, advice);
         return new DaemonReports(
-                Optional.empty(), new Reported.Unknown<>(cause), HostChecks.NONE, List.of(failure), RunCommand.UNKNOWN);
+                Optional.empty(),
+                new Reported.Unknown<>(cause),
+                HostChecks.NONE,
+                List.of(failure),
+                RunCommand.UNKNOWN);
     }
 
     /// Those that are known, the latest first.

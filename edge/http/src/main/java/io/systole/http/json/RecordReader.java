@@ -93,10 +93,14 @@ public final class RecordReader {
     private Object single(Object value, Class<?> type, String name) throws MalformedJson {
         if (type.isRecord() && type != NodeName.class)
             return record(value, type.asSubclass(Record.class), "'" + name + "'");
-        if (type == int.class || type == Double.class) {
+        if (type == int.class
+                || type == long.class
+                || type == double.class
+                || type == Double.class) {
             if (!(value instanceof Number number))
                 throw new MalformedJson("'%s' must be a number.".formatted(name));
             if (type == int.class) return number.intValue();
+            if (type == long.class) return number.longValue();
             return number.doubleValue();
         }
         if (!(value instanceof String text))

@@ -120,7 +120,8 @@ class FailingTasksTest {
                         Optional.empty(),
                         new Reported.Known<>(List.of()),
                         HostChecks.NONE,
-                        FailingTasks.of(tools, DOCUMENT, Optional.empty()), RunCommand.UNKNOWN);
+                        FailingTasks.of(tools, DOCUMENT, Optional.empty()),
+                        RunCommand.UNKNOWN);
         var snapshot = new Snapshot(DOCUMENT, Instant.EPOCH, _ -> Policy.CONTINUITY, reports);
         var view = ClusterView.of(snapshot);
         var status = ClusterStatus.of(snapshot, view, Map.of());
