@@ -9,6 +9,7 @@ import io.systole.control.DaemonReports;
 import io.systole.control.HostChecks;
 import io.systole.control.LoadReport;
 import io.systole.control.Reported;
+import io.systole.control.RunCommand;
 import java.lang.reflect.Proxy;
 import java.util.HashMap;
 import java.util.List;
@@ -48,7 +49,8 @@ class UnknownReportsTest extends RehearsedCommands {
                                 cluster.votes(),
                                 new Reported.Unknown<>("no fencer"),
                                 cluster.checks(),
-                                List.of()));
+                                List.of(),
+                                RunCommand.UNKNOWN));
         type("status");
         assertTold("whether a fencing has failed");
         for (String command : List.of("fence status", "doctor")) {
