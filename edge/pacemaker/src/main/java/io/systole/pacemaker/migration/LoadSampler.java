@@ -27,8 +27,8 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/// Reads the counters of this host and its guests from libvirt or Xen, and from `/proc`. The CPU time of this program is left out:
-/// it is small, except after its start. To be used by one thread.
+/// Reads the counters of this host and its guests from libvirt or Xen, and from `/proc`. Under libvirt the CPU time of this program is
+/// left out: it is small, except after its start. To be used by one thread.
 final class LoadSampler {
     private static final Duration LIMIT = Duration.ofSeconds(20);
     private static final Pattern STATISTIC = Pattern.compile("(?m)^ +([\\w.]+)=(\\d{1,19})$");
@@ -76,10 +76,7 @@ final class LoadSampler {
     }
 
     private LoadMeter.Sample ofXen(Instant now, Map<String, String> resources) throws IOException {
-        var all = XenLoad.sample(now, resources, memory("MemTotal") - memory("MemAvailable"));
-        double own = ProcessTimes.read(proc).ownTicks() / ProcessTimes.TICKS_PER_SECOND;
-        var other = new Counter(all.other().cpuSeconds() - own, all.other().memory());
-        return new LoadMeter.Sample(now, all.capacity(), other, all.vms());
+        return XenLoad.sample(now, resources, memory("MemTotal") - memory("MemAvailable"));
     }
 
     /// @param resources by connection URI and domain name

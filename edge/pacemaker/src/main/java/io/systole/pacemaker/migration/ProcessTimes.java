@@ -71,11 +71,6 @@ record ProcessTimes(Map<String, Entry> processes) {
         return processes.values().stream().anyMatch(it -> isOf(it, domains));
     }
 
-    /// Of this program.
-    long ownTicks() {
-        return processes.values().stream().filter(Entry::isOwn).mapToLong(Entry::ticks).sum();
-    }
-
     /// What all processes have used since then, except these domains and this program. It is negative if a process has ended
     /// whose time no other has inherited.
     long otherTicksSince(ProcessTimes earlier, Set<String> domains) {
