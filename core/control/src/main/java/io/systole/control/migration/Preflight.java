@@ -152,7 +152,7 @@ public final class Preflight {
                                 atSource.getOrDefault(result.resource(), List.of()))
                         .ifPresent(problems::add);
         });
-        return problems;
+        return List.copyOf(problems);
     }
 
     private static Optional<MigrationProblem> problem(

@@ -80,7 +80,7 @@ final class HelperChecks {
                                         Optional.of(target),
                                         text));
         }
-        return results;
+        return List.copyOf(results);
     }
 
     /// @throws IOException if the helper fails
@@ -106,7 +106,7 @@ final class HelperChecks {
             for (String finding : findings.getOrDefault(file, List.of("unchecked " + file)))
                 result(guest, finding).filter(it -> matters(it, guest)).ifPresent(results::add);
         }
-        return results;
+        return List.copyOf(results);
     }
 
     private static Optional<CheckResult> result(Guest guest, String finding) {
