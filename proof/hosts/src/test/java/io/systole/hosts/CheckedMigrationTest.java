@@ -125,7 +125,7 @@ class CheckedMigrationTest {
         try {
             Command answer = daemons.get(cluster.hosts().indexOf(source)).attempt(plan);
             String text = answer.output().replaceAll("\\s+", " ");
-            assertEquals(0, answer.exitCode(), text);
+            assertEquals(10, answer.exitCode(), text);
             assertTrue(text.contains(differs) && text.contains("are late"), text);
         } finally {
             late.signal("CONT");
