@@ -5,6 +5,7 @@ import io.systole.control.CibDocument;
 import io.systole.control.Drain;
 import io.systole.control.MaintenanceRun;
 import io.systole.control.Migration;
+import io.systole.control.MissedCheck;
 import io.systole.control.RunTerms;
 import io.systole.control.Snapshot;
 import io.systole.control.request.ChangePlan.OverriddenPin;
@@ -104,6 +105,8 @@ public record RunPlan(List<Turn> turns) {
                 .flatMap(it -> it.drain().problems().stream())
                 .distinct()
                 .forEach(it -> lines.add(it.sentence()));
+        var missed = turns.stream().flatMap(it -> it.drain().missedChecks().stream()).toList();
+        MissedCheck.warnings(missed).forEach(it -> lines.add(it.sentence()));
         for (Turn turn : turns) turn.drain().overriddenPins().forEach(it -> lines.add(it.tell()));
         return lines;
     }
