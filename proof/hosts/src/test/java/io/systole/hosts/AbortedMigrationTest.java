@@ -189,8 +189,8 @@ class AbortedMigrationTest {
                 "the target was fenced after %d ms%n",
                 Duration.between(unplugged, to.powerCuts().getLast()).toMillis());
         cluster.untilIdle();
-        assertFalse(
-                cluster.logged("live migration to .* failed: 143").isEmpty(), "virsh was ended");
+        String ended = "grep 'live migration to .* failed: 143' /var/log/pacemaker/pacemaker.log";
+        assertTrue(from.attempt(ended).succeeded(), "virsh was ended");
         assertEquals(from.name(), cluster.where("big"));
         assertEquals(
                 List.of(),
