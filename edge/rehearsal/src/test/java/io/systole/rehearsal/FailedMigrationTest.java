@@ -45,7 +45,7 @@ class FailedMigrationTest {
             <resources>
               <primitive id='fence' class='stonith' type='fence_xvm'/>
               <primitive id='db' class='ocf' provider='heartbeat' type='VirtualDomain'>
-                <instance_attributes id='p'><nvpair id='o' name='migrate_options' value='%s'/></instance_attributes>
+                <instance_attributes id='p'><nvpair id='o' name='migrate_options' value='OPTIONS'/></instance_attributes>
                 <meta_attributes id='m'><nvpair id='a' name='allow-migrate' value='true'/></meta_attributes>
                 <operations><op id='mon' name='monitor' interval='10s'/></operations>
               </primitive>
@@ -195,7 +195,8 @@ class FailedMigrationTest {
     // ---- The cluster.
 
     private RehearsedCluster cluster(String options) {
-        var read = (ReadResult.Read) CibReader.read(DOCUMENT.formatted(options), "cib.xml");
+        var read =
+                (ReadResult.Read) CibReader.read(DOCUMENT.replace("OPTIONS", options), "cib.xml");
         var made =
                 new RehearsedCluster(
                         read.cib().root(), RehearsedCluster.Setup.usual(1).with(this::fault));

@@ -135,9 +135,10 @@ public final class Observation {
     public synchronized Optional<RunningMigration.Obstacle> abortObstacle(
             String resourceName, NodeName source) {
         var inventory = situation.inventory();
+        Optional<Node> node = inventory.node(source.value());
         return inventory.resource(resourceName).orElse(null) instanceof Primitive vm
-                        && inventory.node(source.value()).orElse(null) instanceof Node node
-                ? RunningMigration.obstacle(vm, node, situation)
+                        && node.isPresent()
+                ? RunningMigration.obstacle(vm, node.get(), situation)
                 : Optional.of(RunningMigration.Obstacle.NOT_HEALTHY);
     }
 

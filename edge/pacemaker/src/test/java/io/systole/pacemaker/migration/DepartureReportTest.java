@@ -35,6 +35,8 @@ import org.junit.jupiter.api.io.TempDir;
 class DepartureReportTest {
     private static final NodeName XEN1 = new NodeName("xen1");
     private static final Instant BEGAN = Instant.parse("2026-01-05T08:00:00Z");
+    private static final String FIRST_PASS =
+            "memory_total: 4000\nmemory_remaining: 3000\nmemory_bps: 500\n";
     private static final String KEY = "1000007:3:0:abc";
 
     @TempDir private Path folder;
@@ -42,8 +44,7 @@ class DepartureReportTest {
     private final List<String> calls = new CopyOnWriteArrayList<>();
     private final List<String> requests = new ArrayList<>();
     private final Map<String, String> attributes = new HashMap<>();
-    private volatile String jobInfo =
-            "memory_total: 4000\nmemory_remaining: 3000\nmemory_bps: 500\n";
+    private volatile String jobInfo = FIRST_PASS;
     private boolean hasLibvirt = true;
     private volatile String virshError = "";
     private String failure = "";
@@ -191,7 +192,7 @@ class DepartureReportTest {
     void theProgressIsPublishedEveryFiveSecondsWithRoundAndThrottle() {
         var report = report();
         updateUntil(report, migrating(), () -> !attributes.isEmpty());
-        jobInfo += "memory_iteration: 10\nauto_converge_throttle: 50\n";
+        jobInfo = FIRST_PASS + "memory_iteration: 10\nauto_converge_throttle: 50\n";
         seconds = 5;
         report.update(migrating());
         assertEquals("web 0.25 500 6 - -", attributes.get("systole-migrations"));

@@ -1,5 +1,6 @@
 package io.systole.pacemaker.migration;
 
+import static java.util.Objects.requireNonNull;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -38,7 +39,7 @@ class LoadReporterTest {
     private static final long LIBVIRTD = 9_000_000;
     private static final long OUTSIDE = -1;
 
-    private static final class Process {
+    private static final class MockProcess {
         String domain = "";
         double cores;
         double seconds;
@@ -46,7 +47,7 @@ class LoadReporterTest {
     }
 
     @TempDir private Path proc;
-    private final Map<Long, Process> processes = new TreeMap<>();
+    private final Map<Long, MockProcess> processes = new TreeMap<>();
 
     /// The process of each VM that the CIB shows here.
     private final Map<String, Long> vms = new TreeMap<>();
@@ -78,26 +79,26 @@ class LoadReporterTest {
                         tasks.task("load", "Found again."));
     }
 
-    private Process process(long id, double cores) {
-        var process = new Process();
+    private MockProcess process(long id, double cores) {
+        var process = new MockProcess();
         process.cores = cores;
         processes.put(id, process);
         return process;
     }
 
     /// It has 48 GiB.
-    private Process start(String vm, double cores) {
+    private MockProcess start(String vm, double cores) {
         long id = LIBVIRTD + processes.size();
         vms.put(vm, id);
-        Process qemu = process(id, cores);
+        MockProcess qemu = process(id, cores);
         qemu.domain = vm;
         return qemu;
     }
 
     private void leave(String vm, long heir) throws IOException {
-        long id = vms.remove(vm);
-        Process qemu = processes.remove(id);
-        if (heir != OUTSIDE) processes.get(heir).childrenSeconds += qemu.seconds;
+        long id = requireNonNull(vms.remove(vm));
+        MockProcess qemu = requireNonNull(processes.remove(id));
+        if (heir != OUTSIDE) requireNonNull(processes.get(heir)).childrenSeconds += qemu.seconds;
         Files.delete(proc.resolve(id + "/stat"));
     }
 
@@ -123,7 +124,7 @@ class LoadReporterTest {
         if (isArriving && !command.contains("--nowait"))
             throw new ToolException(ToolException.Reason.TIMEOUT, "virsh takes too long");
         var text = new StringBuilder();
-        for (Process it : processes.values())
+        for (MockProcess it : processes.values())
             if (!it.domain.isEmpty())
                 text.append(
                         "Domain: '%s'\n  cpu.time=%d\n  balloon.current=%d\n  balloon.rss=%d\n\n"
@@ -177,7 +178,7 @@ class LoadReporterTest {
             long seconds = reporter.pause().toSeconds();
             now = now.plusSeconds(seconds);
             for (var entry : processes.entrySet()) {
-                Process it = entry.getValue();
+                MockProcess it = entry.getValue();
                 it.seconds += it.cores * seconds;
                 Path folder = Files.createDirectories(proc.resolve(entry.getKey().toString()));
                 Files.writeString(
@@ -236,7 +237,7 @@ class LoadReporterTest {
     @Test
     void programsThatRunBetweenTwoSamplesCount() throws IOException {
         sample(2);
-        processes.get(INIT).childrenSeconds += 60 * 16;
+        requireNonNull(processes.get(INIT)).childrenSeconds += 60 * 16;
         sample(1);
         assertEquals(51, load().cpu());
     }
@@ -244,7 +245,7 @@ class LoadReporterTest {
     @Test
     void anImpossibleSampleIsDropped() throws IOException {
         sample(5);
-        processes.get(INIT).childrenSeconds += 60 * 64;
+        requireNonNull(processes.get(INIT)).childrenSeconds += 60 * 64;
         sample(2);
         assertEquals(1, load().cpu());
     }
@@ -261,7 +262,7 @@ class LoadReporterTest {
     @Test
     void theStartOfTheDaemonDoesNotRaiseTheLoad() throws IOException {
         process(ProcessHandle.current().pid(), 4);
-        Process booting = process(LIBVIRTD - 1, 16);
+        MockProcess booting = process(LIBVIRTD - 1, 16);
         sample(2);
         booting.cores = 0;
         sample(1);
@@ -299,7 +300,7 @@ class LoadReporterTest {
 
     @Test
     void aChangeOrALostReportIsPublishedAtOnce() throws IOException {
-        Process db = start("db", 2);
+        MockProcess db = start("db", 2);
         sample(2);
         db.cores = 4;
         sample(1);

@@ -20,7 +20,7 @@ import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/// Two guests leave a host at 1 MiB/s each, with Systole's defaults. `steady` needs some eight minutes, and `busy` would never
+/// Two guests leave a host at 1 MiB/s each, with Systole's defaults. `steady` needs five minutes, and `busy` would never
 /// arrive. It is meant for QEMU 9.2 or later, which counts a round every 5 s.
 @RealHosts({GUESTS, LIBVIRT, SYSTEMD})
 class SteeringTrial {
