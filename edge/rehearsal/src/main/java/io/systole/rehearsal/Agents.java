@@ -161,6 +161,13 @@ final class Agents {
                     .ifPresent(target -> running.addPausedCopy(call.resource(), target));
     }
 
+    /// To be asked before the work.
+    String exitReason(AgentCall call, NodeName host) {
+        return call.is(Task.MIGRATE_TO) && !running.isThere(call.resource(), host)
+                ? call.resource() + ": migrate_to: Not active locally!"
+                : "";
+    }
+
     /// Does the work and returns the exit code.
     int perform(AgentCall call, NodeName host, Instant now) {
         String resource = call.resource();
@@ -272,6 +279,6 @@ final class Agents {
             return ExitCode.OK;
         }
         undo(call);
-        return running.runs(resource, host) ? ExitCode.ERROR : ExitCode.NOT_RUNNING;
+        return ExitCode.ERROR;
     }
 }

@@ -230,8 +230,9 @@ public final class Host {
             agents.fail(running.call(), done, name, time.now());
             return result(running, ExecutionStatus.DONE, ExitCode.ERROR, "simulated failure");
         }
+        String reason = agents.exitReason(running.call(), name);
         int code = agents.perform(running.call(), name, time.now());
-        return result(running, ExecutionStatus.DONE, code, "");
+        return result(running, ExecutionStatus.DONE, code, reason);
     }
 
     private AgentResult result(Call running, ExecutionStatus status, int code, String reason) {

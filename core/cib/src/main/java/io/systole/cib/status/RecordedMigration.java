@@ -49,12 +49,13 @@ public record RecordedMigration(
         return isDeparture()
                 && isAnswered()
                 && entry.exitCode() != ExitCode.OK
-                && entry.exitCode() != ExitCode.NOT_RUNNING;
+                && !foundNothingToMigrate();
     }
 
-    /// The resource had left before, for example because a new DC has repeated the migration.
+    /// The resource had left before, for example because a new DC has repeated the migration. `VirtualDomain` exits with a generic
+    /// error then.
     public boolean foundNothingToMigrate() {
-        return isDeparture() && entry.exitCode() == ExitCode.NOT_RUNNING;
+        return isDeparture() && (entry.exitCode() == ExitCode.NOT_RUNNING || entry.attribute("exit-reason", "").endsWith("Not active locally!"));
     }
 
     /// Whether the agent has ended by itself.
