@@ -1,5 +1,6 @@
 package io.systole.operator;
 
+import io.systole.control.balance.BalanceMove;
 import io.systole.cib.document.Element;
 import io.systole.control.Cluster;
 import io.systole.control.ClusterView;
@@ -29,24 +30,20 @@ final class Balancer {
         this.log = log;
     }
 
-    void step() {
+    /// @return why the cluster has refused a move, if it has
+    Optional<String> step() {
         Element document = cluster.document();
-        if (!AutoBalance.isOn(document) || !isCoordinator.test(document)) return;
+        if (!AutoBalance.isOn(document) || !isCoordinator.test(document)) return Optional.empty();
         var now =
                 new Snapshot(
                         document,
                         clock.instant(),
                         named -> named.orElse(Policy.PACEMAKER),
                         cluster.reports());
-        AutoBalance.due(ClusterView.of(now))
-                .ifPresent(move ->
-                        log.accept(
-                                cluster.change(document, move.in(now, Optional.empty()))
-                                        .map(refusal ->
-                                                "Load balancing did not move %s and will try again: %s"
-                                                        .formatted(move.resource(), refusal))
-                                        .orElse(
-                                                "Load balancing moves %s."
-                                                        .formatted(move.sentence()))));
+        Optional<BalanceMove> move = AutoBalance.due(ClusterView.of(now));
+        Optional<String> refusal =
+                move.flatMap(it -> cluster.change(document, it.in(now, Optional.empty())));
+        if (refusal.isEmpty()) move.ifPresent(it -> log.accept("Load balancing moves %s.".formatted(it.sentence())));
+        return refusal;
     }
 }

@@ -81,8 +81,8 @@ public interface Cluster {
     }
 
     /// The host on which this program runs, if it is one of the cluster.
-    default Optional<NodeName> thisHost() {
-        return Optional.empty();
+    default Reported<Optional<NodeName>> thisHost() {
+        return new Reported.Known<>(Optional.empty());
     }
 
     /// Begins an orderly reboot.

@@ -1,5 +1,6 @@
 package io.systole.control;
 
+import java.util.ArrayList;
 import io.systole.model.NodeName;
 import java.util.List;
 import java.util.Map;
@@ -41,6 +42,14 @@ public record HostChecks(
 
     public Optional<String> boot(NodeName host) {
         return Optional.ofNullable(boots.get(host.value()));
+    }
+
+    /// The same findings, after a request for new ones has failed.
+    public HostChecks notRepeated(String error) {
+        var all = new ArrayList<>(missed);
+        for (String host : boots.keySet())
+            all.add(MissedCheck.of(MissedCheck.Reason.NOT_ASKED, new NodeName(host), error));
+        return new HostChecks(problems, boots, schedulers, loads, all);
     }
 
     /// Whether its `systoled` has just ended.

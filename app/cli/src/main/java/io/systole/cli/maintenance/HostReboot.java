@@ -1,5 +1,6 @@
 package io.systole.cli.maintenance;
 
+import io.systole.control.Reported;
 import io.systole.cib.document.Element;
 import io.systole.cli.request.RequestExecution;
 import io.systole.control.CibDocument;
@@ -35,6 +36,10 @@ final class HostReboot {
                 .formatted(host);
     }
 
+    static String unknownHost(String cause) {
+        return "It is not known on which host this command runs (%s), so no host is rebooted. Try again when `crm_node --name` answers.".formatted(cause);
+    }
+
     /// Returns when the host is going down.
     Optional<HostWork.Unfinished> after(HostWork work) throws InterruptedException {
         Optional<String> noted = MaintenanceRun.formerBoot(cluster.document(), host);
@@ -42,9 +47,11 @@ final class HostReboot {
         Optional<String> known = cluster.cluster().checks().boot(host);
         if (known.isEmpty()) return HostWork.failed(unknownBoot(host));
         String boot = known.get();
+        Reported<Optional<NodeName>> own = cluster.cluster().thisHost();
+        if (own instanceof Reported.Unknown(var cause)) return HostWork.failed(unknownHost(cause));
         // If the work reboots this host, nothing can be noted afterwards. Another host must not be
         // refilled during its work.
-        boolean isThisHost = cluster.cluster().thisHost().equals(Optional.of(host));
+        boolean isThisHost = own.orElse(Optional.empty()).equals(Optional.of(host));
         Optional<HostWork.Unfinished> refused =
                 note(document ->
                         isThisHost

@@ -1,5 +1,7 @@
 package io.systole.cli.maintenance;
 
+import io.systole.control.Reported;
+import java.util.Optional;
 import io.systole.cli.access.ClusterAccess;
 import io.systole.cli.access.ClusterCommand;
 import io.systole.cli.command.ExitCodes;
@@ -103,7 +105,10 @@ final class MaintenanceRunCommand extends ClusterCommand {
     /// The command ends when its own host goes down.
     private List<NodeName> inOrder(OperatedCluster cluster, RequestExecution teller) {
         var names = new ArrayList<>(hosts(cluster, hosts));
-        NodeName own = cluster.cluster().thisHost().filter(names::contains).orElse(null);
+        Reported<Optional<NodeName>> here = cluster.cluster().thisHost();
+        if (reboot.isGiven() && here instanceof Reported.Unknown(var cause))
+            throw new Failure(Failure.UNAVAILABLE, HostReboot.unknownHost(cause));
+        NodeName own = here.orElse(Optional.empty()).filter(names::contains).orElse(null);
         if (own == null) return names;
         if (!reboot.isGiven())
             teller.tell(

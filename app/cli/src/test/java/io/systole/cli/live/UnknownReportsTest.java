@@ -1,5 +1,7 @@
 package io.systole.cli.live;
 
+import java.time.Duration;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
@@ -77,6 +79,28 @@ class UnknownReportsTest extends RehearsedCommands {
         assertNotEquals(0, type("fence xen2 --yes --timeout 30s"), () -> out + err);
         assertTold("Whether it has worked is not known");
         assertFalse(out.contains("was fenced"), out);
+    }
+
+    @Test
+    void noHostIsRebootedIfTheCommandCannotTellWhereItRuns() {
+        answers.put("thisHost", () -> new Reported.Unknown<>("crm_node has timed out"));
+        assertEquals(69, type("maintenance run xen1 xen2 --reboot"), () -> out + err);
+        assertTrue(err.contains("crm_node has timed out"), err);
+        assertEquals(Optional.of("1"), cluster.checks().boot(XEN1));
+    }
+
+    @Test
+    void balancingNamesChecksThatCouldNotBeRepeated() {
+        cluster = started(document -> withoutHomes(document));
+        type("migrate domU1 xen1");
+        type("migrate domU2 xen1");
+        List.of("domU1", "domU2").forEach(it -> cluster.load().set(it, 7));
+        cluster.runTo(cluster.now().plus(Duration.ofHours(3)));
+        answers.put(
+                "reports",
+                () -> new DaemonReports(cluster.votes(), List.of(), cluster.checks().notRepeated("no route")));
+        assertEquals(10, type("balance --plan"), () -> out + err);
+        assertTold("The checks on xen1 and xen2 could not be repeated (no route)");
     }
 
     private void reportLoads(String... texts) {

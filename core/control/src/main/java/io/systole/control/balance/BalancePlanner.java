@@ -1,5 +1,6 @@
 package io.systole.control.balance;
 
+import io.systole.control.MissedCheck;
 import io.systole.control.ClusterView;
 import io.systole.control.HostState;
 import io.systole.control.ResourceSettings;
@@ -75,7 +76,19 @@ final class BalancePlanner {
                         : Optional.empty();
         if (quick.isEmpty()) planner = new BalancePlanner(view, isAutomatic, moved);
         List<BalanceMove> moves = quick.isPresent() ? quick.get() : planner.oneByOne(mostMoves);
-        return new BalancePlan(moves, planner.notes(moves.isEmpty()), loads, planner.loads.loads());
+        var notes = new ArrayList<>(planner.notes(moves.isEmpty()));
+        MissedCheck.warnings(missedChecks(view.snapshot(), moves)).forEach(it -> notes.add(it.sentence()));
+        return new BalancePlan(moves, notes, loads, planner.loads.loads());
+    }
+
+    private static List<MissedCheck> missedChecks(Snapshot cluster, List<BalanceMove> moves) {
+        var missed = new ArrayList<MissedCheck>();
+        for (MissedCheck check : cluster.reports().checks().missed())
+            for (BalanceMove move : moves)
+                for (String vm : ResourceSettings.primitives(cluster.document(), move.resource()))
+                    if (check.concerns(vm, move.from().host(), move.to().host()))
+                        missed.add(check.about(List.of(vm)));
+        return missed;
     }
 
     private static Optional<String> hindrance(ClusterView view) {

@@ -56,6 +56,7 @@ public final class RemoteCluster implements Cluster, ClusterTime, AutoCloseable 
     private final List<Consumer<Element>> listeners = new CopyOnWriteArrayList<>();
     private final Thread listening = Thread.ofVirtual().unstarted(this::listen);
     private final DaemonReports.Cache reports = new DaemonReports.Cache();
+    private volatile Optional<String> repetitionError = Optional.empty();
     private volatile Reading latest;
 
     private RemoteCluster(RemoteServer server) {
@@ -283,11 +284,15 @@ public final class RemoteCluster implements Cluster, ClusterTime, AutoCloseable 
     @Override
     public HostChecks checks() {
         try {
-            return server.get("/v1/checks", HostChecks.class);
+            HostChecks checks = server.get("/v1/checks", HostChecks.class);
+            return repetitionError.map(checks::notRepeated).orElse(checks);
         } catch (RemoteException unknown) {
-            return HostChecks.unreadable(
-                    String.valueOf(unknown.getMessage()).replaceFirst("\\.$", ""));
+            return HostChecks.unreadable(error(unknown));
         }
+    }
+
+    private static String error(RemoteException failure) {
+        return String.valueOf(failure.getMessage()).replaceFirst("\\.$", "");
     }
 
     @Override
@@ -316,8 +321,9 @@ public final class RemoteCluster implements Cluster, ClusterTime, AutoCloseable 
     public void repeatChecks() {
         try {
             server.get("/v1/checks?repeat=true");
-        } catch (RemoteException unknown) {
-            // An unknown result blocks nothing.
+            repetitionError = Optional.empty();
+        } catch (RemoteException failure) {
+            repetitionError = Optional.of(error(failure));
         }
         reports.clear();
     }

@@ -283,11 +283,11 @@ public final class LiveCluster implements Cluster, AutoCloseable {
     }
 
     @Override
-    public Optional<NodeName> thisHost() {
+    public Reported<Optional<NodeName>> thisHost() {
         try {
-            return Optional.of(new NodeName(tools.thisNode()));
+            return new Reported.Known<>(Optional.of(new NodeName(tools.thisNode())));
         } catch (ToolException unknown) {
-            return Optional.empty();
+            return new Reported.Unknown<>(unknown.getMessage());
         }
     }
 

@@ -50,8 +50,10 @@ public final class ReportedChecks {
 
     public HostChecks of(Element document) {
         Map<NodeName, Reported> reports;
+        List<NodeName> schedulers;
         try {
             reports = reports(document);
+            schedulers = schedulers(document);
         } catch (ToolException failure) {
             return HostChecks.unreadable(error(failure));
         }
@@ -71,7 +73,7 @@ public final class ReportedChecks {
         return new HostChecks(
                 Preflight.problems(results, document),
                 boots,
-                schedulers(document),
+                schedulers,
                 LoadReporter.reports(tools, document),
                 Preflight.missed(answers));
     }
@@ -94,15 +96,11 @@ public final class ReportedChecks {
         return clock.instant().isBefore(since.plus(time));
     }
 
-    private List<NodeName> schedulers(Element document) {
-        try {
-            Map<String, String> versions = tools.attribute(Handover.ATTRIBUTE);
-            return CibDocument.clusterNodes(document).keySet().stream()
-                    .filter(it -> !versions.getOrDefault(it.value(), "").isEmpty())
-                    .toList();
-        } catch (ToolException unknown) {
-            return List.of();
-        }
+    private List<NodeName> schedulers(Element document) throws ToolException {
+        Map<String, String> versions = tools.attribute(Handover.ATTRIBUTE);
+        return CibDocument.clusterNodes(document).keySet().stream()
+                .filter(it -> !versions.getOrDefault(it.value(), "").isEmpty())
+                .toList();
     }
 
     /// Waits only for the hosts that have reported before.
