@@ -1,11 +1,11 @@
 package io.systole.operator;
 
-import io.systole.control.balance.BalanceMove;
 import io.systole.cib.document.Element;
 import io.systole.control.Cluster;
 import io.systole.control.ClusterView;
 import io.systole.control.Snapshot;
 import io.systole.control.balance.AutoBalance;
+import io.systole.control.balance.BalanceMove;
 import io.systole.model.Policy;
 import java.time.InstantSource;
 import java.util.Optional;
@@ -43,7 +43,8 @@ final class Balancer {
         Optional<BalanceMove> move = AutoBalance.due(ClusterView.of(now));
         Optional<String> refusal =
                 move.flatMap(it -> cluster.change(document, it.in(now, Optional.empty())));
-        if (refusal.isEmpty()) move.ifPresent(it -> log.accept("Load balancing moves %s.".formatted(it.sentence())));
+        if (refusal.isEmpty())
+            move.ifPresent(it -> log.accept("Load balancing moves %s.".formatted(it.sentence())));
         return refusal;
     }
 }

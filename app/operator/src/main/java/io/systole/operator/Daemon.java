@@ -226,7 +226,14 @@ final class Daemon {
             try {
                 if (cluster.trouble().isEmpty()) {
                     reporter.update(snapshot(cluster));
-                    balancer.step().ifPresentOrElse(refusal -> status.failed("The cluster has refused a move for load balancing (%s).".formatted(refusal), "It is retried every minute; `systole balance --plan` shows it."), status::succeeded);
+                    balancer.step()
+                            .ifPresentOrElse(
+                                    refusal ->
+                                            status.failed(
+                                                    "The cluster has refused a move for load balancing (%s)."
+                                                            .formatted(refusal),
+                                                    "It is retried every minute; `systole balance --plan` shows it."),
+                                    status::succeeded);
                 }
             } catch (RuntimeException fault) {
                 status.failed("The load is not measured or balanced (%s).".formatted(fault), BUG);

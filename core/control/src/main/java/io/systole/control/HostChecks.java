@@ -1,7 +1,7 @@
 package io.systole.control;
 
-import java.util.ArrayList;
 import io.systole.model.NodeName;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

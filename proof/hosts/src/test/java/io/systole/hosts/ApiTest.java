@@ -257,7 +257,7 @@ class ApiTest {
         Await.pause(Duration.ofMinutes(1));
         return cluster.hosts().stream()
                 .map(host -> host.run(read).lines().filter(not(before::contains)).toList())
-                .max(Comparator.comparing(List::size))
+                .max(Comparator.comparingInt(List::size))
                 .orElseThrow();
     }
 }

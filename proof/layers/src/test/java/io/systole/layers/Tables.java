@@ -117,7 +117,7 @@ final class Tables {
                             request | . migration history quorum text status
                             comparison |
                             review  | . history
-                            checkup | . load quorum text status
+                            checkup | . load migration quorum text status
                             balance | . load request status text
                             output  | . load request status text
                             """),

@@ -1,11 +1,11 @@
 package io.systole.cli.maintenance;
 
-import io.systole.control.Reported;
 import io.systole.cib.document.Element;
 import io.systole.cli.request.RequestExecution;
 import io.systole.control.CibDocument;
 import io.systole.control.ClusterView;
 import io.systole.control.MaintenanceRun;
+import io.systole.control.Reported;
 import io.systole.control.quorum.Shutdown;
 import io.systole.control.request.OperatedCluster;
 import io.systole.control.request.Progress;
@@ -37,7 +37,8 @@ final class HostReboot {
     }
 
     static String unknownHost(String cause) {
-        return "It is not known on which host this command runs (%s), so no host is rebooted. Try again when `crm_node --name` answers.".formatted(cause);
+        return "It is not known on which host this command runs (%s), so no host is rebooted. Try again when `crm_node --name` answers."
+                .formatted(cause);
     }
 
     /// Returns when the host is going down.

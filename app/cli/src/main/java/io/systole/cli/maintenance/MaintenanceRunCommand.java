@@ -1,7 +1,5 @@
 package io.systole.cli.maintenance;
 
-import io.systole.control.Reported;
-import java.util.Optional;
 import io.systole.cli.access.ClusterAccess;
 import io.systole.cli.access.ClusterCommand;
 import io.systole.cli.command.ExitCodes;
@@ -13,12 +11,14 @@ import io.systole.cli.request.ChangeOptions;
 import io.systole.cli.request.RequestExecution;
 import io.systole.control.HostChecks;
 import io.systole.control.MaintenanceRun;
+import io.systole.control.Reported;
 import io.systole.control.request.MaintenanceRequests;
 import io.systole.control.request.OperatedCluster;
 import io.systole.control.request.RunPlan;
 import io.systole.model.NodeName;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import picocli.CommandLine;
 
 /// `systole maintenance run`: empties and refills several hosts, one after the other.

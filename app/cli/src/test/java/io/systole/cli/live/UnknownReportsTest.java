@@ -1,10 +1,9 @@
 package io.systole.cli.live;
 
-import java.time.Duration;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.control.Cluster;
 import io.systole.control.DaemonReports;
@@ -13,6 +12,7 @@ import io.systole.control.LoadReport;
 import io.systole.control.Reported;
 import io.systole.control.RunCommand;
 import java.lang.reflect.Proxy;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -98,7 +98,11 @@ class UnknownReportsTest extends RehearsedCommands {
         cluster.runTo(cluster.now().plus(Duration.ofHours(3)));
         answers.put(
                 "reports",
-                () -> new DaemonReports(cluster.votes(), List.of(), cluster.checks().notRepeated("no route")));
+                () ->
+                        new DaemonReports(
+                                cluster.votes(),
+                                List.of(),
+                                cluster.checks().notRepeated("no route")));
         assertEquals(10, type("balance --plan"), () -> out + err);
         assertTold("The checks on xen1 and xen2 could not be repeated (no route)");
     }

@@ -31,11 +31,9 @@ public final class TestCertificates {
                                 "-keystore",
                                 file.toString()));
         String options =
-                "-genkeypair -storepass %s -keyalg %s -dname CN=host -ext eku=serverAuth -ext san=%s";
-        command.addAll(
-                List.of(
-                        options.formatted(ServerCertificate.PASSWORD, algorithm, hosts)
-                                .split(" ", -1)));
+                "-genkeypair -storepass %s -keyalg %s -dname CN=host -ext eku=serverAuth -ext san=%s"
+                        .formatted(ServerCertificate.PASSWORD, algorithm, hosts);
+        command.addAll(List.of(options.split(" ", -1)));
         Process keytool = new ProcessBuilder(command).redirectErrorStream(true).start();
         String output = new String(keytool.getInputStream().readAllBytes(), UTF_8);
         assertEquals(0, keytool.waitFor(), output);

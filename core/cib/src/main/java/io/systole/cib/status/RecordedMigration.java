@@ -55,7 +55,9 @@ public record RecordedMigration(
     /// The resource had left before, for example because a new DC has repeated the migration. `VirtualDomain` exits with a generic
     /// error then.
     public boolean foundNothingToMigrate() {
-        return isDeparture() && (entry.exitCode() == ExitCode.NOT_RUNNING || entry.attribute("exit-reason", "").endsWith("Not active locally!"));
+        return isDeparture()
+                && (entry.exitCode() == ExitCode.NOT_RUNNING
+                        || entry.attribute("exit-reason", "").endsWith("Not active locally!"));
     }
 
     /// Whether the agent has ended by itself.

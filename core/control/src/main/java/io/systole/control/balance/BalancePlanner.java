@@ -1,8 +1,8 @@
 package io.systole.control.balance;
 
-import io.systole.control.MissedCheck;
 import io.systole.control.ClusterView;
 import io.systole.control.HostState;
+import io.systole.control.MissedCheck;
 import io.systole.control.ResourceSettings;
 import io.systole.control.Snapshot;
 import io.systole.control.Wish;
@@ -77,7 +77,8 @@ final class BalancePlanner {
         if (quick.isEmpty()) planner = new BalancePlanner(view, isAutomatic, moved);
         List<BalanceMove> moves = quick.isPresent() ? quick.get() : planner.oneByOne(mostMoves);
         var notes = new ArrayList<>(planner.notes(moves.isEmpty()));
-        MissedCheck.warnings(missedChecks(view.snapshot(), moves)).forEach(it -> notes.add(it.sentence()));
+        MissedCheck.warnings(missedChecks(view.snapshot(), moves))
+                .forEach(it -> notes.add(it.sentence()));
         return new BalancePlan(moves, notes, loads, planner.loads.loads());
     }
 

@@ -222,8 +222,10 @@ class DepartureReportTest {
 
     @Test
     void theErrorOfTheLastAttemptIsReported() throws IOException {
+        String report =
+                KEY + " failed Cannot access storage file '/a b.img': No such file or directory";
         assertEquals(
-                KEY + " failed Cannot access storage file '/a b.img': No such file or directory",
+                report + "|web>xen2>" + report,
                 reportAfter(
                         """
                         info: web_migrate_to_0[7] error output [ error: an earlier one ]

@@ -10,8 +10,8 @@ import io.systole.model.Task;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -54,6 +54,7 @@ class JudgesTest {
                         new ClusterEvent.FoundRunning("vm", N2),
                         new ClusterEvent.Started("vm", N2),
                         new ClusterEvent.Stopped("vm", N1),
+                        new ClusterEvent.CopyRemoved("vm", N1),
                         new ClusterEvent.Promoted("vm", N1),
                         new ClusterEvent.Demoted("vm", N1),
                         new ClusterEvent.MigrationFailed("vm", N1, N2, ""),
@@ -72,8 +73,14 @@ class JudgesTest {
                 falseEvents.stream().map(it -> "reported, but not so: " + it.message()).toList(),
                 rejected);
         assertEquals(
-                Set.copyOf(Arrays.asList(ClusterEvent.class.getPermittedSubclasses())),
+                kinds(ClusterEvent.class).collect(Collectors.toSet()),
                 falseEvents.stream().map(Object::getClass).collect(Collectors.toSet()));
+    }
+
+    private static Stream<Class<?>> kinds(Class<?> family) {
+        return family.isSealed()
+                ? Arrays.stream(family.getPermittedSubclasses()).flatMap(JudgesTest::kinds)
+                : Stream.of(family);
     }
 
     @ParameterizedTest
