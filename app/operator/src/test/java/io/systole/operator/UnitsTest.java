@@ -34,6 +34,17 @@ class UnitsTest {
                         .toList());
     }
 
+    /// Otherwise the journal names each of them `env`.
+    @Test
+    void eachServiceLogsUnderItsOwnName() throws IOException {
+        try (var units = Files.newDirectoryStream(UNITS, "*.service")) {
+            for (Path unit : units) {
+                String name = unit.getFileName().toString().replaceFirst("@?\\.service$", "");
+                assertTrue(Files.readAllLines(unit).contains("SyslogIdentifier=" + name), name);
+            }
+        }
+    }
+
     @Test
     void systoledCanAskLibvirtWhileTheHostShutsDown() throws IOException {
         assertTrue(

@@ -91,7 +91,8 @@ class AbortedMigrationTest {
                 duringMigration(cluster, one, two, "the fencing of " + third, third::cutPower);
                 loseTarget(cluster, cluster.host(cluster.where("big")), third);
             }
-            assertHelperRefuses(cluster.host(cluster.where("big")), "abort big", "no outgoing migration");
+            assertHelperRefuses(
+                    cluster.host(cluster.where("big")), "abort big", "no outgoing migration");
             assertHelperRefuses(one, "abort vip", "not a VM of this cluster");
             assertHelperRefuses(one, "abort --help", "not the id of a resource");
             assertHelperRefuses(one, "destroy big", "is none of");
