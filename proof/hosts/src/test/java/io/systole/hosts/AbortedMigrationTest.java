@@ -112,12 +112,14 @@ class AbortedMigrationTest {
         cluster.untilIdle();
     }
 
-    /// The DC then rewrites its own history.
+    /// The DC then rewrites its own history. Pacemaker 3.0 instead postpones the join until the migration has ended.
     private static void join(Host host, Host dc) {
+        String delays = "grep -c 'Delaying join' /var/log/pacemaker/pacemaker.log || true";
+        String before = dc.run(delays);
         host.run("sed '/xl receive/d; /^corosync /d' /etc/at-boot | bash");
         until(
-                "the record of the migration is gone",
-                () -> !dc.run("cibadmin --query --scope status").contains("op-status=\"-1\""));
+                "the record of the migration is gone, or the join waits",
+                () -> !dc.run("cibadmin --query --scope status").contains("op-status=\"-1\"") || !dc.run(delays).equals(before));
         dc.run("test -e /run/crawling");
     }
 
