@@ -119,7 +119,9 @@ class AbortedMigrationTest {
         host.run("sed '/xl receive/d; /^corosync /d' /etc/at-boot | bash");
         until(
                 "the record of the migration is gone, or the join waits",
-                () -> !dc.run("cibadmin --query --scope status").contains("op-status=\"-1\"") || !dc.run(delays).equals(before));
+                () ->
+                        !dc.run("cibadmin --query --scope status").contains("op-status=\"-1\"")
+                                || !dc.run(delays).equals(before));
         dc.run("test -e /run/crawling");
     }
 

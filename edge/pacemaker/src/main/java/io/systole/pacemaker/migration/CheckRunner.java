@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
 /// then the host is late.
 public final class CheckRunner {
     /// Between two calls of [#update]. It delays the answer to a request, and each call starts a process.
-    public static final Duration PAUSE = Duration.ofMillis(750);
+    public static final Duration PAUSE = Duration.ofMillis(500);
 
     static final Duration INTERVAL = Duration.ofMinutes(10);
 
