@@ -299,6 +299,40 @@ class LongMigrationTest {
     }
 
     @Test
+    void cancelSaysTheSameOfTheGroupOfThatVm() {
+        var cluster = withNewDcDuringMigration();
+        Element grouped =
+                cluster.document()
+                        .changingChild(
+                                "configuration",
+                                it ->
+                                        it.changingChild(
+                                                "resources",
+                                                all ->
+                                                        all.withChildren(
+                                                                all.children().stream()
+                                                                        .map(one ->
+                                                                                one.id()
+                                                                                                .equals(
+                                                                                                        "big")
+                                                                                        ? Element
+                                                                                                .of(
+                                                                                                        "group",
+                                                                                                        "id",
+                                                                                                        "stack")
+                                                                                                .adding(
+                                                                                                        one)
+                                                                                        : one)
+                                                                        .toList())));
+        var cancel = new CancelMigration("stack");
+
+        assertEquals(
+                Optional.of(
+                        "The new DC can't see whether big is migrating. If it is, end that with `virsh domjobabort DOMAIN` on n2."),
+                cancel.refusal(ChangePlan.of(view(cluster).snapshot().with(grouped), cancel)));
+    }
+
+    @Test
     void anotherMigrationIsFinished() {
         var cluster = cluster(true, "");
 

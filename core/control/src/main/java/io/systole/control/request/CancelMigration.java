@@ -13,10 +13,12 @@ import io.systole.control.migration.Abort;
 import io.systole.model.NodeName;
 import io.systole.scheduler.migrationhistory.HiddenOperation;
 import io.systole.scheduler.migrationhistory.MigrationState;
+import io.systole.scheduler.observe.PrimitiveState;
 import io.systole.scheduler.observe.RunningMigration.Obstacle;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// Ends a migration that is running or waiting. `systoled` on the source aborts a running one when it sees the change.
 ///
@@ -66,7 +68,7 @@ public record CancelMigration(String resource, Optional<NodeName> origin)
         return running(document).isPresent()
                         || isLeaving
                         || isRequested
-                        || hiddenOn(document).isPresent()
+                        || hidden(document).findAny().isPresent()
                 ? Optional.empty()
                 : Optional.of(resource + " is not being migrated.");
     }
@@ -76,16 +78,17 @@ public record CancelMigration(String resource, Optional<NodeName> origin)
         Snapshot cluster = plan.before();
         Element document = cluster.document();
         Optional<String> obstacle = running(document).flatMap(it -> obstacle(it, plan));
-        Optional<NodeName> hidden = hiddenOn(document).filter(_ -> mayBeCopying(cluster));
+        Optional<Hidden> hidden = possiblyCopying(cluster);
         if (hidden.isPresent()) {
-            NodeName host = hidden.get();
-            if (!Abort.mayBeHiddenOn(host, resource, document))
+            String vm = hidden.get().vm();
+            NodeName host = hidden.get().host();
+            if (!Abort.mayBeHiddenOn(host, vm, document))
                 return Optional.of(
                         "The new DC can't see whether %s is migrating. If it is, end that with `virsh domjobabort DOMAIN` on %s."
-                                .formatted(resource, host));
+                                .formatted(vm, host));
             obstacle =
                     cluster.observe()
-                            .abortObstacle(resource, host)
+                            .abortObstacle(vm, host)
                             .map(Obstacle::reason)
                             .or(() -> pin(host, plan));
         }
@@ -96,30 +99,34 @@ public record CancelMigration(String resource, Optional<NodeName> origin)
     @Override
     public List<String> notes(ChangePlan plan) {
         Element document = plan.before().document();
-        return hiddenOn(document)
-                .filter(it ->
-                        mayBeCopying(plan.before()) && Abort.mayBeHiddenOn(it, resource, document))
-                .map(host ->
-                        "The record of a running migration of %s was erased when a host joined. systoled on %s still aborts it, unless it has been restarted since."
-                                .formatted(resource, host))
+        return possiblyCopying(plan.before())
+                .filter(it -> Abort.mayBeHiddenOn(it.host(), it.vm(), document))
+                .map(it ->
+                        "The CIB does not show whether %s is migrating, because a host has joined or the DC has changed. If it is, systoled on %s aborts the migration, unless systoled was restarted or the DC has changed since it began."
+                                .formatted(it.vm(), it.host()))
                 .stream()
                 .toList();
     }
 
-    private boolean mayBeCopying(Snapshot cluster) {
-        return cluster.observe().primitives().stream()
-                .anyMatch(it ->
-                        it.id().equals(resource)
-                                && it.migration() instanceof MigrationState.PossiblyCopying);
+    /// A VM whose history on this host has been rewritten, and that has not answered since.
+    private record Hidden(String vm, NodeName host) {}
+
+    private Stream<Hidden> hidden(Element document) {
+        var histories = OperationHistories.of(document);
+        return Names.parts(document, resource).stream()
+                .flatMap(vm ->
+                        ActiveOnHost.hosts(document, vm).stream().map(host -> new Hidden(vm, host)))
+                .filter(it ->
+                        HiddenOperation.isPossible(histories.entries(it.host().value(), it.vm())));
     }
 
-    /// The host whose history has been rewritten, and that has not answered since.
-    private Optional<NodeName> hiddenOn(Element document) {
-        var histories = OperationHistories.of(document);
-        return ActiveOnHost.hosts(document, resource).stream()
-                .filter(host ->
-                        HiddenOperation.isPossible(histories.entries(host.value(), resource)))
-                .findFirst();
+    private Optional<Hidden> possiblyCopying(Snapshot cluster) {
+        List<String> copying =
+                cluster.observe().primitives().stream()
+                        .filter(it -> it.migration() instanceof MigrationState.PossiblyCopying)
+                        .map(PrimitiveState::id)
+                        .toList();
+        return hidden(cluster.document()).filter(it -> copying.contains(it.vm())).findFirst();
     }
 
     private Optional<String> obstacle(RecordedMigration attempt, ChangePlan plan) {
