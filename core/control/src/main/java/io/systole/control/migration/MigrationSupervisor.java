@@ -93,7 +93,7 @@ public final class MigrationSupervisor {
             if (!it.isPending()
                     && ended.add(it.transitionKey())
                     && last != null
-                    && !it.entry().isRewritten()
+                    && (!it.entry().isRewritten() || departures.containsKey(it.transitionKey()))
                     && it.isPlannedByContinuity()) report(it, now);
         followDepartures(
                 own.stream().filter(it -> it.isDeparture() && it.isPending()).toList(), now);
@@ -108,7 +108,7 @@ public final class MigrationSupervisor {
         var running = new HashSet<String>();
         pending.forEach(it -> running.add(it.transitionKey()));
         departures.forEach((key, it) -> {
-            if (it.isHidden(now)) running.add(key);
+            if (!ended.contains(key) && it.isHidden(now)) running.add(key);
             if (!running.contains(key) && it.hasYielded())
                 yields.add(new Yield(it.resource(), now.now()));
         });

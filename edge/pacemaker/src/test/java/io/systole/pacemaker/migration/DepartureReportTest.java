@@ -3,6 +3,8 @@ package io.systole.pacemaker.migration;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.systole.cib.document.Element;
+import io.systole.cib.status.HistoryEntry;
 import io.systole.cib.status.MigrationReport;
 import io.systole.cib.xml.XmlTreeReader;
 import io.systole.control.MigrationProgress;
@@ -246,6 +248,33 @@ class DepartureReportTest {
                         info: web_migrate_to_0[7] error output [ error: an earlier one ]
                         info: executing - rsc:web action:migrate_to call_id:25
                         """));
+    }
+
+    /// Pacemaker 3.0 lets a waiting host join as soon as the migration has ended.
+    @Test
+    void aResultThatIsRewrittenAtOnceStillEndsTheSupervisionAndIsExplained() throws IOException {
+        Files.writeString(
+                folder.resolve("pacemaker.log"),
+                "info: web_migrate_to_0[9] error output [ error: no disk ]\n");
+        var report = report();
+        updateUntil(report, migrating(), () -> !attributes.isEmpty());
+        Snapshot failed = cluster("1", 0, 1);
+
+        report.update(failed.with(rewritten(failed.document())));
+
+        assertEquals("", attributes.get("systole-migrations"));
+        assertTrue(
+                attributes
+                        .getOrDefault(MigrationReport.ATTRIBUTE, "")
+                        .startsWith(KEY + " failed no disk"),
+                attributes::toString);
+    }
+
+    private static Element rewritten(Element element) {
+        return element.is("lrm_rsc_op")
+                ? element.with("crm-debug-origin", HistoryEntry.REWRITTEN)
+                : element.withChildren(
+                        element.children().stream().map(DepartureReportTest::rewritten).toList());
     }
 
     private String reportAfter(String log) throws IOException {
