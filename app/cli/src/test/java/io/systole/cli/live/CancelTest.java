@@ -64,7 +64,8 @@ class CancelTest extends RehearsedCommands {
         cluster =
                 new RehearsedCluster(
                         withoutHomes(
-                                withPeerToPeer(withAgent(cluster.document(), "VirtualDomain"))),
+                                withMigrateOptions(
+                                        withAgent(cluster.document(), "VirtualDomain"), "--p2p")),
                         RehearsedCluster.Setup.usual(1)
                                 .with((call, _) ->
                                         Optional.<Fault>of(new Fault.Slow(Duration.ofMinutes(22)))
@@ -250,24 +251,6 @@ class CancelTest extends RehearsedCommands {
         made.change(made.document(), withoutHomes(made.document()));
         made.runTo(made.now().plusSeconds(60));
         return made;
-    }
-
-    private static Element withPeerToPeer(Element element) {
-        if (element.is("status")) return Element.of("status");
-        return element.is("primitive") && element.id().equals("domU1")
-                ? element.adding(
-                        Element.of("instance_attributes", "id", "p2p")
-                                .adding(
-                                        Element.of(
-                                                "nvpair",
-                                                "id",
-                                                "p2p-on",
-                                                "name",
-                                                "migrate_options",
-                                                "value",
-                                                "--p2p")))
-                : element.withChildren(
-                        element.children().stream().map(CancelTest::withPeerToPeer).toList());
     }
 
     private static Element withAgent(Element element, String type) {

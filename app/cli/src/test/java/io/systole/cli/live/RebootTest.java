@@ -35,6 +35,13 @@ class RebootTest extends RehearsedCommands {
     }
 
     @Test
+    void thePlanOfARunWarnsOfPostCopy() {
+        cluster = started(document -> withMigrateOptions(document, "--postcopy"));
+        type("maintenance run xen1 xen2 --reboot --plan");
+        assertTold("domU1 migrates with post-copy: if that fails, it may have to be restarted.");
+    }
+
+    @Test
     void theClusterRefillsTheHostIfTheCommandHasEnded() {
         type("maintenance run xen1 --reboot --timeout 60s");
         type("maintenance status");

@@ -130,6 +130,19 @@ abstract class RehearsedCommands {
                 changed.children().stream().map(RehearsedCommands::withoutLiveMigration).toList());
     }
 
+    /// For domU1. The status is dropped, because the change would restart it.
+    static Element withMigrateOptions(Element element, String options) {
+        if (element.is("status")) return Element.of("status");
+        Element pair =
+                Element.of("nvpair", "id", "options", "name", "migrate_options", "value", options);
+        return element.is("primitive") && element.id().equals("domU1")
+                ? element.adding(Element.of("instance_attributes", "id", "more").adding(pair))
+                : element.withChildren(
+                        element.children().stream()
+                                .map(it -> withMigrateOptions(it, options))
+                                .toList());
+    }
+
     /// No VM prefers a host.
     static Element withoutHomes(Element document) {
         return document.changingChild(

@@ -227,16 +227,21 @@ public record ChangePlan(Snapshot before, Element changed, Schedule schedule, Im
         cancelled(before, changed).forEach(it -> notes.add(cancellation(it)));
         overriddenPins().forEach(it -> notes.add(it.tell()));
         problems().forEach(it -> notes.add(it.sentence()));
-        for (Live it : impact.live())
-            if (Transfer.of(before.observe().parameters(it.resource(), it.from()))
-                    == Transfer.POST_COPY)
-                notes.add(
-                        "%s migrates with post-copy: if that fails, it may have to be restarted."
-                                .formatted(it.resource()));
+        postCopyWarnings().forEach(notes::add);
         if (request.isChecked())
             MissedCheck.warnings(missedChecks()).forEach(it -> notes.add(it.sentence()));
         notes.addAll(request.notes(this));
         return notes;
+    }
+
+    Stream<String> postCopyWarnings() {
+        return impact.live().stream()
+                .filter(it ->
+                        Transfer.of(before.observe().parameters(it.resource(), it.from()))
+                                == Transfer.POST_COPY)
+                .map(it ->
+                        "%s migrates with post-copy: if that fails, it may have to be restarted."
+                                .formatted(it.resource()));
     }
 
     private String cancellation(RunningMigration migration) {

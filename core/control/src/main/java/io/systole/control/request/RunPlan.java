@@ -105,6 +105,7 @@ public record RunPlan(List<Turn> turns) {
                 .flatMap(it -> it.drain().problems().stream())
                 .distinct()
                 .forEach(it -> lines.add(it.sentence()));
+        turns.stream().flatMap(it -> it.drain().postCopyWarnings()).distinct().forEach(lines::add);
         var missed = turns.stream().flatMap(it -> it.drain().missedChecks().stream()).toList();
         MissedCheck.warnings(missed).forEach(it -> lines.add(it.sentence()));
         for (Turn turn : turns) turn.drain().overriddenPins().forEach(it -> lines.add(it.tell()));
