@@ -20,7 +20,6 @@ public record MissedCheck(
         List<String> resources,
         Optional<NodeName> target,
         String detail) {
-    private static final int MAX_NAMES = 4;
     private static final int MAX_WARNINGS = 5;
 
     public enum Reason {
@@ -74,7 +73,7 @@ public record MissedCheck(
                 new Warning(
                         rest.getFirst().reason(),
                         "Checks have not run for %d more reasons.".formatted(rest.size()),
-                        "The log of systoled on each host names them.");
+                        "`GET /v1/checks` lists them all.");
         rest.clear();
         warnings.add(summary);
         return warnings;
@@ -126,7 +125,7 @@ public record MissedCheck(
     }
 
     private static String advice(Reason reason) {
-        return "A migration that must fail may not be refused. "
+        return "Systole may then attempt a migration that can't succeed. "
                 + switch (reason) {
                     case REPORTS_UNREADABLE, NOT_ASKED ->
                             "Try again as root on a host of the cluster.";
@@ -140,10 +139,6 @@ public record MissedCheck(
     }
 
     private static String names(List<?> things) {
-        List<?> all = things.stream().distinct().toList();
-        if (all.size() <= MAX_NAMES) return NameList.and(all);
-        var first = new ArrayList<Object>(all.subList(0, MAX_NAMES - 1));
-        first.add(all.size() - first.size() + " more");
-        return NameList.and(first);
+        return NameList.and(things.stream().distinct().toList());
     }
 }

@@ -170,7 +170,7 @@ public final class HistoryText {
                                     seconds(movement.down().orElse(took)),
                                     pause.map(it -> ", paused for %d ms".formatted(it.toMillis()))
                                             .orElse(""));
-            case Result.Failed failed when failed.isCancel() ->
+            case Result.Failed(var reason, _) when Result.Failed.isCancel(reason) ->
                     "%s stayed on %s: its migration to %s was cancelled"
                             .formatted(resource, from, to);
             case Result.Failed(var reason, _) ->

@@ -66,7 +66,7 @@ public record Movement(
         /// @param took   until it failed
         record Failed(String reason, Duration took) implements Result {
             /// By an operator. Hosts of all versions report it in these words.
-            public boolean isCancel() {
+            public static boolean isCancel(String reason) {
                 return reason.equals("it was cancelled");
             }
         }

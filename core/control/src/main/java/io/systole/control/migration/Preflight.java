@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -34,9 +35,9 @@ public final class Preflight {
     public static Set<String> vms(Cib cib) {
         return cib.configuration().resources().stream()
                 .flatMap(Preflight::singlePrimitives)
-                .filter(it -> List.of("VirtualDomain", "Xen").contains(it.agent().type()))
+                .filter(it -> it.agent().isLibvirtOrXen())
                 .map(PrimitiveDefinition::id)
-                .collect(Collectors.toSet());
+                .collect(Collectors.toCollection(TreeSet::new));
     }
 
     private static Stream<PrimitiveDefinition> singlePrimitives(ResourceDefinition resource) {

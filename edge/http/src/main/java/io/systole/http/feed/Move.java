@@ -79,7 +79,7 @@ public record Move(
     /// `db moves live to xen2`
     String summary() {
         String host = to.or(() -> from).map(NodeName::value).orElse("");
-        if (failure.filter(it -> new Result.Failed(it, Duration.ZERO).isCancel()).isPresent())
+        if (failure.filter(Result.Failed::isCancel).isPresent())
             return "the migration of %s to %s was cancelled".formatted(resource, host);
         if (failure.isPresent())
             return "%s could not %s %s".formatted(resource, how.attempt(), host);

@@ -35,7 +35,7 @@ public final class ReportedChecks {
     private record Request(long number, Instant at, Optional<String> error) {}
 
     /// @param ended when its `systoled` has ended, if that was after the report
-    private record Reported(CheckReport report, Optional<Instant> ended) {}
+    private record HostReport(CheckReport report, Optional<Instant> ended) {}
 
     private final PacemakerTools tools;
     private final InstantSource clock;
@@ -49,7 +49,7 @@ public final class ReportedChecks {
     }
 
     public HostChecks of(Element document) {
-        Map<NodeName, Reported> reports;
+        Map<NodeName, HostReport> reports;
         List<NodeName> schedulers;
         try {
             reports = reports(document);
@@ -62,7 +62,7 @@ public final class ReportedChecks {
         var boots = new TreeMap<String, String>();
         for (NodeName host : CibDocument.clusterNodes(document).keySet()) {
             if (!CibDocument.isOnline(document, host)) continue;
-            Reported reported = reports.get(host);
+            HostReport reported = reports.get(host);
             HostAnswer answer =
                     reported == null ? new HostAnswer.Missing() : answer(reported, latest);
             answers.put(host, answer);
@@ -78,7 +78,7 @@ public final class ReportedChecks {
                 Preflight.missed(answers));
     }
 
-    private HostAnswer answer(Reported reported, Request request) {
+    private HostAnswer answer(HostReport reported, Request request) {
         List<CheckResult> results = reported.report().results();
         if (reported.ended().isPresent())
             return isWithin(RESTART, reported.ended().get())
@@ -121,7 +121,7 @@ public final class ReportedChecks {
         }
     }
 
-    private boolean isAwaited(Reported reported, Request request) {
+    private boolean isAwaited(HostReport reported, Request request) {
         return switch (answer(reported, request)) {
             case HostAnswer.Late _, HostAnswer.Restarting _ -> true;
             case HostAnswer.Current _ -> !reported.report().isFinal();
@@ -129,8 +129,8 @@ public final class ReportedChecks {
         };
     }
 
-    private Map<NodeName, Reported> reports(Element document) throws ToolException {
-        var reports = new LinkedHashMap<NodeName, Reported>();
+    private Map<NodeName, HostReport> reports(Element document) throws ToolException {
+        var reports = new LinkedHashMap<NodeName, HostReport>();
         Map<String, String> texts = tools.attribute(CheckReport.ATTRIBUTE);
         if (texts.isEmpty()) return reports;
         Map<String, String> ends = tools.attribute(CheckReport.ENDED);
@@ -138,7 +138,7 @@ public final class ReportedChecks {
             CheckReport.parse(texts.getOrDefault(host.value(), ""))
                     .filter(it ->
                             CibDocument.isOnline(document, host) && isWithin(MAX_AGE, it.at()))
-                    .map(it -> new Reported(it, it.ended(ends.getOrDefault(host.value(), ""))))
+                    .map(it -> new HostReport(it, it.ended(ends.getOrDefault(host.value(), ""))))
                     .ifPresent(it -> reports.put(host, it));
         return reports;
     }
