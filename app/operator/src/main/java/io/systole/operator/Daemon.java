@@ -171,7 +171,7 @@ final class Daemon {
                         tools,
                         LocalHypervisor.ofThisHost(),
                         tasks.task(
-                                "hypervisor", "No running migration lacks its progress any more."),
+                                "hypervisor", "The progress of migrations is no longer missing."),
                         log);
         repeat(
                 tasks.task("migrations", "Migrations are supervised again."),

@@ -35,7 +35,7 @@ public interface Cluster {
     /// @return why it could not be done, if it could not
     Optional<String> fence(NodeName host, FenceAction action);
 
-    /// The same, but returns after this time at the latest, while the fencing goes on. Only [#fencings] tells whether it has worked.
+    /// The same, but waits for at most this time. The fencing then continues, and [#fencings] reports its result.
     default Optional<String> fence(NodeName host, FenceAction action, Duration patience) {
         return fence(host, action);
     }

@@ -49,7 +49,7 @@ public final class DepartureReport {
                 .ifPresentOrElse(
                         cause ->
                                 status.failed(
-                                        "libvirt can't be asked about running migrations: %s. They continue, but a busy guest gets no longer pause."
+                                        "libvirt can't be asked about running migrations: %s. They continue, but the allowed pause of a busy guest is not raised."
                                                 .formatted(cause),
                                         "Check that `virsh --readonly list` works for the user hacluster."),
                         status::succeeded);

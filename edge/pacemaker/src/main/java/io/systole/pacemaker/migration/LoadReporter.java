@@ -104,7 +104,7 @@ public final class LoadReporter {
                 first.getValue().advice());
     }
 
-    /// All hosts log each change of the attribute, so a report that tells nothing new is left out.
+    /// All hosts log each change of the attribute, so a report without a significant change is not published.
     private void publish(LoadMeter.Sample sample, List<LoadReport> published) throws ToolException {
         Optional<LoadReport> measured = meter.add(sample, published);
         if (measured.isEmpty()) return;

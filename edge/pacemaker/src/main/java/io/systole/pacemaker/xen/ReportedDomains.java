@@ -38,7 +38,7 @@ public final class ReportedDomains {
         try {
             return SightingText.read(tools.attribute(SightingText.ATTRIBUTE), now);
         } catch (ToolException unknown) {
-            // No answer is no all-clear. `Cluster.failures` tells that the reports can't be read.
+            // No answer is no all-clear. `Cluster.failures` reports the error.
             return told;
         }
     }
