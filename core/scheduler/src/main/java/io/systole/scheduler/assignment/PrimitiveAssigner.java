@@ -174,11 +174,12 @@ final class PrimitiveAssigner {
     /// that target may be tried again.
     private boolean isOnlyWaiting(Primitive primitive) {
         var activity = context.situation.of(primitive);
-        return !activity.avoided().isEmpty()
+        return !activity.migrations().avoided().isEmpty()
                 && !activity.failed()
                 && activity.active().size() == 1
                 && builder.nextRole(primitive) != Role.STOPPED
-                && activity.avoided().stream().anyMatch(it -> builder.isUsable(it.target()))
+                && activity.migrations().avoided().stream()
+                        .anyMatch(it -> builder.isUsable(it.target()))
                 && builder.of(activity.active().getFirst()).isClean();
     }
 

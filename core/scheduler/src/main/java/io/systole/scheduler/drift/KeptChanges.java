@@ -66,7 +66,8 @@ public final class KeptChanges {
         return List.of(
                 situation
                         .of(resource)
-                        .changeDoubt()
+                        .change()
+                        .doubt()
                         .filter(_ -> !situation.of(resource).failed())
                         .map(doubt ->
                                 doubt.stage() == ChangeDoubt.Stage.WITHDRAWN

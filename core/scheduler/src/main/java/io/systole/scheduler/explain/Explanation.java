@@ -152,7 +152,8 @@ public final class Explanation {
         var search = new CauseSearch(decided());
         var causes = new ArrayList<>(search.of(primitive));
         causes.addAll(search.delays(primitive));
-        var doubt = situation.of(primitive).changeDoubt().filter(_ -> !drift.needsCheck(primitive));
+        var doubt =
+                situation.of(primitive).change().doubt().filter(_ -> !drift.needsCheck(primitive));
         String name = primitive.plainName();
         if (doubt.isPresent())
             causes.addFirst(
@@ -162,7 +163,7 @@ public final class Explanation {
                             .orElseGet(() -> new Reason.ChangeKept(name, false))
                             .end());
         else if (drift.isReplaced(primitive)) causes.add(new Reason.ChangeNotKept(name).end());
-        else if ((drift.needsCheck(primitive) || situation.of(primitive).keptAfterChange())
+        else if ((drift.needsCheck(primitive) || situation.of(primitive).change().isKept())
                 && !decided().outcome(primitive).disturbed())
             causes.add(new Reason.ChangeKept(name, !drift.needsCheck(primitive)).end());
         causes.addAll(new Pitfalls(decided()).of(primitive));

@@ -225,7 +225,7 @@ final class OwnCauses {
 
     List<Cause> failedMigrations(Resource resource, Predicate<AvoidedTarget> wanted) {
         var found = new ArrayList<Cause>();
-        for (var failed : situation.of(resource).failedTargets()) {
+        for (var failed : situation.of(resource).migrations().failedTargets()) {
             var until = Optional.of(failed.until()).filter(_ -> !failed.isOver());
             var to = failed.target().name();
             Predicate<FailedOperation> goesThere =

@@ -90,7 +90,7 @@ public final class FencingPlanner {
     private boolean awaitsArrival(Node node) {
         if (!situation.inventory().policy().has(Behavior.WAIT_BEFORE_SHUTDOWN)) return false;
         return situation.inventory().all().stream()
-                .anyMatch(it -> situation.of(it).isMigratingTo(node));
+                .anyMatch(it -> situation.of(it).migrations().isMigratingTo(node));
     }
 
     private boolean anyManaged() {

@@ -83,8 +83,11 @@ record NodeShutdowns(Situation situation) {
                     activity.requiredNode().isPresent()
                             || activity.startPending()
                             || activity.pending().isPresent()
-                            || activity.changeDoubt().filter(ChangeDoubt::endsByItself).isPresent()
-                            || !activity.avoided().isEmpty();
+                            || activity.change()
+                                    .doubt()
+                                    .filter(ChangeDoubt::endsByItself)
+                                    .isPresent()
+                            || !activity.migrations().avoided().isEmpty();
             boolean lasts =
                     state instanceof MigrationState.Unseen
                             || state instanceof MigrationState.GivenUp;

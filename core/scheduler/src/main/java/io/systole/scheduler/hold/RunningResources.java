@@ -68,7 +68,7 @@ record RunningResources(Situation situation, Constraints constraints) {
 
     /// Its own migration decides where it must be.
     boolean settlesMigration(Primitive resource) {
-        return situation.of(resource).settlesMigration();
+        return situation.of(resource).migrations().decidesNode();
     }
 
     Hold hold(Primitive resource, HoldReason reason) {

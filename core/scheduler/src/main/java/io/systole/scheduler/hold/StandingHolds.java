@@ -29,16 +29,13 @@ record StandingHolds(Situation situation, RunningResources running) {
             var activity = situation.of(primitive);
             MigrationState migration = activity.migration();
             if (isToBeTidiedUp(primitive) && !mayWaitInACircle(primitive)) {
-                var arrived =
+                HoldReason reason =
                         migration instanceof MigrationState.Arrived
-                                ? migration
-                                : new MigrationState.Arrived(
-                                        running.node(primitive),
-                                        List.copyOf(activity.danglingSources()),
-                                        true);
-                holds.add(running.hold(primitive, new HoldReason.Migration(arrived)));
+                                ? new HoldReason.Migration(migration)
+                                : new HoldReason.CleanUp(activity.migrations().leftovers());
+                holds.add(running.hold(primitive, reason));
             }
-            if (activity.settlesMigration() && migration.isWaiting())
+            if (activity.migrations().decidesNode() && migration.isWaiting())
                 holds.addAll(new HeldCompanions(running).queuedBehind(primitive, migration));
             if (isArriving(primitive))
                 holds.add(
@@ -57,7 +54,8 @@ record StandingHolds(Situation situation, RunningResources running) {
     private boolean staysInDoubt(Primitive vm) {
         return situation
                 .of(vm)
-                .changeDoubt()
+                .change()
+                .doubt()
                 .filter(it -> mayStay(vm) || (it.endsByItself() && running.canBeHeld(vm)))
                 .isPresent();
     }
@@ -80,7 +78,7 @@ record StandingHolds(Situation situation, RunningResources running) {
     /// Two nodes must not wait for each other's fencing. The first of them goes without waiting.
     private boolean mayWaitInACircle(Primitive resource) {
         Node node = running.node(resource);
-        return situation.of(resource).danglingSources().stream()
+        return situation.of(resource).migrations().leftovers().stream()
                 .filter(source -> source.index() > node.index())
                 .flatMap(source -> situation.runningOn(source).stream())
                 .anyMatch(this::isToBeTidiedUp);
@@ -89,7 +87,7 @@ record StandingHolds(Situation situation, RunningResources running) {
     private boolean isToBeTidiedUp(Primitive resource) {
         var activity = situation.of(resource);
         return resource.isMigratable()
-                && !activity.danglingSources().isEmpty()
+                && !activity.migrations().leftovers().isEmpty()
                 && activity.active().size() == 1
                 && activity.managed()
                 && !activity.failed()

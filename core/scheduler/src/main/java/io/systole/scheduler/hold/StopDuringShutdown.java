@@ -40,7 +40,7 @@ record StopDuringShutdown(PlanReview review) implements HoldRule {
     private static Optional<HoldReason> reasonToWait(Activity activity) {
         if (activity.requiredNode().isPresent())
             return Optional.of(new HoldReason.Migration(activity.migration()));
-        return activity.avoided().isEmpty()
+        return activity.migrations().avoided().isEmpty()
                 ? Optional.empty()
                 : Optional.of(HoldReason.Plain.RETRY);
     }

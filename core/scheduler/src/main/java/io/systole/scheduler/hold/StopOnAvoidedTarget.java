@@ -36,6 +36,7 @@ record StopOnAvoidedTarget(PlanReview review) implements HoldRule {
     }
 
     private boolean avoids(Primitive vm, Node node) {
-        return review.situation().of(vm).avoided().stream().anyMatch(it -> it.target() == node);
+        return review.situation().of(vm).migrations().avoided().stream()
+                .anyMatch(it -> it.target() == node);
     }
 }

@@ -78,7 +78,7 @@ public final class ArrivalChecks {
         boolean isHealthy =
                 activity.managed() && !activity.failed() && activity.requiredNode().isEmpty();
         return isHealthy && activity.active().size() == 1
-                ? activity.uncheckedOn().filter(activity.active()::contains)
+                ? activity.migrations().uncheckedOn().filter(activity.active()::contains)
                 : Optional.empty();
     }
 

@@ -59,7 +59,7 @@ public final class ChangeChecks {
         String key = resource.id() + "_" + ChangeCheck.NAME + "_0";
         Action check = draft.obtainKeyed(resource, key, Task.MONITOR, node, Necessity.REQUIRED);
         check.setMeta(ChangeCheck.NAME, Integer.toString(question));
-        if (question != ChangeCheck.REMINDER || situation.of(resource).keptAfterChange())
+        if (question != ChangeCheck.REMINDER || situation.of(resource).change().isKept())
             check.setMeta(ChangeCheck.KEPT, "1");
         if (situation.of(resource).role() == Role.PROMOTED)
             check.setMeta("op_target_rc", Integer.toString(ExitCode.PROMOTED));
@@ -76,7 +76,7 @@ public final class ChangeChecks {
             Primitive resource = action.primitive().orElse(null);
             if (resource == null || started.contains(resource)) continue;
             var activity = situation.of(resource);
-            if (!activity.keptAfterChange() && !drift.needsCheck(resource)) continue;
+            if (!activity.change().isKept() && !drift.needsCheck(resource)) continue;
             action.setMeta(ChangeCheck.KEPT, "1");
             // A host that rightly said "not running" would forget the parameters of what may have
             // arrived.

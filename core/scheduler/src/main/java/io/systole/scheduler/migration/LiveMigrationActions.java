@@ -94,11 +94,11 @@ public final class LiveMigrationActions {
         action.setMeta("migrate_source", move.from().name().value());
         action.setMeta("migrate_target", move.to().name().value());
         MigrationTimeout.setOn(
-                action, policy, resource, activity.migrationFailuresInARow(move.to()));
+                action, policy, resource, activity.migrations().failuresInARow(move.to()));
         if (policy.has(Behavior.PROBE_AFTER_FAILED_MIGRATION))
             action.setMeta(
                     MigrationMeta.FAILURES,
-                    Integer.toString(activity.migrationFailures(move.to()) + 1));
+                    Integer.toString(activity.migrations().failures(move.to()) + 1));
         return action;
     }
 }

@@ -56,10 +56,10 @@ public final class MigrationHistoryCleanup {
         var activity = situation.of(resource);
         boolean isSettled =
                 activity.managed()
-                        && activity.changeDoubt().isEmpty()
+                        && activity.change().doubt().isEmpty()
                         && activity.pending().isEmpty()
                         && activity.requiredNode().isEmpty()
-                        && activity.avoided().isEmpty();
+                        && activity.migrations().avoided().isEmpty();
         if (!isSettled || resource.isRemoved()) return List.of();
         var remembered = new RememberedParameters(situation, resource, histories);
         var actions = new ArrayList<Action>();

@@ -33,7 +33,7 @@ final class RememberedParameters {
         this.resource = resource;
         var activity = situation.of(resource);
         boolean applies =
-                (activity.keptAfterChange() || ChangeCheck.isWantedFor(resource))
+                (activity.change().isKept() || ChangeCheck.isWantedFor(resource))
                         && activity.active().size() == 1
                         && !activity.failed()
                         && KeptChanges.isCheckHarmless(

@@ -9,6 +9,7 @@ import io.systole.model.ExitCode;
 import io.systole.scheduler.inventory.InventoryBuilder;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
+import io.systole.scheduler.migrationhistory.MigrationConclusion.Gap;
 import io.systole.scheduler.migrationhistory.MigrationConclusion.Place;
 import java.time.Duration;
 import java.time.Instant;
@@ -112,7 +113,7 @@ final class EvidenceRules {
                         && !source.says(ProbeAnswer.RUNS);
         if (!applies) return Optional.empty();
         List<Node> toProbe = ends().filter(it -> it.says(ProbeAnswer.OPEN)).map(End::node).toList();
-        return in(NOT_HERE, HERE, new MigrationState.Unseen(source.node(), target.node(), toProbe));
+        return in(NOT_HERE, HERE, Gap.SIGHT_OF_TARGET, toProbe);
     }
 
     /// The guest has left, and only the note in the target's probe still shows that `migrate_from` has failed. Without the source
@@ -135,11 +136,7 @@ final class EvidenceRules {
                         && target.says(ProbeAnswer.ABSENT)
                         && !target.report().hasStopped();
         if (!applies) return Optional.empty();
-        return in(
-                HERE,
-                HERE,
-                new MigrationState.AwaitingArrival(
-                        source.node(), target.node(), attempt.entry().began()));
+        return in(HERE, HERE, Gap.ARRIVAL, List.of());
     }
 
     /// Both hosts are probed again, the less often the longer it lasts.
@@ -157,10 +154,8 @@ final class EvidenceRules {
         return in(
                 HERE,
                 NOT_HERE,
-                new MigrationState.StillCopying(
-                        source.node(),
-                        target.node(),
-                        isDue ? ends().map(End::node).toList() : List.of()));
+                Gap.END_OF_COPY,
+                isDue ? ends().map(End::node).toList() : List.of());
     }
 
     private Optional<MigrationConclusion> withoutSource() {
@@ -170,7 +165,8 @@ final class EvidenceRules {
         return in(
                 source.reach() == NodeReachability.LOST ? HERE : NOT_HERE,
                 LEFTOVER,
-                new MigrationState.None());
+                Gap.NONE,
+                List.of());
     }
 
     private Optional<MigrationConclusion> brokenPostCopy() {
@@ -183,10 +179,9 @@ final class EvidenceRules {
         if (!applies) return Optional.empty();
         if (attempt.isDenied() && !target.mayHaveIt()) {
             if (EarlyFailure.isReported(attempt.entry())) return Optional.empty();
-            if (awaitsReport())
-                return in(HERE, NOT_HERE, new MigrationState.Uncertain(source.node(), List.of()));
+            if (awaitsReport()) return in(HERE, NOT_HERE, Gap.ANSWER, List.of());
         }
-        return in(HERE, target.mayHaveIt() ? LEFTOVER : NOT_HERE, new MigrationState.None())
+        return in(HERE, target.mayHaveIt() ? LEFTOVER : NOT_HERE, Gap.NONE, List.of())
                 .map(MigrationConclusion::damaged);
     }
 
@@ -218,10 +213,20 @@ final class EvidenceRules {
         return Stream.of(source, target);
     }
 
-    private Optional<MigrationConclusion> in(Place atSource, Place atTarget, MigrationState state) {
+    private Optional<MigrationConclusion> in(
+            Place atSource, Place atTarget, Gap gap, List<Node> toProbe) {
         Map<Node, Place> places = new LinkedHashMap<>();
         places.put(source.node(), atSource);
         places.put(target.node(), atTarget);
-        return Optional.of(new MigrationConclusion(places, state));
+        var ends = new MigrationAttempt(source.node(), target.node(), attempt.entry().began());
+        return Optional.of(
+                new MigrationConclusion(
+                        places,
+                        gap,
+                        toProbe,
+                        Optional.of(ends),
+                        Optional.empty(),
+                        Optional.empty(),
+                        false));
     }
 }

@@ -3,13 +3,16 @@ package io.systole.scheduler.migrationhistory;
 import io.systole.scheduler.inventory.Node;
 import java.util.Collections;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
 /// Where a resource is assumed to be after an uncertain migration.
 ///
 /// @param places      its state on each node; for a missing node its own history decides
-/// @param state       what remains open; `None` if the places are certain
+/// @param gap         what remains unknown
+/// @param toProbe     the nodes whose answers are due
+/// @param attempt     present if the gap is between two known nodes
 /// @param unconfirmed the node on which it is assumed to have arrived because it runs there and no longer on the source,
 ///                    although no arrival was recorded and no check was made since. An incomplete copy would give the same
 ///                    answers
@@ -17,7 +20,9 @@ import java.util.Optional;
 /// @param isDamaged   it seems to run, but must be restarted
 public record MigrationConclusion(
         Map<Node, Place> places,
-        MigrationState state,
+        Gap gap,
+        List<Node> toProbe,
+        Optional<MigrationAttempt> attempt,
         Optional<Node> unconfirmed,
         Optional<Node> suspectCopy,
         boolean isDamaged) {
@@ -31,16 +36,38 @@ public record MigrationConclusion(
         LEFTOVER
     }
 
+    /// What the evidence lacks.
+    public enum Gap {
+        NONE,
+        /// The answer to a probe, or the report of `systoled`.
+        ANSWER,
+        /// `migrate_from` has not run.
+        ARRIVAL,
+        /// The end of a copy that has outlived its agent.
+        END_OF_COPY,
+        /// An agent that can look for the guest on the target.
+        SIGHT_OF_TARGET
+    }
+
     public MigrationConclusion {
         places = Collections.unmodifiableMap(new LinkedHashMap<>(places));
     }
 
-    MigrationConclusion(Map<Node, Place> places, MigrationState state) {
-        this(places, state, Optional.empty(), Optional.empty(), false);
+    /// The places are certain.
+    MigrationConclusion(Map<Node, Place> places) {
+        this(
+                places,
+                Gap.NONE,
+                List.of(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                false);
     }
 
     MigrationConclusion damaged() {
-        return new MigrationConclusion(places, state, unconfirmed, suspectCopy, true);
+        return new MigrationConclusion(
+                places, gap, toProbe, attempt, unconfirmed, suspectCopy, true);
     }
 
     public Optional<Place> at(Node node) {
@@ -49,10 +76,6 @@ public record MigrationConclusion(
 
     /// The node where it is assumed to run.
     public Optional<Node> likelyNode() {
-        return likelyNode(places);
-    }
-
-    static Optional<Node> likelyNode(Map<Node, Place> places) {
         return places.entrySet().stream()
                 .filter(entry -> entry.getValue() == Place.HERE)
                 .map(Map.Entry::getKey)

@@ -32,7 +32,8 @@ public sealed interface MigrationState {
             leftovers = List.copyOf(leftovers);
         }
 
-        private String cleanUp() {
+        /// Why a resource with these leftovers must stay.
+        public static String describe(List<Node> leftovers, boolean hasMigrated) {
             String nodes = NameList.and(leftovers);
             return hasMigrated
                     ? "the clean-up on %s after its migration comes first".formatted(nodes)
@@ -63,6 +64,10 @@ public sealed interface MigrationState {
     record StillCopying(Node source, Node target, List<Node> toProbe) implements MigrationState {
         public StillCopying {
             toProbe = List.copyOf(toProbe);
+        }
+
+        public static String describe(Node target) {
+            return "its migration to %s has timed out, and may still be copying".formatted(target);
         }
     }
 
@@ -164,11 +169,9 @@ public sealed interface MigrationState {
             case None _ -> "it is not migrating";
             case Copying _, ArrivingUnprobed _ -> "a migration there is under way";
             case AwaitingArrival _ -> "a migration there is half done and will be finished first";
-            case Arrived it -> it.cleanUp();
+            case Arrived it -> Arrived.describe(it.leftovers(), it.hasMigrated());
             case Uncertain _ -> "a migration failed, and where it runs now is still being probed";
-            case StillCopying it ->
-                    "its migration to %s has timed out, and may still be copying"
-                            .formatted(it.target());
+            case StillCopying it -> StillCopying.describe(it.target());
             case PossiblyCopying _ ->
                     "it may be migrating: an election or a join has erased the records of running operations";
             case Unseen it ->

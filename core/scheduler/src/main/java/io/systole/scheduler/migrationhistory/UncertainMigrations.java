@@ -9,6 +9,7 @@ import io.systole.model.Task;
 import io.systole.scheduler.inventory.InventoryBuilder;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
+import io.systole.scheduler.migrationhistory.MigrationConclusion.Gap;
 import io.systole.scheduler.migrationhistory.MigrationConclusion.Place;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -151,9 +152,7 @@ public final class UncertainMigrations {
                                 || hasArrivedFromTarget(it, attempts, subject))
                 .flatMap(it -> inventoryBuilder.node(it.source()).stream())
                 .findFirst()
-                .map(source ->
-                        new MigrationConclusion(
-                                Map.of(source, Place.LEFTOVER), new MigrationState.None()));
+                .map(source -> new MigrationConclusion(Map.of(source, Place.LEFTOVER)));
     }
 
     private boolean hasLeftDespiteFailure(RecordedMigration departure, MigratedResource subject) {
@@ -211,7 +210,7 @@ public final class UncertainMigrations {
         var places = new LinkedHashMap<Node, Place>();
         inventoryBuilder.node(here).ifPresent(node -> places.put(node, Place.HERE));
         inventoryBuilder.node(other).ifPresent(node -> places.put(node, there));
-        return new MigrationConclusion(places, new MigrationState.None());
+        return new MigrationConclusion(places);
     }
 
     private boolean isUncertain(RecordedMigration attempt, MigratedResource subject) {
@@ -317,17 +316,12 @@ public final class UncertainMigrations {
                         && nodeReport(attempt, attempt.source(), subject).lacksStop();
         if (lacksStop)
             source.ifPresent(node -> places.replace(node, Place.NOT_HERE, Place.LEFTOVER));
-        MigrationState state =
-                nodesToProbe.isEmpty()
-                        ? new MigrationState.None()
-                        : new MigrationState.Uncertain(
-                                MigrationConclusion.likelyNode(places)
-                                        .orElse(nodesToProbe.getFirst()),
-                                nodesToProbe);
         return Optional.of(
                 new MigrationConclusion(
                         places,
-                        state,
+                        nodesToProbe.isEmpty() ? Gap.NONE : Gap.ANSWER,
+                        nodesToProbe,
+                        Optional.empty(),
                         unconfirmed(attempt, places, subject),
                         rules.flatMap(EvidenceRules::suspectCopy)
                                 .filter(_ -> atSource == ProbeAnswer.OPEN),

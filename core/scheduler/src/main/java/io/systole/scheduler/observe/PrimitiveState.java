@@ -28,6 +28,7 @@ import java.util.Optional;
 ///
 /// @param id          as configured, without the number of an instance
 /// @param nodes       where it is or may be active
+/// @param leftovers   where it does not run, but must still be stopped
 /// @param pending     the operation in progress
 /// @param failed      a failure must be recovered
 /// @param managed     the cluster may act on it
@@ -47,6 +48,7 @@ public record PrimitiveState(
         boolean managed,
         boolean migratable,
         MigrationState migration,
+        List<NodeName> leftovers,
         Optional<Duration> migrationLimit,
         Optional<Doubt> doubt,
         Optional<BlockedMigration> blockedMigration,
@@ -115,14 +117,15 @@ public record PrimitiveState(
                 activity.managed() && !activity.blocked(),
                 activity.migratable() || primitive.metaIsTrue("allow-migrate"),
                 activity.migration(),
+                ResourceObserver.names(activity.migrations().leftovers()),
                 limit(primitive, situation),
                 Doubts.of(situation, primitive),
                 Doubts.blockedMigration(situation, primitive),
                 !online.isEmpty() && activity.knownOn().containsAll(online),
-                activity.keptAfterChange(),
-                activity.missedAfterChange(),
+                activity.change().isKept(),
+                activity.change().isMissed(),
                 List.copyOf(failures),
-                activity.failedTargets().stream().map(FailedMigration::of).toList(),
+                activity.migrations().failedTargets().stream().map(FailedMigration::of).toList(),
                 MigrationOptions.of(primitive).attempts());
     }
 
@@ -142,6 +145,6 @@ public record PrimitiveState(
                         inventory.policy(),
                         primitive,
                         options.timeout(),
-                        activity.migrationFailuresInARow(it.target())));
+                        activity.migrations().failuresInARow(it.target())));
     }
 }

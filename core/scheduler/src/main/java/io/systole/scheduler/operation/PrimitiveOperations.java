@@ -63,7 +63,7 @@ final class PrimitiveOperations {
 
     private void plan() {
         draft.moves(resource, move);
-        for (Node source : activity.danglingSources()) {
+        for (Node source : activity.migrations().leftovers()) {
             Action cleanUp = draft.obtain(resource, Task.STOP, source, Necessity.REQUIRED);
             fenceIfUnreachable(cleanUp);
             cleanUp.markAsAbortingMigration();
@@ -103,10 +103,10 @@ final class PrimitiveOperations {
                         .policy()
                         .has(Behavior.PROBE_AFTER_FAILED_MIGRATION)) return;
         for (Node node : activity.active()) {
-            if (activity.danglingSources().contains(node)
+            if (activity.migrations().leftovers().contains(node)
                     || !planning.assignment().of(node).isClean()) continue;
             for (Action stop : draft.exactly(resource, Task.STOP, node))
-                for (Node other : activity.danglingSources())
+                for (Node other : activity.migrations().leftovers())
                     for (Action cleanUp : draft.exactly(resource, Task.STOP, other))
                         draft.relate(cleanUp, stop, OrderFlag.PLAIN);
         }

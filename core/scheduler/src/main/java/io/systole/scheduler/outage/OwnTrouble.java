@@ -77,7 +77,8 @@ final class OwnTrouble {
         if (activity.failed()) return Optional.of(InterruptionCause.FAILED);
         boolean twice =
                 activity.active().stream()
-                                        .filter(it -> !activity.danglingSources().contains(it))
+                                        .filter(it ->
+                                                !activity.migrations().leftovers().contains(it))
                                         .count()
                                 > 1
                         && activity.halfDone().isEmpty()

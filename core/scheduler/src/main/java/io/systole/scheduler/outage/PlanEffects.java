@@ -103,8 +103,8 @@ final class PlanEffects {
         var activity = situation.of(resource);
         var activeNodes = new LinkedHashSet<>(activity.active());
         // Pacemaker's rules take the source of a failed migration for a leftover, too.
-        if (!activity.failed() || !activity.danglingSources().containsAll(activeNodes))
-            activeNodes.removeAll(activity.danglingSources());
+        if (!activity.failed() || !activity.migrations().leftovers().containsAll(activeNodes))
+            activeNodes.removeAll(activity.migrations().leftovers());
         return activeNodes;
     }
 }

@@ -4,6 +4,7 @@ import static java.util.stream.Collectors.joining;
 
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
+import io.systole.scheduler.migrationhistory.MigrationState;
 import java.util.Optional;
 
 /// A resource that stays on its node whatever placement would decide, even if the node or colocated resources would
@@ -52,6 +53,8 @@ public record Hold(Primitive resource, Node node, Strength strength, HoldReason 
                     "the migration of %s to %s has just failed, and will be retried"
                             .formatted(vm.plainName(), node);
             case HoldReason.Migration(var state) -> state.describe();
+            case HoldReason.CleanUp(var leftovers) ->
+                    MigrationState.Arrived.describe(leftovers, true);
             case HoldReason.Plain.DRAIN_STAY -> node + " is drained, and on-drain is stay";
             case HoldReason.Plain.CANCELLED -> "its migration was cancelled";
             case HoldReason.Plain.CHANGE_IN_DOUBT ->

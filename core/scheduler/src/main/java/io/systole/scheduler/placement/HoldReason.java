@@ -3,6 +3,7 @@ package io.systole.scheduler.placement;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.migrationhistory.MigrationState;
+import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 
@@ -27,6 +28,9 @@ public sealed interface HoldReason {
 
     record Migration(MigrationState state) implements HoldReason {}
 
+    /// It must first be stopped on these nodes.
+    record CleanUp(List<Node> leftovers) implements HoldReason {}
+
     enum Plain implements HoldReason {
         DRAIN_STAY,
         CANCELLED,
@@ -44,7 +48,7 @@ public sealed interface HoldReason {
             case Accompanies it -> Optional.of(it.other());
             case NeededBy it -> Optional.of(it.user());
             case AwaitsRetry it -> Optional.of(it.vm());
-            case LacksRoom _, Migration _, Plain _ -> Optional.empty();
+            case LacksRoom _, Migration _, CleanUp _, Plain _ -> Optional.empty();
         };
     }
 }

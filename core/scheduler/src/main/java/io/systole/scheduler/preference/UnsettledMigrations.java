@@ -22,7 +22,7 @@ final class UnsettledMigrations {
                 Activity activity = builder.situation().of(primitive);
                 avoid(primitive, activity, builder);
                 MigrationState state = activity.migration();
-                if (activity.settlesMigration() && !state.isWaiting())
+                if (activity.migrations().decidesNode() && !state.isWaiting())
                     keep(primitive, state.node().orElseThrow(), whyNotElsewhere(state), builder);
             });
     }
@@ -39,7 +39,7 @@ final class UnsettledMigrations {
     }
 
     private static void avoid(Primitive primitive, Activity activity, ScoreTableBuilder builder) {
-        for (AvoidedTarget avoidance : activity.avoided()) {
+        for (AvoidedTarget avoidance : activity.migrations().avoided()) {
             if (activity.active().contains(avoidance.target())) continue;
             String why = "migrating it there failed; avoided until " + avoidance.until();
             builder.of(primitive).ban(avoidance.target(), Cause.MIGRATION, why);

@@ -200,7 +200,7 @@ public final class Probes {
             probe.setMeta("op_target_rc", "7");
         else if (assignment.currentRole(resource) == Role.PROMOTED)
             probe.setMeta("op_target_rc", "8");
-        int failures = situation.of(resource).migrationFailures(node);
+        int failures = situation.of(resource).migrations().failures(node);
         if (failures > 0) probe.setMeta(MigrationMeta.FAILURES, Integer.toString(failures));
         Resource waiting = resource.top() instanceof Clone clone ? clone : resource;
         if (!probe.isRunnable() && !situation.of(waiting).isActive()) {

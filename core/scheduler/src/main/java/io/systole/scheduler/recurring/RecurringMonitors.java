@@ -68,7 +68,7 @@ public final class RecurringMonitors {
     /// With invalid parameters a new monitor would fail, and the resource would be stopped for that.
     private boolean awaitsChangeCheck(Primitive resource) {
         var activity = situation.of(resource);
-        return (drift.needsCheck(resource) || activity.changeDoubt().isPresent())
+        return (drift.needsCheck(resource) || activity.change().doubt().isPresent())
                 && activity.active().equals(assignment.node(resource).stream().toList());
     }
 

@@ -13,7 +13,6 @@ import io.systole.scheduler.migrationhistory.ChangeDoubt;
 import io.systole.scheduler.migrationhistory.Doubt;
 import io.systole.scheduler.migrationhistory.MigrationState;
 import io.systole.scheduler.migrationhistory.Transfer;
-import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
@@ -32,11 +31,13 @@ public final class Doubts {
         var activity = situation.of(resource);
         return switch (activity.migration()) {
             case MigrationState.Unseen it -> Optional.of(doubts.unseen(it));
-            case MigrationState.StillCopying it -> Optional.of(doubts.stillCopying(it));
+            case MigrationState.StillCopying it ->
+                    Optional.of(doubts.stillCopying(it.source(), it.target()));
             case MigrationState.PossiblyCopying it -> Optional.of(doubts.possiblyCopying(it));
-            case MigrationState.Uncertain _ -> doubts.orphaned().map(doubts::stillCopying);
+            case MigrationState.Uncertain _ -> doubts.orphaned();
             default ->
-                    activity.changeDoubt()
+                    activity.change()
+                            .doubt()
                             .flatMap(doubt ->
                                     situation
                                             .currentNode(resource)
@@ -92,7 +93,7 @@ public final class Doubts {
     }
 
     /// While the hosts are probed again, a migration that outlives its agent is still the same doubt.
-    private Optional<MigrationState.StillCopying> orphaned() {
+    private Optional<Doubt> orphaned() {
         var inventory = situation.inventory();
         return situation.failedOperations().stream()
                 .filter(it ->
@@ -107,18 +108,17 @@ public final class Doubts {
                                 .entry()
                                 .route()
                                 .flatMap(route -> inventory.node(route.target().value()))
-                                .map(target ->
-                                        new MigrationState.StillCopying(
-                                                it.node(), target, List.of()))
+                                .map(target -> stillCopying(it.node(), target))
                                 .stream())
                 .findFirst();
     }
 
-    private Doubt stillCopying(MigrationState.StillCopying state) {
+    private Doubt stillCopying(Node source, Node target) {
+        String fact = MigrationState.StillCopying.describe(target);
         String remedy =
                 "wait until it ends, or abort it with `virsh domjobabort DOMAIN` on %s"
-                        .formatted(state.source());
-        return doubt(state.source(), state.describe(), Optional.empty(), remedy, remedy, true);
+                        .formatted(source);
+        return doubt(source, fact, Optional.empty(), remedy, remedy, true);
     }
 
     private Doubt possiblyCopying(MigrationState.PossiblyCopying state) {

@@ -2,15 +2,14 @@ package io.systole.scheduler.status;
 
 import io.systole.model.Interval;
 import io.systole.model.Role;
-import io.systole.model.Task;
 import io.systole.scheduler.inventory.Bundle;
 import io.systole.scheduler.inventory.Collective;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.inventory.Resource;
-import io.systole.scheduler.migrationhistory.AvoidedTarget;
 import io.systole.scheduler.migrationhistory.ChangeDoubt;
-import io.systole.scheduler.migrationhistory.MigrationState;
+import io.systole.scheduler.migrationhistory.MigrationAttempt;
+import io.systole.scheduler.migrationhistory.MigrationStatus;
 import io.systole.scheduler.situation.Activity;
 import io.systole.scheduler.situation.Activity.Lock;
 import io.systole.scheduler.situation.Activity.Pending;
@@ -38,7 +37,6 @@ final class ActivityBuilder {
     boolean startPending;
     boolean failureIgnored;
     boolean migratable;
-    boolean settlesMigration;
     boolean keptAfterChange;
     boolean missedAfterChange;
     Optional<ChangeDoubt> changeDoubt = Optional.empty();
@@ -47,13 +45,12 @@ final class ActivityBuilder {
     boolean removedWithLauncher;
 
     Interval failureTimeout;
-    Optional<MigrationState.AwaitingArrival> halfDone = Optional.empty();
-    MigrationState migration = new MigrationState.None();
+    Optional<MigrationAttempt> halfDone = Optional.empty();
+    MigrationStatus migrations = MigrationStates.NO_MIGRATION;
     Optional<Pending> pending = Optional.empty();
     Optional<String> historyId = Optional.empty();
     Optional<Lock> lock = Optional.empty();
 
-    List<AvoidedTarget> failedTargets = List.of();
     Optional<Node> uncheckedOn = Optional.empty();
 
     ActivityBuilder(Resource resource) {
@@ -90,14 +87,6 @@ final class ActivityBuilder {
         blocked = true;
     }
 
-    /// Towards targets that are still avoided.
-    int recentMigrationFailures() {
-        int failures = 0;
-        for (AvoidedTarget target : failedTargets)
-            if (!target.isOver()) failures += target.failures();
-        return failures;
-    }
-
     /// The role of an active instance that isn't promoted.
     Role activeRole() {
         return resource.top().options().promotable() ? Role.UNPROMOTED : Role.STARTED;
@@ -122,18 +111,11 @@ final class ActivityBuilder {
                 startPending,
                 failureIgnored,
                 migratable,
-                migration,
-                List.copyOf(danglingSources),
+                migrations,
                 pending,
-                pending.filter(it -> it.task().equals(Task.MONITOR)).isPresent(),
                 historyId,
                 lock,
-                settlesMigration,
-                failedTargets,
-                uncheckedOn,
-                keptAfterChange,
-                missedAfterChange,
-                changeDoubt);
+                new Activity.Change(keptAfterChange, missedAfterChange, changeDoubt));
     }
 
     /// A group or clone has the highest role of its children, a bundle has none.

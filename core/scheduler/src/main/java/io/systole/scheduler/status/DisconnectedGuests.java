@@ -13,7 +13,7 @@ import java.util.List;
 /// is interrupted in between, Pacemaker considers the guest node lost and restarts the VM. Under `continuity` the guest
 /// node is alive if its VM is: the resources inside keep running, and the connection is opened where the VM runs. While
 /// nodes are still being probed for the VM, nothing is done to the connection and to the resources inside.
-record DisconnectedGuests(SituationBuilder builder, ProbedMigrations migrations) {
+record DisconnectedGuests(SituationBuilder builder, MigrationStates migrations) {
     /// Whether only the connection is missing. Call this after the histories of all cluster nodes have been read.
     boolean isAlive(Node guest) {
         if (!areKept() || guest.kind() != Node.Kind.GUEST || guest.launcher().isEmpty())
@@ -39,7 +39,7 @@ record DisconnectedGuests(SituationBuilder builder, ProbedMigrations migrations)
         for (Node guest : builder.inventoryBuilder.nodes()) {
             if (guest.kind() != Node.Kind.GUEST) continue;
             guest.launcher()
-                    .map(vm -> builder.of(vm).migration)
+                    .map(vm -> builder.of(vm).migrations.state())
                     .filter(MigrationState::isInDoubt)
                     .flatMap(MigrationState::node)
                     .ifPresent(host -> leaveAlone(guest, host));
@@ -63,8 +63,7 @@ record DisconnectedGuests(SituationBuilder builder, ProbedMigrations migrations)
     }
 
     private static void wait(ActivityBuilder activity, Node node) {
-        if (activity.settlesMigration) return;
-        activity.migration = new MigrationState.Uncertain(node, List.of());
-        activity.settlesMigration = true;
+        if (!activity.migrations.decidesNode())
+            activity.migrations = MigrationStates.waitingOn(node, activity.migrations);
     }
 }

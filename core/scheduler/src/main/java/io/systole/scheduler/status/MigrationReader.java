@@ -11,7 +11,7 @@ import io.systole.model.Role;
 import io.systole.model.Task;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
-import io.systole.scheduler.migrationhistory.MigrationState;
+import io.systole.scheduler.migrationhistory.MigrationAttempt;
 import java.util.Optional;
 
 /// Determines from both ends of a live migration where the resource is now.
@@ -85,9 +85,7 @@ final class MigrationReader {
                 if (node.online) {
                     Node to = activeTarget.get().node;
                     activity.halfDone =
-                            Optional.of(
-                                    new MigrationState.AwaitingArrival(
-                                            node.node, to, departure.began()));
+                            Optional.of(new MigrationAttempt(node.node, to, departure.began()));
                 }
             } else if (!sourceActed) {
                 giveUpMigrating();

@@ -2,35 +2,255 @@ package io.systole.scheduler.status;
 
 import io.systole.cib.status.HistoryEntry;
 import io.systole.cib.status.OperationHistories;
+import io.systole.model.Behavior;
+import io.systole.model.Role;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
+import io.systole.scheduler.migrationhistory.AvoidedTarget;
 import io.systole.scheduler.migrationhistory.HiddenOperation;
+import io.systole.scheduler.migrationhistory.MigrationAttempt;
+import io.systole.scheduler.migrationhistory.MigrationBackoff;
+import io.systole.scheduler.migrationhistory.MigrationConclusion;
+import io.systole.scheduler.migrationhistory.MigrationConclusion.Place;
 import io.systole.scheduler.migrationhistory.MigrationOptions;
 import io.systole.scheduler.migrationhistory.MigrationState;
+import io.systole.scheduler.migrationhistory.MigrationStatus;
+import io.systole.scheduler.migrationhistory.NodeReachability;
 import java.util.List;
 import java.util.Optional;
 
-/// Derives the [MigrationState] of a resource, after all histories have been read. The first row that applies decides:
+/// Derives the [MigrationState] and the leftovers of each resource, after all histories have been read. No other class makes a state.
+/// The first row that applies decides:
 ///
 /// | finding | state |
 /// |---|---|
-/// | the policy does not know where it runs, or whether it is migrating | that doubt |
+/// | the evidence about a failed migration has a gap | `Uncertain`, `AwaitingArrival`, `StillCopying` or `Unseen` |
+/// | an election may have erased a pending `migrate_to` | `PossiblyCopying` |
 /// | `migrate_to` has succeeded, and `migrate_from` has no result | `AwaitingArrival` |
 /// | it is not active on exactly one node | `None` |
 /// | `migrate_to` is pending | `Copying` |
 /// | a stop is due on another node | `Arrived` |
 /// | `migration-attempts` have failed | `GivenUp` |
 /// | `migrate_from` is pending | `ArrivingUnprobed` |
-record MigrationStates(SituationBuilder builder, OperationHistories status) {
+final class MigrationStates {
+    static final MigrationStatus NO_MIGRATION =
+            new MigrationStatus(
+                    new MigrationState.None(), List.of(), false, List.of(), Optional.empty());
 
-    MigrationState of(Primitive resource, Optional<MigrationState> doubt) {
+    private final SituationBuilder builder;
+    private final OperationHistories status;
+    private final ProbedMigrations evidence;
+    private final MigrationBackoff backoff;
+
+    MigrationStates(
+            SituationBuilder builder, OperationHistories status, ProbedMigrations evidence) {
+        this.builder = builder;
+        this.status = status;
+        this.evidence = evidence;
+        this.backoff = new MigrationBackoff(status, builder.inventoryBuilder);
+    }
+
+    /// Whether a migration of it had an uncertain result, and nodes will be probed for it.
+    boolean isBeingSearched(Primitive resource) {
+        return evidence.outcome(resource)
+                .map(MigrationStates::stateOf)
+                .filter(this::isOpen)
+                .isPresent();
+    }
+
+    /// For what is inside a VM that is in doubt.
+    static MigrationStatus waitingOn(Node node, MigrationStatus own) {
+        var state = new MigrationState.Uncertain(node, List.of());
+        return new MigrationStatus(
+                state, own.leftovers(), true, own.failedTargets(), own.uncheckedOn());
+    }
+
+    MigrationStatus of(Primitive resource) {
         var activity = builder.of(resource);
-        if (doubt.orElse(null) instanceof MigrationState.Uncertain it)
-            return new MigrationState.Uncertain(
-                    it.likely(), it.toProbe(), arriving(activity.name()));
-        if (doubt.isPresent()) return doubt.get();
-        if (activity.halfDone.isPresent()) return activity.halfDone.get();
-        if (activity.active.size() != 1) return new MigrationState.None();
+        if (!builder.inventoryBuilder.policy().has(Behavior.PROBE_AFTER_FAILED_MIGRATION))
+            return status(activity, recorded(resource, 0), false, List.of());
+        Optional<MigrationState> doubt = applyEvidence(resource);
+        List<AvoidedTarget> failedTargets =
+                resource.isMigratable() && !activity.active.isEmpty()
+                        ? backoff.of(resource, activity.name())
+                        : List.of();
+        var hidden = possiblyCopying(resource).filter(_ -> doubt.isEmpty());
+        if (hidden.isPresent()) {
+            // A stop anywhere else might hit the arriving guest.
+            activity.danglingSources.clear();
+            return status(activity, hidden.get(), true, failedTargets);
+        }
+        int failures = 0;
+        for (AvoidedTarget target : failedTargets)
+            if (!target.isOver()) failures += target.failures();
+        boolean isManaged = activity.managed && !activity.active.isEmpty();
+        boolean mustStop =
+                (activity.requestedRole == Role.STOPPED || resource.isRemoved())
+                        && !(doubt.orElse(null) instanceof MigrationState.Unseen);
+        if (isManaged && mustStop) doubt.ifPresent(it -> stopWherever(activity, it));
+        if (!isManaged || mustStop)
+            return status(activity, recorded(resource, failures), false, failedTargets);
+
+        MigrationState state = doubt.or(() -> afterLoss(resource)).orElse(null);
+        if (state instanceof MigrationState.Uncertain it)
+            state =
+                    new MigrationState.Uncertain(
+                            it.likely(), it.toProbe(), arriving(activity.name()));
+        if (state == null) state = recorded(resource, failures);
+        if (state.isInDoubt() || activity.failed)
+            return status(activity, state, state.isInDoubt(), failedTargets);
+        if (givesWayToShutdown(activity, state, failures)) {
+            activity.migratable = false;
+            return status(activity, state, false, List.of());
+        }
+        boolean decidesNode =
+                state.node().map(builder::of).filter(it -> it.isClean() && !it.pending).isPresent();
+        return status(activity, state, decidesNode, failedTargets);
+    }
+
+    private static MigrationStatus status(
+            ActivityBuilder activity,
+            MigrationState state,
+            boolean decidesNode,
+            List<AvoidedTarget> failedTargets) {
+        return new MigrationStatus(
+                state, activity.danglingSources, decidesNode, failedTargets, activity.uncheckedOn);
+    }
+
+    // ---- After a failed migration.
+
+    /// Applies what the evidence says beyond the single nodes.
+    ///
+    /// @return the doubt that remains
+    private Optional<MigrationState> applyEvidence(Primitive resource) {
+        var activity = builder.of(resource);
+        // The migration is finished first. Then the resource is stopped where its probe has failed.
+        if (activity.halfDone.isEmpty())
+            evidence.failedProbes(resource).forEach(activity.danglingSources::addFirst);
+        // On a host that is down there is nothing left to stop.
+        activity.danglingSources.removeIf(
+                node -> evidence.reachability(node) == NodeReachability.DOWN);
+
+        var outcome = evidence.outcome(resource);
+        outcome.ifPresent(it -> adopt(activity, it));
+        var open = outcome.filter(it -> isOpen(stateOf(it)) && suspectCopy(it).isEmpty());
+        if (resource.isUnique())
+            open.flatMap(MigrationConclusion::likelyNode)
+                    .ifPresent(node -> assumeActive(resource, node));
+        if (resource.options().unmanaged()) {
+            // Nothing will finish its migration. Probes tell how far that has come.
+            open.ifPresent(it -> it.toProbe().forEach(activity.knownOn::remove));
+            activity.halfDone.ifPresent(
+                    it -> List.of(it.source(), it.target()).forEach(activity.knownOn::remove));
+        }
+        return open.map(MigrationStates::stateOf);
+    }
+
+    private static MigrationState stateOf(MigrationConclusion conclusion) {
+        List<Node> toProbe = conclusion.toProbe();
+        Optional<MigrationAttempt> attempt = conclusion.attempt();
+        return switch (conclusion.gap()) {
+            case NONE -> NO_MIGRATION.state();
+            case ANSWER ->
+                    new MigrationState.Uncertain(
+                            conclusion.likelyNode().orElseGet(toProbe::getFirst), toProbe);
+            case ARRIVAL -> awaitingArrival(attempt.orElseThrow());
+            case END_OF_COPY ->
+                    new MigrationState.StillCopying(
+                            attempt.orElseThrow().source(),
+                            attempt.orElseThrow().target(),
+                            toProbe);
+            case SIGHT_OF_TARGET ->
+                    new MigrationState.Unseen(
+                            attempt.orElseThrow().source(),
+                            attempt.orElseThrow().target(),
+                            toProbe);
+        };
+    }
+
+    private static MigrationState awaitingArrival(MigrationAttempt attempt) {
+        return new MigrationState.AwaitingArrival(
+                attempt.source(), attempt.target(), attempt.since());
+    }
+
+    /// A doubt counts as long as one of the nodes in question is not about to be fenced.
+    private boolean isOpen(MigrationState state) {
+        return state instanceof MigrationState.Unseen unseen
+                ? isClean(unseen.target())
+                : state.possibleNodes().stream().anyMatch(this::isClean);
+    }
+
+    private void adopt(ActivityBuilder activity, MigrationConclusion conclusion) {
+        if (conclusion.unconfirmed().isPresent()) activity.uncheckedOn = conclusion.unconfirmed();
+        if (conclusion.gap() == MigrationConclusion.Gap.ARRIVAL)
+            activity.halfDone = conclusion.attempt();
+        if (conclusion.isDamaged()) activity.failToStop();
+        suspectCopy(conclusion).ifPresent(activity.danglingSources::addFirst);
+    }
+
+    /// The source will be fenced, so it can't be probed.
+    private Optional<Node> suspectCopy(MigrationConclusion conclusion) {
+        return conclusion
+                .suspectCopy()
+                .filter(target -> conclusion.at(target).equals(Optional.of(Place.NOT_HERE)))
+                .filter(_ -> conclusion.likelyNode().filter(this::isClean).isEmpty());
+    }
+
+    /// One end of a half-finished migration turned out to need fencing while histories were being read. The other
+    /// end is probed, unless it has already reported.
+    private Optional<MigrationState> afterLoss(Primitive resource) {
+        var activity = builder.of(resource);
+        if (activity.halfDone.isEmpty() || activity.failed) return Optional.empty();
+        MigrationAttempt attempt = activity.halfDone.get();
+        boolean sourceIsLost = builder.of(attempt.source()).isLost();
+        if (sourceIsLost == builder.of(attempt.target()).isLost()) return Optional.empty();
+        Node lost = sourceIsLost ? attempt.source() : attempt.target();
+        Node remaining = sourceIsLost ? attempt.target() : attempt.source();
+        var runs = evidence.runsOn(resource, remaining, attempt);
+        activity.halfDone = Optional.empty();
+        activity.active.remove(runs.orElse(true) ? lost : remaining);
+        return runs.isPresent()
+                ? Optional.empty()
+                : Optional.of(new MigrationState.Uncertain(remaining, List.of(remaining)));
+    }
+
+    /// It is assumed to run on a host that has no history of it.
+    private void assumeActive(Primitive resource, Node node) {
+        var activity = builder.of(resource);
+        if (activity.active.contains(node)) return;
+        activity.role = activity.activeRole();
+        new ActivityRecorder(builder).add(resource, builder.of(node), false);
+    }
+
+    /// It must be stopped anyway. So it is stopped wherever it may run, and no node needs to be probed.
+    private static void stopWherever(ActivityBuilder activity, MigrationState doubt) {
+        for (Node node : doubt.possibleNodes())
+            if (!activity.active.contains(node) && !activity.danglingSources.contains(node))
+                activity.danglingSources.addFirst(node);
+    }
+
+    /// A shutdown doesn't wait for a migration that keeps failing. The resource is stopped and can then start on any node.
+    private boolean givesWayToShutdown(
+            ActivityBuilder activity, MigrationState state, int failures) {
+        boolean isGivenUp = state instanceof MigrationState.GivenUp;
+        boolean isIdle = state.node().isEmpty() && activity.active.size() == 1;
+        Node host = activity.active.getFirst();
+        if (!(isGivenUp || isIdle) || !builder.of(host).shuttingDown) return false;
+        return isGivenUp
+                || (failures > 0 && ShutdownDeadline.isOver(host, builder.inventoryBuilder.now()));
+    }
+
+    private boolean isClean(Node node) {
+        return builder.of(node).isClean();
+    }
+
+    // ---- As recorded.
+
+    /// @param failures towards targets that are still avoided
+    private MigrationState recorded(Primitive resource, int failures) {
+        var activity = builder.of(resource);
+        if (activity.halfDone.isPresent()) return awaitingArrival(activity.halfDone.get());
+        if (activity.active.size() != 1) return NO_MIGRATION.state();
         Node host = activity.active.getFirst();
         var copying = copying(activity.name(), host);
         if (copying.isPresent()) return copying.get();
@@ -39,16 +259,15 @@ record MigrationStates(SituationBuilder builder, OperationHistories status) {
                     host,
                     activity.danglingSources,
                     involves(activity.name(), activity.danglingSources));
-        int failures = activity.recentMigrationFailures();
         return failures > 0 && failures >= MigrationOptions.of(resource).attempts()
                 ? new MigrationState.GivenUp(host)
                 : arriving(activity.name())
                         .map(MigrationState.class::cast)
-                        .orElse(new MigrationState.None());
+                        .orElse(NO_MIGRATION.state());
     }
 
     /// Present if a [HiddenOperation] on its host may be a `migrate_to`.
-    Optional<MigrationState> possiblyCopying(Primitive resource) {
+    private Optional<MigrationState> possiblyCopying(Primitive resource) {
         var activity = builder.of(resource);
         boolean canHaveBegun =
                 resource.isMigratable() && resource.isUnique() && !resource.isConnection();

@@ -16,12 +16,10 @@ import io.systole.scheduler.inventory.OperationOptions;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.migrationhistory.FailedProbe;
 import io.systole.scheduler.migrationhistory.MigratedResource;
-import io.systole.scheduler.migrationhistory.MigrationBackoff;
+import io.systole.scheduler.migrationhistory.MigrationAttempt;
 import io.systole.scheduler.migrationhistory.MigrationConclusion;
-import io.systole.scheduler.migrationhistory.MigrationConclusion.Place;
 import io.systole.scheduler.migrationhistory.MigrationEndpoints;
 import io.systole.scheduler.migrationhistory.MigrationOptions;
-import io.systole.scheduler.migrationhistory.MigrationState;
 import io.systole.scheduler.migrationhistory.NodeReachability;
 import io.systole.scheduler.migrationhistory.UncertainMigrations;
 import io.systole.scheduler.situation.FencingReason;
@@ -31,7 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// Decides what a failed or half-finished live migration means for a resource.
+/// Corrects each node's history by what a failed or half-finished live migration means. [MigrationStates] draws the conclusions.
 ///
 /// In Pacemaker a failed migration is a failure of the resource, which is then stopped on both nodes: the histories are used
 /// as they are. Under `continuity` it is no failure: both ends are probed for the resource, and it stays where it runs. A
@@ -42,11 +40,9 @@ final class ProbedMigrations {
     private final SituationBuilder builder;
     private final OperationHistories status;
     private final UncertainMigrations uncertainMigrations;
-    private final MigrationBackoff backoff;
-    private final MigrationStates states;
     private final Map<Primitive, Boolean> applies = new HashMap<>();
     private final MigrationEndpoints endpoints;
-    private final Map<Primitive, List<Node>> uncertainNodes = new HashMap<>();
+    private final Map<Primitive, List<Node>> failedProbes = new HashMap<>();
 
     ProbedMigrations(SituationBuilder builder, OperationHistories status) {
         Policy policy = builder.inventoryBuilder.policy();
@@ -55,13 +51,11 @@ final class ProbedMigrations {
         this.status = status;
         this.uncertainMigrations =
                 new UncertainMigrations(status, builder.inventoryBuilder, this::reachability);
-        this.backoff = new MigrationBackoff(status, builder.inventoryBuilder);
-        this.states = new MigrationStates(builder, status);
         this.endpoints = new MigrationEndpoints(policy, status);
     }
 
     /// A host that is emptied before it is fenced is alive. It can be probed, and its outgoing migrations continue.
-    private NodeReachability reachability(Node node) {
+    NodeReachability reachability(Node node) {
         var condition = builder.of(node);
         if (condition.isBeingEvacuated()) return NodeReachability.REACHABLE;
         if (condition.unclean) return NodeReachability.LOST;
@@ -179,7 +173,7 @@ final class ProbedMigrations {
                             && activity.role == Role.STOPPED;
             if (isIgnored || found == OnFail.BLOCK || !isOnlyFailedProbe(resource, node.node))
                 return found;
-            uncertainNodes.computeIfAbsent(resource, _ -> new ArrayList<>()).add(node.node);
+            failedProbes.computeIfAbsent(resource, _ -> new ArrayList<>()).add(node.node);
             return markAsStopped(activity, found);
         }
         return switch (place.get()) {
@@ -231,166 +225,24 @@ final class ProbedMigrations {
         return found == OnFail.FENCE ? found : OnFail.IGNORE;
     }
 
-    /// Whether a migration of it had an uncertain result, and nodes will be probed for it.
-    boolean isBeingSearched(Primitive resource) {
-        return reportingNode(resource, builder.of(resource))
-                .flatMap(node -> outcome(resource, node))
-                .filter(this::isOpen)
-                .isPresent();
+    /// What the histories of all nodes say of its latest uncertain migration.
+    Optional<MigrationConclusion> outcome(Primitive resource) {
+        // For a resource that may run only once, any node will do.
+        var nodes =
+                resource.isUnique()
+                        ? builder.inventoryBuilder.nodes()
+                        : builder.of(resource).active;
+        return nodes.stream().findFirst().flatMap(node -> outcome(resource, node));
     }
 
-    /// A doubt counts as long as one of the nodes in question is not about to be fenced.
-    private boolean isOpen(MigrationConclusion conclusion) {
-        MigrationState state = conclusion.state();
-        return state instanceof MigrationState.Unseen unseen
-                ? isClean(unseen.target())
-                : state.possibleNodes().stream().anyMatch(this::isClean);
+    /// The nodes where only a failed probe points to it.
+    List<Node> failedProbes(Primitive resource) {
+        return failedProbes.getOrDefault(resource, List.of());
     }
 
-    /// Call this after all histories have been read. Determines the state of its migration, whether it must stay where
-    /// it is, and which targets to avoid.
-    void settle(Primitive resource) {
-        var activity = builder.of(resource);
-        if (!isEnabled) {
-            activity.migration = states.of(resource, Optional.empty());
-            return;
-        }
-        // The migration is finished first. Then the resource is stopped where its state was
-        // uncertain.
-        if (activity.halfDone.isEmpty())
-            uncertainNodes
-                    .getOrDefault(resource, List.of())
-                    .forEach(activity.danglingSources::addFirst);
-        // On a host that is down there is nothing left to stop.
-        activity.danglingSources.removeIf(node -> reachability(node) == NodeReachability.DOWN);
-        var found = reportingNode(resource, activity).flatMap(node -> outcome(resource, node));
-        found.flatMap(MigrationConclusion::unconfirmed)
-                .ifPresent(node -> activity.uncheckedOn = Optional.of(node));
-        found.ifPresent(it -> adopt(resource, it));
-        var outcome = found.filter(this::isOpen).filter(it -> suspectCopy(it).isEmpty());
-        if (resource.isUnique())
-            outcome.flatMap(MigrationConclusion::likelyNode)
-                    .ifPresent(node -> assumeActive(resource, node));
-        if (resource.isMigratable() && !activity.active.isEmpty())
-            activity.failedTargets = backoff.of(resource, activity.name());
-        if (resource.options().unmanaged()) probeOnly(activity, outcome);
-        var hidden = states.possiblyCopying(resource).filter(_ -> outcome.isEmpty());
-        if (hidden.isPresent()) {
-            // A stop anywhere else might hit the arriving guest.
-            activity.danglingSources.clear();
-            activity.migration = hidden.get();
-            activity.settlesMigration = true;
-            return;
-        }
-        boolean isManaged = activity.managed && !activity.active.isEmpty();
-        boolean mustStop =
-                (activity.requestedRole == Role.STOPPED || resource.isRemoved())
-                        && outcome.filter(it -> it.state() instanceof MigrationState.Unseen)
-                                .isEmpty();
-        if (isManaged && mustStop) outcome.ifPresent(it -> stopWherever(activity, it));
-        boolean keepsRunning = isManaged && !mustStop;
-        activity.migration =
-                states.of(resource, keepsRunning ? doubt(resource, outcome) : Optional.empty());
-        if (!keepsRunning) return;
-        if (activity.migration.isInDoubt()) activity.settlesMigration = true;
-        else if (!activity.failed && !givesWayToShutdown(activity))
-            activity.settlesMigration =
-                    activity.migration
-                            .node()
-                            .map(builder::of)
-                            .filter(node -> node.isClean() && !node.pending)
-                            .isPresent();
-    }
-
-    /// Applies what a conclusion says beyond the single nodes.
-    private void adopt(Primitive resource, MigrationConclusion conclusion) {
-        var activity = builder.of(resource);
-        if (conclusion.state() instanceof MigrationState.AwaitingArrival arrival)
-            activity.halfDone = Optional.of(arrival);
-        if (conclusion.isDamaged()) activity.failToStop();
-        suspectCopy(conclusion).ifPresent(activity.danglingSources::addFirst);
-    }
-
-    /// The source will be fenced, so it can't be probed.
-    private Optional<Node> suspectCopy(MigrationConclusion conclusion) {
-        return conclusion
-                .suspectCopy()
-                .filter(target -> conclusion.at(target).equals(Optional.of(Place.NOT_HERE)))
-                .filter(_ -> conclusion.likelyNode().filter(this::isClean).isEmpty());
-    }
-
-    private Optional<MigrationState> doubt(
-            Primitive resource, Optional<MigrationConclusion> outcome) {
-        if (outcome.isPresent()) return outcome.map(MigrationConclusion::state);
-        var toProbe = probeAfterLoss(resource, builder.of(resource));
-        return toProbe.stream()
-                .findFirst()
-                .map(node -> new MigrationState.Uncertain(node, toProbe));
-    }
-
-    /// Nothing will finish the migration of an unmanaged resource. Probes tell how far it has come.
-    private static void probeOnly(ActivityBuilder activity, Optional<MigrationConclusion> outcome) {
-        outcome.ifPresent(it -> it.state().toProbe().forEach(activity.knownOn::remove));
-        activity.halfDone.ifPresent(
-                it -> List.of(it.source(), it.target()).forEach(activity.knownOn::remove));
-    }
-
-    /// For a resource that may run only once, any node will do.
-    private Optional<Node> reportingNode(Primitive resource, ActivityBuilder activity) {
-        return resource.isUnique()
-                ? builder.inventoryBuilder.nodes().stream().findFirst()
-                : activity.active.stream().findFirst();
-    }
-
-    private boolean isClean(Node node) {
-        return builder.of(node).isClean();
-    }
-
-    /// One end of a half-finished migration turned out to need fencing while histories were being read. The other
-    /// end is probed, unless it has already reported.
-    private List<Node> probeAfterLoss(Primitive resource, ActivityBuilder activity) {
-        if (activity.halfDone.isEmpty() || activity.failed) return List.of();
-        Node source = activity.halfDone.get().source();
-        Node target = activity.halfDone.get().target();
-        boolean sourceIsLost = builder.of(source).isLost();
-        boolean targetIsLost = builder.of(target).isLost();
-        if (sourceIsLost == targetIsLost) return List.of();
-        Node lost = sourceIsLost ? source : target;
-        Node remaining = sourceIsLost ? target : source;
-        var runs =
-                uncertainMigrations.runsOn(subject(resource, remaining), remaining, source, target);
-        activity.halfDone = Optional.empty();
-        activity.active.remove(runs.orElse(true) ? lost : remaining);
-        return runs.isPresent() ? List.of() : List.of(remaining);
-    }
-
-    /// It is assumed to run on a host that has no history of it.
-    private void assumeActive(Primitive resource, Node node) {
-        var activity = builder.of(resource);
-        if (activity.active.contains(node)) return;
-        activity.role = activity.activeRole();
-        new ActivityRecorder(builder).add(resource, builder.of(node), false);
-    }
-
-    /// It must be stopped anyway. So it is stopped wherever it may run, and no node needs to be probed.
-    private static void stopWherever(ActivityBuilder activity, MigrationConclusion outcome) {
-        for (Node node : outcome.state().possibleNodes())
-            if (!activity.active.contains(node) && !activity.danglingSources.contains(node))
-                activity.danglingSources.addFirst(node);
-    }
-
-    /// A shutdown doesn't wait for a migration that keeps failing. The resource is stopped and can then start on any node.
-    private boolean givesWayToShutdown(ActivityBuilder activity) {
-        boolean isGivenUp = activity.migration instanceof MigrationState.GivenUp;
-        boolean isIdle = activity.migration.node().isEmpty() && activity.active.size() == 1;
-        Node host = activity.active.getFirst();
-        if (!(isGivenUp || isIdle) || !builder.of(host).shuttingDown) return false;
-        boolean isLate =
-                activity.recentMigrationFailures() > 0
-                        && ShutdownDeadline.isOver(host, builder.inventoryBuilder.now());
-        if (!isGivenUp && !isLate) return false;
-        activity.migratable = false;
-        activity.failedTargets = List.of();
-        return true;
+    /// Whether it runs on that end of its half-finished migration; empty without a later report from there.
+    Optional<Boolean> runsOn(Primitive resource, Node end, MigrationAttempt attempt) {
+        return uncertainMigrations.runsOn(
+                subject(resource, end), end, attempt.source(), attempt.target());
     }
 }

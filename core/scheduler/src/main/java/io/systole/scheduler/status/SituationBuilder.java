@@ -8,7 +8,7 @@ import io.systole.scheduler.inventory.InventoryBuilder;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.inventory.Resource;
-import io.systole.scheduler.migrationhistory.MigrationState;
+import io.systole.scheduler.migrationhistory.MigrationAttempt;
 import io.systole.scheduler.situation.DeferredFailureCheck;
 import io.systole.scheduler.situation.FailedOperation;
 import io.systole.scheduler.situation.RecoveryNeed;
@@ -81,7 +81,7 @@ final class SituationBuilder {
     /// See {@link Situation#currentNode(Resource)}.
     Optional<Node> currentNode(Resource resource) {
         var builder = of(resource);
-        var source = builder.halfDone.map(MigrationState.AwaitingArrival::source);
+        var source = builder.halfDone.map(MigrationAttempt::source);
         if (source.isPresent() && builder.active.contains(source.get())) return source;
         return currentNodeIgnoringMigration(resource);
     }

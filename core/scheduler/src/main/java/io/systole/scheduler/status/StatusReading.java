@@ -28,6 +28,7 @@ final class StatusReading {
     private final HistoryIdentity identity;
     private final HistoryReader histories;
     private final ProbedMigrations migrations;
+    private final MigrationStates states;
     private final DisconnectedGuests guests;
     private final RecoveryRequests requests;
     private final Deque<Primitive> containersToStop = new ArrayDeque<>();
@@ -46,7 +47,8 @@ final class StatusReading {
         this.requests = new RecoveryRequests(builder, fencing);
         var expiry = new FailureExpiry(builder, counts, digests);
         this.migrations = new ProbedMigrations(builder, status);
-        this.guests = new DisconnectedGuests(builder, migrations);
+        this.states = new MigrationStates(builder, status, migrations);
+        this.guests = new DisconnectedGuests(builder, states);
         var failureHandling =
                 new FailureHandling(builder, requests, identity, guests, containersToStop);
         this.histories =
@@ -69,7 +71,7 @@ final class StatusReading {
         }
         for (Node node : inventoryBuilder.nodes()) remoteNodes.settle(node);
         for (Resource resource : inventoryBuilder.topLevel())
-            resource.forEachPrimitive(migrations::settle);
+            resource.forEachPrimitive(it -> builder.of(it).migrations = states.of(it));
         histories.recoverMissed();
         histories.confirmAlarmsOfUncleanNodes();
         guests.settle();

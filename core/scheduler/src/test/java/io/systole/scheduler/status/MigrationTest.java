@@ -53,7 +53,7 @@ class MigrationTest {
     void afterItsArrivalItMustStillBeStoppedOnTheSource() {
         var vm = vm(List.of(departure(17)), List.of(foundStopped(2), arrival(5)));
         assertActiveOn("[xen2]", vm);
-        assertEquals("[xen1]", vm.danglingSources().toString());
+        assertEquals("[xen1]", vm.migrations().leftovers().toString());
         assertEquals(Role.STARTED, vm.role());
     }
 
@@ -118,7 +118,7 @@ class MigrationTest {
     void ifTheTargetWasStoppedAfterAFailedDepartureNothingRunsThere() {
         var vm = vm(List.of(departure(17).rc(1, 0).at(567)), List.of(op("stop").call(18).at(568)));
         assertActiveOn("[xen1]", vm);
-        assertEquals("[xen1]", vm.danglingSources().toString());
+        assertEquals("[xen1]", vm.migrations().leftovers().toString());
     }
 
     @Test
@@ -128,7 +128,7 @@ class MigrationTest {
                         List.of(departure(17), op("start").call(30)),
                         List.of(foundStopped(2), arrival(5), op("stop").call(9)));
         assertActiveOn("[xen1]", vm);
-        assertTrue(vm.danglingSources().isEmpty());
+        assertTrue(vm.migrations().leftovers().isEmpty());
     }
 
     @Test

@@ -148,7 +148,7 @@ final class DocumentFacts {
     boolean isActiveTwice(Primitive resource) {
         var activity = of(resource);
         var real = new HashSet<>(activity.active());
-        real.removeAll(activity.danglingSources());
+        real.removeAll(activity.migrations().leftovers());
         activity.halfDone().ifPresent(move -> real.remove(move.target()));
         return real.size() > 1;
     }

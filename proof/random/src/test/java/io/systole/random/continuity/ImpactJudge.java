@@ -51,7 +51,8 @@ final class ImpactJudge {
         if (leaves) return new ResourceFate.Live();
         if (changes.includes(resource, Task.STOP, home)) {
             boolean cleanUp =
-                    facts.of(resource).danglingSources().contains(home) && startedOn.isEmpty();
+                    facts.of(resource).migrations().leftovers().contains(home)
+                            && startedOn.isEmpty();
             return cleanUp
                     ? new ResourceFate.Live()
                     : new ResourceFate.Interrupted(home, ResourceFate.Cause.STOP, startedOn);

@@ -63,7 +63,8 @@ final class PossibleNodes {
     private boolean isDiscouraged(Primitive resource, Node node) {
         int threshold = resource.options().migrationThreshold();
         if (threshold > 0 && facts.situation().failCount(resource, node) >= threshold) return true;
-        if (facts.of(resource).avoided().stream().anyMatch(it -> it.target() == node)) return true;
+        if (facts.of(resource).migrations().avoided().stream().anyMatch(it -> it.target() == node))
+            return true;
         for (ScoreChange change : facts.situation().scoreChanges())
             if (change.resource() == resource) return true;
         for (Location location : facts.constraints().locations(resource)) {

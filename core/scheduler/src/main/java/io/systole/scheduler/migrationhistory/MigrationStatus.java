@@ -1,0 +1,51 @@
+package io.systole.scheduler.migrationhistory;
+
+import io.systole.scheduler.inventory.Node;
+import java.util.List;
+import java.util.Optional;
+
+/// All that follows from the live migrations of one resource.
+///
+/// @param leftovers     nodes where it does not run, but must still be stopped
+/// @param decidesNode   the state decides its node for now, wherever it is preferred
+/// @param failedTargets targets to which live migration has failed, and until when each is avoided
+/// @param uncheckedOn   the node where it seems to have arrived live without a check since
+public record MigrationStatus(
+        MigrationState state,
+        List<Node> leftovers,
+        boolean decidesNode,
+        List<AvoidedTarget> failedTargets,
+        Optional<Node> uncheckedOn) {
+
+    public MigrationStatus {
+        leftovers = List.copyOf(leftovers);
+    }
+
+    /// Targets to which live migration isn't tried for some time.
+    public List<AvoidedTarget> avoided() {
+        return failedTargets.isEmpty()
+                ? failedTargets
+                : failedTargets.stream().filter(it -> !it.isOver()).toList();
+    }
+
+    /// How many live migrations to the node have failed in a row.
+    public int failures(Node target) {
+        for (AvoidedTarget failed : failedTargets)
+            if (failed.target() == target) return failed.failures();
+        return 0;
+    }
+
+    /// The same plus the failures to other nodes since its last successful migration.
+    public int failuresInARow(Node target) {
+        return failedTargets.stream()
+                .filter(it -> it.target() == target || !it.hasMigratedSince())
+                .mapToInt(AvoidedTarget::failures)
+                .sum();
+    }
+
+    /// Whether a migration to the node is under way, and will be finished.
+    public boolean isMigratingTo(Node node) {
+        return decidesNode
+                && state.route().filter(it -> it.target().equals(node.name())).isPresent();
+    }
+}
