@@ -2,6 +2,17 @@
 groups:
   - name: systole
     rules:
+      - alert: SystoleVmRunsTwice
+        expr: max by (cluster) (systole_vms_running_twice) > 0
+        labels: {severity: critical}
+        annotations:
+          summary: A VM runs on two hosts, which can ruin its disks. See `systole status` at once.
+      - alert: SystoleVmStray
+        expr: max by (cluster) (systole_vms_stray) > 0
+        for: 2m
+        labels: {severity: warning}
+        annotations:
+          summary: A VM runs where the cluster can neither monitor nor move it. See `systole status`.
       - alert: SystoleResourceDown
         expr: max by (cluster) (systole_resources{state=~"down|failed|unknown"}) > 0
         for: 5m

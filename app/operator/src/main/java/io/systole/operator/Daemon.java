@@ -10,6 +10,7 @@ import io.systole.model.Policy;
 import io.systole.operator.peer.Identity;
 import io.systole.operator.peer.Peers;
 import io.systole.operator.settings.Settings;
+import io.systole.pacemaker.facts.FactReporter;
 import io.systole.pacemaker.journal.Journal;
 import io.systole.pacemaker.journal.JournalReader;
 import io.systole.pacemaker.live.FailingTasks;
@@ -23,6 +24,7 @@ import io.systole.pacemaker.tools.PacemakerTools;
 import io.systole.pacemaker.tools.Programs;
 import io.systole.pacemaker.tools.ToolException;
 import io.systole.pacemaker.xen.DomainWatch;
+import io.systole.pacemaker.xen.Xl;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -197,10 +199,20 @@ final class Daemon {
     }
 
     private void runChecks(LiveCluster cluster) throws InterruptedException {
+        var facts =
+                new FactReporter(
+                        thisHost.awaitName(),
+                        Programs.ofThisHost(),
+                        Xl.ofThisHost(),
+                        () -> snapshot(cluster),
+                        tasks.task("facts", "This host's domains are reported again."),
+                        log);
+        start("facts", () -> reportFacts(cluster, facts));
         var checks =
                 new CheckRunner(
                         thisHost.awaitName(),
                         tools,
+                        facts,
                         () -> snapshot(cluster),
                         tasks.task("checks", "Migrations are checked again."),
                         log);
@@ -211,6 +223,16 @@ final class Daemon {
                 () -> {
                     if (cluster.trouble().isEmpty()) checks.update();
                     else checks.forget();
+                });
+    }
+
+    private void reportFacts(LiveCluster cluster, FactReporter facts) throws InterruptedException {
+        repeat(
+                tasks.task("facts", "This host's domains are reported again."),
+                "This host's domains are not reported",
+                FactReporter.PAUSE,
+                () -> {
+                    if (cluster.trouble().isEmpty()) facts.update();
                 });
     }
 

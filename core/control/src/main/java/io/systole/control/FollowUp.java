@@ -3,6 +3,7 @@ package io.systole.control;
 import io.systole.cib.document.Element;
 import io.systole.model.NodeName;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 
 /// What remains to be changed after an operator's request has been carried out: temporary rules and notes are
@@ -16,6 +17,7 @@ public final class FollowUp {
         return !TemporaryRule.resources(document).isEmpty()
                 || !Restart.resources(document).isEmpty()
                 || MaintenanceRun.isOpen(document)
+                || ForcedMigrations.exist(document)
                 || CibDocument.hosts(document).keySet().stream()
                         .anyMatch(host -> Drain.isReturning(document, host));
     }
@@ -25,10 +27,11 @@ public final class FollowUp {
         return Restart.due(view)
                 .or(() -> fulfilledRule(view))
                 .or(() -> refilledHost(view))
+                .or(() -> ForcedMigrations.due(view))
                 .or(() -> MaintenanceRun.due(view));
     }
 
-    /// Removes a rule that has moved its resource, has failed to, or has expired.
+    /// Removes a rule that has moved its resource, has failed to, can't, or has expired.
     private static Optional<Element> fulfilledRule(ClusterView view) {
         Element document = view.document();
         for (String resource : TemporaryRule.resources(document)) {
@@ -40,13 +43,20 @@ public final class FollowUp {
                     Drain.movableOn(document, target).contains(resource)
                             && view.doubts(resource).isEmpty();
             // A host that is being refilled gets no change before all have arrived.
-            if ((isThere || TemporaryRule.isExpired(document, resource, view.now()))
+            if ((isThere
+                            || isUnfit(view, resource, target)
+                            || TemporaryRule.isExpired(document, resource, view.now()))
                     && view.isSettled(resource)
                     && (!Drain.isReturning(document, target) || view.isSettled(target))
                     && view.allowsChange())
                 return Optional.of(TemporaryRule.removed(document, resource));
         }
         return Optional.empty();
+    }
+
+    private static boolean isUnfit(ClusterView view, String resource, NodeName target) {
+        List<String> parts = ResourceSettings.primitives(view.document(), resource);
+        return !ForcedMigrations.obstacles(view.snapshot(), parts, List.of(target)).isEmpty();
     }
 
     /// A `migrate` has one attempt. The way back after a drain has `migration-attempts`.

@@ -16,7 +16,8 @@ public record HostChecks(
         Map<String, String> boots,
         List<NodeName> schedulers,
         List<LoadReport> loads,
-        List<MissedCheck> missed) {
+        List<MissedCheck> missed,
+        List<Autostart> autostarts) {
     /// Of a document without a cluster.
     public static final HostChecks NONE = new HostChecks(List.of(), Map.of(), List.of(), List.of());
 
@@ -26,7 +27,7 @@ public record HostChecks(
             Map<String, String> boots,
             List<NodeName> schedulers,
             List<LoadReport> loads) {
-        this(problems, boots, schedulers, loads, List.of());
+        this(problems, boots, schedulers, loads, List.of(), List.of());
     }
 
     public static HostChecks unreadable(String error) {
@@ -37,7 +38,7 @@ public record HostChecks(
                         List.of(),
                         Optional.empty(),
                         error);
-        return new HostChecks(List.of(), Map.of(), List.of(), List.of(), List.of(all));
+        return new HostChecks(List.of(), Map.of(), List.of(), List.of(), List.of(all), List.of());
     }
 
     public Optional<String> boot(NodeName host) {
@@ -49,7 +50,7 @@ public record HostChecks(
         var all = new ArrayList<>(missed);
         for (String host : boots.keySet())
             all.add(MissedCheck.of(MissedCheck.Reason.NOT_ASKED, new NodeName(host), error));
-        return new HostChecks(problems, boots, schedulers, loads, all);
+        return new HostChecks(problems, boots, schedulers, loads, all, autostarts);
     }
 
     /// Whether its `systoled` has just ended.

@@ -294,6 +294,14 @@ public final class MaintenanceRun {
 
     private static Element beginTurn(Snapshot cluster, NodeName host) {
         Element drained = Drain.begin(cluster.document(), host, cluster.now());
+        if (RunTerms.isForced(drained)) {
+            Snapshot draining = cluster.with(drained);
+            drained =
+                    ForcedMigrations.overriding(
+                            draining,
+                            ForcedMigrations.ofDrain(
+                                    draining, draining.schedule().stays(), List.of(host)));
+        }
         String unaccepted = String.join(",", RunTerms.unaccepted(cluster, host, drained));
         return unaccepted.isEmpty()
                 ? with(drained, host, State.DRAINING)

@@ -1,6 +1,8 @@
 package io.systole.control;
 
+import io.systole.cib.status.HostFact;
 import io.systole.model.NodeName;
+import java.util.Optional;
 
 /// What a check has found against migrating a VM to a host.
 ///
@@ -17,11 +19,24 @@ public record MigrationProblem(String resource, NodeName host, Kind kind, String
         UNREACHABLE
     }
 
+    public static MigrationProblem of(NodeName host, HostFact.Unfit fact) {
+        return new MigrationProblem(
+                fact.resource(), host, Kind.valueOf(fact.defect().name()), fact.subject());
+    }
+
     /// Whether the migration is certain to fail or to do harm.
     public boolean blocks() {
+        return asFact().isPresent();
+    }
+
+    /// Present if it blocks.
+    public Optional<HostFact.Unfit> asFact() {
         return switch (kind) {
-            case DEFINITION_MISSING, OTHER_NAME, FILE_MISSING, BRIDGE_MISSING -> true;
-            case DEFINITION_DIFFERS, BRIDGE_DOWN, UNREACHABLE -> false;
+            case DEFINITION_MISSING, OTHER_NAME, FILE_MISSING, BRIDGE_MISSING ->
+                    Optional.of(
+                            new HostFact.Unfit(
+                                    resource, HostFact.Defect.valueOf(kind.name()), subject));
+            case DEFINITION_DIFFERS, BRIDGE_DOWN, UNREACHABLE -> Optional.empty();
         };
     }
 
@@ -31,14 +46,8 @@ public record MigrationProblem(String resource, NodeName host, Kind kind, String
                         resource,
                         host,
                         switch (kind) {
-                            case DEFINITION_MISSING ->
-                                    "its definition %s is missing there".formatted(subject);
-                            case OTHER_NAME ->
-                                    "its definition there names another domain, %s"
-                                            .formatted(subject);
-                            case FILE_MISSING -> "its disk %s is missing there".formatted(subject);
-                            case BRIDGE_MISSING ->
-                                    "its bridge %s is missing there".formatted(subject);
+                            case DEFINITION_MISSING, OTHER_NAME, FILE_MISSING, BRIDGE_MISSING ->
+                                    asFact().orElseThrow().describe("there");
                             case DEFINITION_DIFFERS ->
                                     "its definition there differs from that on %s"
                                             .formatted(subject);

@@ -23,7 +23,9 @@ public record RunTerms(boolean reboots, boolean hasWork, boolean hasCommand) {
     /// Missing in a run of the API or of an earlier version, which accepts all interruptions.
     private static final String ACCEPTED = "accepted";
 
-    static final List<String> WORDS = List.of(REBOOT, WORK, COMMAND, ACCEPTED);
+    private static final String FORCED = "forced";
+
+    static final List<String> WORDS = List.of(REBOOT, WORK, COMMAND, ACCEPTED, FORCED);
 
     public static RunTerms of(Element document) {
         return new RunTerms(has(document, REBOOT), has(document, WORK), has(document, COMMAND));
@@ -74,6 +76,18 @@ public record RunTerms(boolean reboots, boolean hasWork, boolean hasCommand) {
     }
 
     // ---- Consent.
+
+    /// Whether its drains may send VMs to hosts that have reported a defect.
+    public static boolean isForced(Element document) {
+        return has(document, FORCED);
+    }
+
+    public static Element forced(Element document) {
+        Element changed = document;
+        for (NodeName host : MaintenanceRun.remaining(document))
+            changed = MaintenanceRun.noting(changed, host, it -> it.with(FORCED, ""));
+        return changed;
+    }
 
     /// What the operator has accepted for the turn of this host.
     public static List<String> accepted(Element document, NodeName host) {

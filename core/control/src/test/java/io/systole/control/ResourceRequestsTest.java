@@ -181,7 +181,8 @@ class ResourceRequestsTest {
     void theReasonForTheLatestRequestIsKeptWithTheResource() {
         var cluster = cluster(Documents.settled());
         Element stopped =
-                ChangePlan.of(cluster, new StopResource("web"), Optional.of("new disk")).changed();
+                ChangePlan.of(cluster, new StopResource("web"), Optional.of("new disk"), false)
+                        .changed();
         assertEquals(Optional.of("new disk"), ResourceSettings.reason(stopped, "web"));
         Element started = after(new StartResource("web"), stopped);
         assertEquals(Optional.empty(), ResourceSettings.reason(started, "web"));

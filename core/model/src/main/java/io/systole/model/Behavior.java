@@ -7,6 +7,10 @@ public enum Behavior {
     PROBE_AFTER_FAILED_MIGRATION,
     /// The two halves of a migration are matched by their age, also for anonymous clone instances.
     MATCH_MIGRATION_HALVES,
+    /// No VM migrates to a host that reports a missing definition, disk or bridge. For a start such a host comes last.
+    AVOID_UNFIT_HOSTS,
+    /// A VM that a hypervisor reports as running is not started elsewhere.
+    RESPECT_STRAY_GUESTS,
     /// The timeout of a migration grows with the VM's memory and after each failure.
     GROW_MIGRATION_TIMEOUT,
     /// A busy guest is throttled, and its final pause may grow (`migration-throttle`, `migration-max-pause`).

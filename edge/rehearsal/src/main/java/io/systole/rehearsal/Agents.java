@@ -94,6 +94,10 @@ final class Agents {
         missing.remove(new Definition(resource, host));
     }
 
+    boolean lacksDefinition(String resource, NodeName host) {
+        return missing.contains(new Definition(resource, host));
+    }
+
     void removeDisk(String resource, NodeName host) {
         missingDisks.add(new Definition(resource, host));
     }

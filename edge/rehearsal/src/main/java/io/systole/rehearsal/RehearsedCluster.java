@@ -14,6 +14,7 @@ import io.systole.control.MigrationProgress;
 import io.systole.control.PastFencing;
 import io.systole.control.Reported;
 import io.systole.control.RunCommand;
+import io.systole.control.Snapshot;
 import io.systole.control.migration.AbortReason;
 import io.systole.control.quorum.Votes;
 import io.systole.model.ExitCode;
@@ -76,6 +77,7 @@ public final class RehearsedCluster implements Cluster {
     private final Agents agents;
     private final AgentAttributes attributes;
     private final Controller controller;
+    private final SimulatedFacts facts;
 
     /// Booting hosts, with the number of the attempt: a loss of power cancels it.
     private final Map<NodeName, Integer> booting = new LinkedHashMap<>();
@@ -100,7 +102,7 @@ public final class RehearsedCluster implements Cluster {
         resources = ConfiguredResources.of(configuration);
         remoteNodes = RemoteNodes.in(configuration);
         attributes = new AgentAttributes(configuration);
-        running = new RunningResources(Set.copyOf(resources.single()));
+        running = new RunningResources(Set.copyOf(resources.single()), () -> facts().wake());
         orphans =
                 new OrphanedMigrations(
                         running,
@@ -111,6 +113,7 @@ public final class RehearsedCluster implements Cluster {
             hosts.put(name, new Host(name, time, agents, setup.faults()));
         var operations = new HostOperations(this::host, document, time, resources, attributes);
         controller = new Controller(this, operations, time, setup.scheduling());
+        facts = new SimulatedFacts(this, time, agents);
     }
 
     // ---- Time.
@@ -147,20 +150,30 @@ public final class RehearsedCluster implements Cluster {
 
     /// From now on migrations are checked and supervised, as by `systoled`.
     public void startDaemons() {
-        var started = new SimulatedDaemons(hosts(), time, agents, this::document, this::report);
+        var started =
+                new SimulatedDaemons(
+                        hosts(),
+                        time,
+                        agents,
+                        this::document,
+                        (host, value) -> report(host, MigrationReport.ATTRIBUTE, value));
         daemons = Optional.of(started);
         watch(_ -> {
             load.notice();
             started.wake();
         });
         started.wake();
+        facts.start(Duration.ofSeconds(1));
     }
 
-    private void report(NodeName host, String reports) {
+    void report(NodeName host, String attribute, String value) {
         document.write(
-                NodeStates.withAttribute(
-                        document.now(), document.node(host), MigrationReport.ATTRIBUTE, reports));
+                NodeStates.withAttribute(document.now(), document.node(host), attribute, value));
         controller.changed();
+    }
+
+    public SimulatedFacts facts() {
+        return facts;
     }
 
     public List<Host> hosts() {
@@ -198,6 +211,7 @@ public final class RehearsedCluster implements Cluster {
     public boolean isIdle() {
         return controller.isIdle()
                 && !orphans.exist()
+                && !facts.isBusy()
                 && hosts.values().stream().noneMatch(Host::hasNews)
                 && hosts.values().stream().allMatch(this::isKnown);
     }
@@ -517,14 +531,26 @@ public final class RehearsedCluster implements Cluster {
     ///
     /// @return the host, and whether a monitor will notice; empty if the resource runs nowhere
     public Optional<Crash> crash(String resource) {
-        return running.host(resource)
-                .map(name -> {
-                    running.crash(resource, name, time.now());
-                    orphans.notice();
-                    boolean isWatched = host(name).watches(resource);
-                    if (isWatched) noticeSoon(name, resource, Optional.empty());
-                    return new Crash(name, isWatched);
-                });
+        return running.host(resource).map(host -> crash(resource, host));
+    }
+
+    /// Kills one copy, as `virsh destroy` does.
+    public Crash crash(String resource, NodeName host) {
+        running.crash(resource, host, time.now());
+        orphans.notice();
+        boolean isWatched = host(host).watches(resource);
+        if (isWatched) noticeSoon(host, resource, Optional.empty());
+        return new Crash(host, isWatched);
+    }
+
+    /// As `virsh start` or libvirt's autostart does.
+    public void startByHand(String vm, NodeName host) {
+        var observed = new Snapshot(document(), now(), _ -> Policy.CONTINUITY).observe();
+        String guest =
+                observed.agent(vm)
+                        .flatMap(it -> it.guest(observed.parameters(vm, host)))
+                        .orElse("");
+        running.startByHand(vm, guest, host, now());
     }
 
     public record Crash(NodeName host, boolean isNoticed) {}
@@ -532,10 +558,14 @@ public final class RehearsedCluster implements Cluster {
     /// The XML of the VM is missing on this host: a guest can arrive there, but the agent does not see it.
     public void removeDefinition(String resource, NodeName host) {
         agents.removeDefinition(resource, host);
+        facts.wake();
+        if (running.runs(resource, host)) noticeSoon(host, resource, Optional.empty());
     }
 
     public void restoreDefinition(String resource, NodeName host) {
         agents.restoreDefinition(resource, host);
+        facts.wake();
+        if (running.runs(resource, host)) noticeSoon(host, resource, Optional.empty());
     }
 
     /// Reports the running migration as aborted, as `systoled` does first.
@@ -547,6 +577,7 @@ public final class RehearsedCluster implements Cluster {
             Host source = host(new NodeName(it.host()));
             report(
                     source.name(),
+                    MigrationReport.ATTRIBUTE,
                     MigrationReport.format(
                             List.of(new AbortReason.Cancelled().report(it.transitionKey()))));
             if (hasEffect) source.departure(resource).ifPresent(source::abort);
@@ -556,10 +587,12 @@ public final class RehearsedCluster implements Cluster {
     /// A migration to this host fails at once.
     public void removeDisk(String resource, NodeName host) {
         agents.removeDisk(resource, host);
+        facts.wake();
     }
 
     public void restoreDisk(String resource, NodeName host) {
         agents.restoreDisk(resource, host);
+        facts.wake();
     }
 
     /// Lets the next monitor report a failure although the resource runs.

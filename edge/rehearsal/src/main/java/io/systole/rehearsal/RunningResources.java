@@ -40,8 +40,12 @@ public final class RunningResources {
     private final Map<String, Map<NodeName, Copy>> copies = new LinkedHashMap<>();
     private final Map<String, Measure> measures = new LinkedHashMap<>();
 
-    /// @param single resources of which only one copy may run
-    RunningResources(Set<String> single) {
+    private final Runnable changed;
+
+    /// @param single  resources of which only one copy may run
+    /// @param changed told before a copy begins, ends or moves
+    RunningResources(Set<String> single, Runnable changed) {
+        this.changed = changed;
         this.single = Set.copyOf(single);
     }
 
@@ -97,6 +101,7 @@ public final class RunningResources {
 
     /// A former guest that was never stopped counts as running twice.
     void start(String resource, String guest, NodeName host, Instant at) {
+        changed.run();
         if (runsOtherThan(guest, resource, host)) measure(resource).twice++;
         else if (runs(resource, host)) return;
         copies(resource).put(host, new Copy.Running(Role.STARTED, guest));
@@ -106,12 +111,20 @@ public final class RunningResources {
         if (single.contains(resource) && hosts(resource).size() > 1) measure.twice++;
     }
 
+    /// A further copy of the same guest. It does not count as a start of the cluster.
+    void startByHand(String resource, String guest, NodeName host, Instant at) {
+        changed.run();
+        copies(resource).put(host, new Copy.Running(Role.STARTED, guest));
+        measure(resource).up(at);
+    }
+
     void setRole(String resource, NodeName host, Role role) {
         if (copies(resource).get(host) instanceof Copy.Running running)
             copies(resource).put(host, new Copy.Running(role, running.guest()));
     }
 
     void stop(String resource, NodeName host, Instant at) {
+        changed.run();
         if (!(copies(resource).remove(host) instanceof Copy.Running)) return;
         Measure measure = measure(resource);
         measure.stops++;
@@ -119,6 +132,7 @@ public final class RunningResources {
     }
 
     void crash(String resource, NodeName host, Instant at) {
+        changed.run();
         if (!(copies(resource).remove(host) instanceof Copy.Running)) return;
         Measure measure = measure(resource);
         measure.crashes++;
@@ -139,6 +153,7 @@ public final class RunningResources {
 
     /// The resource continues on the target without interruption.
     void migrate(String resource, NodeName source, NodeName target) {
+        changed.run();
         Copy running = copies(resource).remove(source);
         if (!(running instanceof Copy.Running))
             throw new IllegalStateException(resource + " does not run on " + source);

@@ -7,10 +7,12 @@ import io.systole.control.HostChecks;
 import io.systole.control.Snapshot;
 import io.systole.control.TaskStatus;
 import io.systole.model.NodeName;
+import io.systole.pacemaker.facts.FactReporter;
 import io.systole.pacemaker.migration.CheckRunner;
 import io.systole.pacemaker.migration.ReportedChecks;
 import io.systole.pacemaker.tools.PacemakerTools;
 import io.systole.pacemaker.tools.Programs;
+import io.systole.pacemaker.xen.Xl;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,6 +23,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
@@ -63,16 +66,14 @@ public final class CheckBenchmark implements TaskStatus {
         Snapshot cluster = UnevenLoad.on(new BenchmarkRun(text.getBytes(UTF_8)).read().root());
         install(text, cluster.clusterNodes());
         NodeName host = cluster.clusterNodes().getFirst();
-        var tools = new PacemakerTools((_, command) -> attribute(host, command));
+        Programs programs = (_, command) -> attribute(host, command);
+        var tools = new PacemakerTools(programs);
         var documents = new ArrayList<>(List.of(cluster.document()));
-        var runner =
-                new CheckRunner(
-                        host,
-                        tools,
-                        this::ask,
-                        () -> new Snapshot(documents.getFirst(), Instant.now(), cluster.choice()),
-                        this,
-                        System.err::println);
+        Supplier<Snapshot> now =
+                () -> new Snapshot(documents.getFirst(), Instant.now(), cluster.choice());
+        var facts =
+                new FactReporter(host, programs, new Xl(this::ask), now, this, System.err::println);
+        var runner = new CheckRunner(host, tools, this::ask, facts, now, this, System.err::println);
         var millis = new ArrayList<Long>();
         runner.update();
         for (int run = 1; run <= RUNS; run++) {

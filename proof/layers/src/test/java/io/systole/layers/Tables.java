@@ -61,7 +61,7 @@ final class Tables {
                     notification | inventory situation placement plan planning
                     operation    | inventory migrationhistory situation constraint drift placement plan planning migration recurring notification
                     remote       | inventory situation placement plan planning
-                    fencing      | inventory situation placement plan planning notification
+                    fencing      | inventory migrationhistory situation placement plan planning notification
                     ordering     | inventory migrationhistory situation constraint need placement plan planning notification
                     graph        | inventory migrationhistory situation placement plan
                     outage       | inventory migrationhistory situation constraint need drift placement plan
@@ -111,6 +111,7 @@ final class Tables {
                             text    | . quorum
                             xen     | .
                             migration | .
+                            facts   | . migration
                             history | . secret
                             load    | .
                             status  | . load migration quorum text
@@ -132,7 +133,8 @@ final class Tables {
                             handover | tools
                             watch    | libqb wire
                             xen      | tools
-                            migration | tools xen
+                            facts    | tools xen
+                            migration | tools xen facts
                             live     | libqb wire tools watch migration xen
                             journal  | watch
                             """),

@@ -35,6 +35,8 @@ final class FaultCommands {
                     "remove-disk VM HOST   its disk is missing there",
                     "remove-definition VM HOST  its domain definition is missing there",
                     "restore VM HOST      both are there again",
+                    "start-by-hand VM HOST  a copy starts there, as by libvirt's autostart",
+                    "destroy VM HOST      the copy there ends, as by virsh destroy",
                     "half-migrate VM            its next migration fails and leaves a copy behind",
                     "lie VM               its next monitor reports a failure, though it runs",
                     "false-alarm VM       its next monitor says \"not running\", though it runs",
@@ -90,6 +92,10 @@ final class FaultCommands {
                                     "The definition of %s is missing on %s.");
                     case "restore" ->
                             onHost(this::restore, "%s has its definition and disk on %s.");
+                    case "start-by-hand" ->
+                            startByHand(name(1, "VM", cluster.resources().machines()), host(2));
+                    case "destroy" ->
+                            destroy(name(1, "VM", cluster.resources().machines()), host(2));
                     case "false-alarm" ->
                             monitor(cluster::falseAlarm, "say once that it does not run");
                     case "stall-monitor" ->
@@ -146,6 +152,20 @@ final class FaultCommands {
                 + (crash.get().isNoticed()
                         ? "its monitor will notice."
                         : "nothing will notice, because it has no monitor.");
+    }
+
+    private String startByHand(String vm, NodeName host) {
+        if (!cluster.host(host).isUp()) return host + " is down.";
+        if (cluster.running().isThere(vm, host)) return "%s is on %s already.".formatted(vm, host);
+        cluster.startByHand(vm, host);
+        return "%s has been started on %s, past the cluster.".formatted(vm, host);
+    }
+
+    private String destroy(String vm, NodeName host) {
+        if (!cluster.running().isThere(vm, host))
+            return "%s does not run on %s.".formatted(vm, host);
+        cluster.crash(vm, host);
+        return "%s has been destroyed on %s.".formatted(vm, host);
     }
 
     private String set(String resource) {

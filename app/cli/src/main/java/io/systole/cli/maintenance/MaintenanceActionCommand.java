@@ -73,7 +73,8 @@ final class MaintenanceActionCommand extends ClusterCommand {
         if (action == Action.SKIP && run.containsValue(MaintenanceRun.State.WAITING)) {
             RunPlan rest = RunPlan.ofRest(after);
             rest.lines(display.display()).forEach(out()::println);
-            Optional<String> obstacle = rest.obstacle(true);
+            // A run that has begun is not stopped by a check alone.
+            Optional<String> obstacle = new RunPlan(rest.turns(), true).obstacle();
             obstacle.ifPresent(out()::println);
             exitCode =
                     obstacle.isPresent()

@@ -70,9 +70,9 @@ final class MaintenanceRunCommand extends ClusterCommand {
         cluster.cluster().repeatChecks();
         if (reboot.isGiven()) requireBootIds(cluster, names);
         var requests = new MaintenanceRequests(cluster, change.reason.given());
-        RunPlan plan = RunPlan.of(cluster.snapshot(), names);
+        RunPlan plan = RunPlan.of(cluster.snapshot(), names, change.isForced());
         plan.lines(change.display.display()).forEach(teller::tell);
-        plan.obstacle(change.isForced())
+        plan.obstacle()
                 .ifPresent(obstacle -> {
                     throw new Failure(ExitCodes.BLOCKED, obstacle + "\nNothing has been changed.");
                 });

@@ -56,7 +56,7 @@ public final class RequestExecution implements Submission.Requester {
         if (options.plan.isGiven()) return showPlan(request);
         Instant latest = options.latest(cluster.now());
         follower.scope().add(request, cluster.document());
-        Optional<String> objection = request.objection(cluster.document());
+        Optional<String> objection = request.objection(cluster.document(), isForced());
         objection.ifPresent(this::tell);
         if (objection.isEmpty()) {
             if (!isReady(request, latest))
@@ -78,7 +78,8 @@ public final class RequestExecution implements Submission.Requester {
 
     private int showPlan(Request request) throws InterruptedException {
         if (request.isChecked()) cluster.cluster().repeatChecks();
-        ChangePlan plan = ChangePlan.of(cluster.snapshot(), request, options.reason.given());
+        ChangePlan plan =
+                ChangePlan.of(cluster.snapshot(), request, options.reason.given(), isForced());
         answer.print(
                 options.layout.tell(
                         () -> PlanReport.of(plan.before(), Supposition.of(request)),

@@ -1,13 +1,30 @@
 package io.systole.control.checkup;
 
+import io.systole.control.Autostart;
 import io.systole.control.DomainTrouble;
+import io.systole.scheduler.migrationhistory.StrayGuest;
+import java.util.Optional;
 import java.util.function.Consumer;
 
-/// What failed migrations have left in the hypervisors.
+/// What only the hypervisors know: guests outside the cluster's control, and what failed migrations have left.
 final class DomainCheck {
     private DomainCheck() {}
 
     static void examine(Examined cluster, Consumer<Finding> found) {
+        for (StrayGuest it : cluster.status().strays())
+            found.accept(
+                    new Finding(
+                            Finding.Severity.DANGER,
+                            it.resource() + " " + it.finding() + ".",
+                            it.advice(),
+                            Optional.empty()));
+        for (Autostart it : cluster.snapshot().reports().checks().autostarts())
+            found.accept(
+                    Finding.danger(
+                            it.sentence(),
+                            "It would then run twice. Only the cluster may start it. On %s:"
+                                    .formatted(it.host()),
+                            it.command()));
         for (DomainTrouble it : cluster.status().troubles())
             found.accept(
                     switch (it.kind()) {

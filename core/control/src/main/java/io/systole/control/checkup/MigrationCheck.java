@@ -1,6 +1,7 @@
 package io.systole.control.checkup;
 
 import io.systole.cib.document.Element;
+import io.systole.control.ForcedMigrations;
 import io.systole.control.Migration;
 import io.systole.control.MigrationProblem;
 import io.systole.control.MissedCheck;
@@ -51,7 +52,8 @@ final class MigrationCheck {
     private static boolean mayGoThere(Snapshot now, MigrationProblem problem) {
         Element moved =
                 Migration.begin(now.document(), problem.resource(), problem.host(), now.now());
-        return now.with(moved).schedule().impact().live().stream()
+        Element forced = ForcedMigrations.overriding(now.with(moved), List.of(problem));
+        return now.with(forced).schedule().impact().live().stream()
                 .anyMatch(it ->
                         it.resource().equals(problem.resource()) && it.to().equals(problem.host()));
     }

@@ -16,6 +16,9 @@ public sealed interface CheckResult {
     record Lacks(String resource, MigrationProblem.Kind kind, String subject)
             implements CheckResult {}
 
+    /// The host starts the VM when it boots, because of this file.
+    record Autostarts(String resource, String file) implements CheckResult {}
+
     record Unreachable(String resource, NodeName target, String error) implements CheckResult {}
 
     /// The host could not make a check.

@@ -10,6 +10,15 @@ import java.util.stream.Stream;
 public interface Hypervisor {
     /// @param parameters those of its agent on this host
     record Guest(String resource, Map<String, String> parameters) {
+        public boolean isXen() {
+            return !parameters.containsKey("config");
+        }
+
+        public String libvirtUri() {
+            String uri = parameters.getOrDefault("hypervisor", "");
+            return uri.isEmpty() ? "qemu:///system" : uri;
+        }
+
         /// The path of its domain XML, or of its file for `xl create`.
         public Optional<String> definition() {
             return Stream.of("config", "xmfile")

@@ -6,6 +6,7 @@ import io.systole.cib.config.ResourceDefinition.GroupDefinition;
 import io.systole.cib.config.ResourceDefinition.PrimitiveDefinition;
 import io.systole.cib.document.Element;
 import io.systole.control.ActiveOnHost;
+import io.systole.control.Autostart;
 import io.systole.control.ConfiguredResources;
 import io.systole.control.MigrationProblem;
 import io.systole.control.MigrationProblem.Kind;
@@ -24,6 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -50,12 +52,22 @@ public final class Preflight {
         };
     }
 
-    /// The running VMs that may migrate live.
+    /// The VMs that name a definition.
+    public static List<Hypervisor.Guest> defined(Snapshot cluster, NodeName host) {
+        return guests(cluster, host, _ -> true);
+    }
+
+    /// Those of them that run, and may migrate live.
     public static List<Hypervisor.Guest> guests(Snapshot cluster, NodeName host) {
+        return guests(cluster, host, it -> it.migratable() && !it.nodes().isEmpty());
+    }
+
+    private static List<Hypervisor.Guest> guests(
+            Snapshot cluster, NodeName host, Predicate<PrimitiveState> which) {
         Observation observed = cluster.observe();
         Set<String> vms = vms(cluster.cib());
         return observed.primitives().stream()
-                .filter(it -> it.migratable() && !it.nodes().isEmpty() && vms.contains(it.id()))
+                .filter(it -> vms.contains(it.id()) && which.test(it))
                 .map(it -> new Hypervisor.Guest(it.id(), observed.parameters(it.id(), host)))
                 .filter(it -> it.definition().isPresent())
                 .toList();
@@ -128,6 +140,16 @@ public final class Preflight {
                 .toList();
     }
 
+    public static List<Autostart> autostarts(Map<NodeName, List<CheckResult>> results) {
+        var found = new ArrayList<Autostart>();
+        results.forEach((host, all) -> {
+            for (CheckResult result : all)
+                if (result instanceof CheckResult.Autostarts(var vm, var file))
+                    found.add(new Autostart(vm, host, file));
+        });
+        return found;
+    }
+
     /// @param results by the host that has reported them
     public static List<MigrationProblem> problems(
             Map<NodeName, List<CheckResult>> results, Element document) {
@@ -163,7 +185,7 @@ public final class Preflight {
             List<CheckResult> atSource) {
         boolean isSource = source.equals(Optional.of(host));
         return switch (result) {
-            case CheckResult.Unchecked _ -> Optional.empty();
+            case CheckResult.Unchecked _, CheckResult.Autostarts _ -> Optional.empty();
             case CheckResult.Unreachable(var vm, var target, var error) ->
                     Optional.of(new MigrationProblem(vm, target, Kind.UNREACHABLE, error))
                             .filter(_ -> isSource);

@@ -5,6 +5,7 @@ import io.systole.control.ActiveOnHost;
 import io.systole.control.CibDocument;
 import io.systole.control.ConfiguredResources;
 import io.systole.control.Drain;
+import io.systole.control.ForcedMigrations;
 import io.systole.control.Migration;
 import io.systole.control.MigrationProblem;
 import io.systole.control.MissedCheck;
@@ -54,13 +55,26 @@ public record ChangePlan(Snapshot before, Element changed, Schedule schedule, Im
     }
 
     public static ChangePlan of(Snapshot before, Request request) {
-        return of(before, request, Optional.empty());
+        return of(before, request, Optional.empty(), false);
     }
 
-    /// @param reason noted in the changed document
-    public static ChangePlan of(Snapshot before, Request request, Optional<String> reason) {
+    /// @param reason   noted in the changed document
+    /// @param isForced the operator overrides the pre-flight checks
+    public static ChangePlan of(
+            Snapshot before, Request request, Optional<String> reason, boolean isForced) {
         Element requested = request.in(before);
-        Element changed = reason.map(it -> request.because(requested, it)).orElse(requested);
+        ChangePlan plan =
+                of(
+                        before,
+                        request,
+                        reason.map(it -> request.because(requested, it)).orElse(requested));
+        List<MigrationProblem> defects = isForced ? request.defects(plan) : List.of();
+        return defects.isEmpty()
+                ? plan
+                : of(before, request, ForcedMigrations.overriding(plan.after(), defects));
+    }
+
+    private static ChangePlan of(Snapshot before, Request request, Element changed) {
         Schedule schedule = before.with(changed).schedule();
         ImpactReport impact =
                 request.stopped()
@@ -94,6 +108,20 @@ public record ChangePlan(Snapshot before, Element changed, Schedule schedule, Im
 
     private static boolean isSupervised(RunningMigration migration, Snapshot cluster) {
         return cluster.reports().checks().boot(migration.source()).isPresent();
+    }
+
+    /// The cluster with the change, before its transition.
+    Snapshot after() {
+        return before.with(changed);
+    }
+
+    /// The reported defects that keep a requested move from happening.
+    List<MigrationProblem> defectsOfMove(String resource, NodeName target) {
+        List<String> parts = Names.parts(changed, resource);
+        boolean applies =
+                Migration.target(changed, resource).equals(Optional.of(target))
+                        && !ForcedMigrations.obstacles(before, parts, List.of(target)).isEmpty();
+        return applies ? ForcedMigrations.obstacles(after(), parts, List.of(target)) : List.of();
     }
 
     public Verdict verdict() {
@@ -207,18 +235,28 @@ public record ChangePlan(Snapshot before, Element changed, Schedule schedule, Im
     /// @param isForced the operator overrides the pre-flight checks
     public Optional<String> refusal(Request request, boolean isForced) {
         return request.refusal(this)
+                .map(it ->
+                        request instanceof Request.DrainHosts drain ? withDefects(it, drain) : it)
                 .or(() -> isForced || !request.isChecked() ? Optional.empty() : failedChecks());
     }
 
+    String withDefects(String refusal, Request.DrainHosts drain) {
+        List<MigrationProblem> defects = drain.defects(this);
+        return defects.isEmpty() ? refusal : refusal + "\n" + refusal(defects);
+    }
+
+    /// Of what the scheduler doesn't know: under the policy `pacemaker`, or from an earlier version of `systoled`.
     Optional<String> failedChecks() {
-        String found =
-                problems().stream()
-                        .filter(MigrationProblem::blocks)
+        return Optional.of(problems().stream().filter(MigrationProblem::blocks).toList())
+                .filter(it -> !it.isEmpty())
+                .map(ChangePlan::refusal);
+    }
+
+    static String refusal(List<MigrationProblem> defects) {
+        return defects.stream()
                         .map(it -> it.sentence() + " " + it.advice() + "\n")
-                        .collect(Collectors.joining());
-        return found.isEmpty()
-                ? Optional.empty()
-                : Optional.of(found + "To migrate anyway, add --force.");
+                        .collect(Collectors.joining())
+                + "To migrate anyway, add --force.";
     }
 
     /// What the operator should know besides the movements, as sentences.

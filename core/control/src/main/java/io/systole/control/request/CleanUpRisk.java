@@ -2,7 +2,6 @@ package io.systole.control.request;
 
 import io.systole.cib.document.Element;
 import io.systole.control.Snapshot;
-import io.systole.scheduler.migrationhistory.Doubt;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -26,7 +25,7 @@ public final class CleanUpRisk {
                 cluster.observe().primitives().stream()
                         .filter(it -> parts.contains(it.id()) || erased.contains(it.id()))
                         .flatMap(it -> it.doubt().stream())
-                        .map(Doubt::cleanUpRisk)
+                        .flatMap(it -> it.cleanUpRisk().stream())
                         .collect(Collectors.joining(" "));
         return Optional.of(risks).filter(it -> !it.isEmpty());
     }

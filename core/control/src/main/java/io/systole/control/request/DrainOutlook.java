@@ -66,6 +66,17 @@ final class DrainOutlook {
                 if (places.isEmpty()
                         || places.contains(host)
                         || plan.leaves(resource, places.getFirst())) continue;
+                var defects = plan.defectsOfMove(resource, host);
+                if (!defects.isEmpty()) {
+                    notes.add(
+                            "%s is left on %s. %s %s"
+                                    .formatted(
+                                            resource,
+                                            places.getFirst(),
+                                            defects.getFirst().sentence(),
+                                            defects.getFirst().advice()));
+                    continue;
+                }
                 if (Migration.isUnderWay(plan.changed(), resource)) {
                     notes.add(
                             "%s comes back live if %s can take it once its clones have started."

@@ -34,8 +34,8 @@ public final class MaintenanceRequests {
     }
 
     /// Empties these hosts one after the other, and refills each after the work on it. All interruptions are accepted.
-    public Optional<String> run(List<NodeName> hosts) {
-        return run(hosts, document -> document);
+    public Optional<String> run(List<NodeName> hosts, boolean isForced) {
+        return run(hosts, document -> isForced ? RunTerms.forced(document) : document);
     }
 
     /// The same, but the run pauses before an interruption that is not in this plan.

@@ -4,10 +4,12 @@ import io.systole.cib.document.Element;
 import io.systole.control.CibDocument;
 import io.systole.control.ClusterView;
 import io.systole.control.Drain;
+import io.systole.control.ForcedMigrations;
 import io.systole.control.HostState;
 import io.systole.control.LiveReturn;
 import io.systole.control.MaintenanceRun;
 import io.systole.control.Migration;
+import io.systole.control.MigrationProblem;
 import io.systole.control.OperatorWords;
 import io.systole.control.ResourceSettings;
 import io.systole.control.Snapshot;
@@ -55,6 +57,16 @@ public sealed interface Request
 
     /// Why there is nothing to change, as a sentence.
     Optional<String> objection(Element document);
+
+    /// The same for a request that may override the checks.
+    default Optional<String> objection(Element document, boolean isForced) {
+        return objection(document);
+    }
+
+    /// The reported defects that keep its VMs from moving as requested. `--force` overrides them.
+    default List<MigrationProblem> defects(ChangePlan plan) {
+        return List.of();
+    }
 
     /// Whether the cluster is ready for the change.
     default Progress ready(ClusterView view) {
@@ -129,6 +141,17 @@ public sealed interface Request
                     : DrainOutlook.obstacles(plan, hosts).map(this::withWayOut);
         }
 
+        @Override
+        public List<MigrationProblem> defects(ChangePlan plan) {
+            return ForcedMigrations.ofDrain(plan.after(), plan.impact().stays(), hosts);
+        }
+
+        /// A drain that is stuck may be forced later.
+        @Override
+        public Optional<String> objection(Element document, boolean isForced) {
+            return objection(document).filter(_ -> !isForced);
+        }
+
         private String withWayOut(String refusal) {
             return "%s\nTo move the other VMs anyway: %s --partly".formatted(refusal, command());
         }
@@ -137,19 +160,24 @@ public sealed interface Request
         public String besidePlan(ChangePlan plan, String refusal) {
             var stays =
                     plan.impact().stays().stream().filter(it -> hosts.contains(it.node())).toList();
-            if (stays.isEmpty() || !plan.impact().doubts().isEmpty() || refusal(plan).isEmpty())
+            Optional<String> own = refusal(plan);
+            if (stays.isEmpty() || !plan.impact().doubts().isEmpty() || own.isEmpty())
                 return refusal;
-            return withWayOut(
-                    "%s can NOT be emptied: %s %s there."
-                            .formatted(
-                                    NameList.and(
-                                            stays.stream()
-                                                    .map(HeldResource::node)
-                                                    .distinct()
-                                                    .toList()),
-                                    NameList.and(
-                                            stays.stream().map(HeldResource::resource).toList()),
-                                    stays.size() == 1 ? "stays" : "stay"));
+            String brief =
+                    withWayOut(
+                            "%s can NOT be emptied: %s %s there."
+                                    .formatted(
+                                            NameList.and(
+                                                    stays.stream()
+                                                            .map(HeldResource::node)
+                                                            .distinct()
+                                                            .toList()),
+                                            NameList.and(
+                                                    stays.stream()
+                                                            .map(HeldResource::resource)
+                                                            .toList()),
+                                            stays.size() == 1 ? "stays" : "stay"));
+            return refusal.replace(own.get(), brief);
         }
 
         @Override
@@ -240,6 +268,15 @@ public sealed interface Request
                                     + (hosts.size() == 1 ? " is" : " are")
                                     + " not being drained.")
                     : Optional.empty();
+        }
+
+        @Override
+        public List<MigrationProblem> defects(ChangePlan plan) {
+            var defects = new ArrayList<MigrationProblem>();
+            for (NodeName host : hosts)
+                for (String resource : Drain.ran(plan.before().document(), host))
+                    defects.addAll(plan.defectsOfMove(resource, host));
+            return defects;
         }
 
         @Override
@@ -351,9 +388,15 @@ public sealed interface Request
                     : ResourceRequest.super.ready(view);
         }
 
+        @Override
+        public List<MigrationProblem> defects(ChangePlan plan) {
+            return plan.defectsOfMove(resource, target);
+        }
+
         /// Only a live migration is accepted.
         @Override
         public Optional<String> refusal(ChangePlan plan) {
+            if (!defects(plan).isEmpty()) return Optional.of(ChangePlan.refusal(defects(plan)));
             List<String> parts = Names.parts(plan.before().document(), resource);
             var impact = plan.impact();
             for (Outage outage : impact.outages())

@@ -21,7 +21,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /// The plan of a maintenance run. Each host is planned from the simulated state that the hosts before it leave.
-public record RunPlan(List<Turn> turns) {
+///
+/// @param isForced the operator overrides the pre-flight checks for its drains
+public record RunPlan(List<Turn> turns, boolean isForced) {
     public record Turn(NodeName host, ChangePlan drain, ChangePlan refill) {
         private Stream<String> interrupted() {
             return Stream.of(drain, refill)
@@ -31,15 +33,16 @@ public record RunPlan(List<Turn> turns) {
     }
 
     /// Of a new run.
-    public static RunPlan of(Snapshot cluster, List<NodeName> hosts) {
+    public static RunPlan of(Snapshot cluster, List<NodeName> hosts, boolean isForced) {
         var turns = new ArrayList<Turn>();
         Snapshot state = cluster;
         for (NodeName host : hosts) {
             if (!turns.isEmpty()) state = after(turns.getLast().refill(), turns.getLast().host());
-            ChangePlan drain = ChangePlan.of(state, Request.drain(host));
+            ChangePlan drain =
+                    ChangePlan.of(state, Request.drain(host), Optional.empty(), isForced);
             turns.add(new Turn(host, drain, refill(state.with(drain.changed()), host)));
         }
-        return new RunPlan(List.copyOf(turns));
+        return new RunPlan(List.copyOf(turns), isForced);
     }
 
     /// Of the hosts whose turn has not begun. The current host is assumed to come back.
@@ -47,12 +50,13 @@ public record RunPlan(List<Turn> turns) {
         Optional<NodeName> current = MaintenanceRun.current(cluster.document());
         var hosts = new ArrayList<>(MaintenanceRun.remaining(cluster.document()));
         current.ifPresent(hosts::remove);
-        if (hosts.isEmpty()) return new RunPlan(List.of());
-        if (current.isEmpty()) return of(cluster.atRest(), hosts);
+        boolean isForced = RunTerms.isForced(cluster.document());
+        if (hosts.isEmpty()) return new RunPlan(List.of(), isForced);
+        if (current.isEmpty()) return of(cluster.atRest(), hosts, isForced);
         NodeName host = current.get();
         Snapshot back =
                 CibDocument.isOnline(cluster.document(), host) ? cluster : cluster.withJoined(host);
-        return of(after(refill(back, host), host), hosts);
+        return of(after(refill(back, host), host), hosts, isForced);
     }
 
     private static ChangePlan refill(Snapshot draining, NodeName host) {
@@ -75,17 +79,15 @@ public record RunPlan(List<Turn> turns) {
     }
 
     /// Why the run would get stuck at one of its hosts.
-    ///
-    /// @param isForced the operator overrides the pre-flight checks
-    public Optional<String> obstacle(boolean isForced) {
+    public Optional<String> obstacle() {
         return turns.stream()
-                .flatMap(it -> obstacle(it.drain(), List.of(it.host()), isForced).stream())
+                .flatMap(it -> obstacle(it.drain(), List.of(it.host())).stream())
                 .findFirst();
     }
 
-    private static Optional<String> obstacle(
-            ChangePlan drain, List<NodeName> host, boolean isForced) {
+    private Optional<String> obstacle(ChangePlan drain, List<NodeName> host) {
         return DrainOutlook.obstacles(drain, host)
+                .map(it -> drain.withDefects(it, new Request.DrainHosts(host, Optional.empty())))
                 .or(() -> isForced ? Optional.empty() : drain.failedChecks())
                 .or(() -> DrainOutlook.quorum(drain, host).stream().findFirst());
     }
@@ -151,7 +153,7 @@ public record RunPlan(List<Turn> turns) {
 
     /// Notes the operator's consent to this plan.
     Element acceptedIn(Element run) {
-        Element changed = run;
+        Element changed = isForced ? RunTerms.forced(run) : run;
         for (Turn turn : turns) {
             var names =
                     Stream.concat(

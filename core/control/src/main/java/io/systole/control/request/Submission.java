@@ -47,10 +47,11 @@ public final class Submission {
         for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
             Snapshot now = cluster.snapshot();
             // Another operator may have made the same request meanwhile.
-            if (request.objection(now.document()).isPresent()) return Optional.empty();
+            if (request.objection(now.document(), requester.isForced()).isPresent())
+                return Optional.empty();
             Checked checked =
                     requester.plan(() -> {
-                        var plan = ChangePlan.of(now, request, reason);
+                        var plan = ChangePlan.of(now, request, reason, requester.isForced());
                         return new Checked(
                                 request, plan, plan.refusal(request, requester.isForced()));
                     });

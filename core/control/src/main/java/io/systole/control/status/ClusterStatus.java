@@ -12,6 +12,7 @@ import io.systole.control.load.HostLoad;
 import io.systole.control.load.Loads;
 import io.systole.model.NodeName;
 import io.systole.model.Policy;
+import io.systole.scheduler.migrationhistory.StrayGuest;
 import io.systole.scheduler.observe.Observation;
 import java.time.Instant;
 import java.util.List;
@@ -29,6 +30,7 @@ import java.util.stream.Stream;
 /// @param settled nothing is under way, and nothing is to be done
 /// @param loads   of the hosts that report theirs
 /// @param troubles what failed migrations have left in the hypervisors
+/// @param strays  VMs that a hypervisor runs outside the cluster's control
 /// @param failures what Systole itself can't do at present
 public record ClusterStatus(
         String index,
@@ -42,6 +44,7 @@ public record ClusterStatus(
         List<HostStatus> hosts,
         List<PlacedResource> resources,
         List<DomainTrouble> troubles,
+        List<StrayGuest> strays,
         List<HostLoad> loads,
         List<TaskFailure> failures) {
     public static ClusterStatus of(
@@ -68,6 +71,7 @@ public record ClusterStatus(
                 hosts,
                 resources,
                 List.of(),
+                observed.strays(),
                 Loads.of(snapshot).loads(),
                 SilentDaemons.withReportedFailures(snapshot));
     }
@@ -86,6 +90,7 @@ public record ClusterStatus(
                 hosts,
                 resources,
                 troubles,
+                strays,
                 loads,
                 failures);
     }
@@ -100,10 +105,13 @@ public record ClusterStatus(
                 quorum,
                 settled,
                 policy,
-                DomainRisk.of(protection, told),
+                strays.stream().anyMatch(StrayGuest::runsTwice)
+                        ? protection
+                        : DomainRisk.of(protection, told),
                 hosts,
                 resources,
                 told,
+                strays,
                 loads,
                 failures);
     }
@@ -122,6 +130,7 @@ public record ClusterStatus(
                 hosts,
                 resources,
                 troubles,
+                strays,
                 loads,
                 Stream.concat(Stream.of(failure), failures.stream()).toList());
     }

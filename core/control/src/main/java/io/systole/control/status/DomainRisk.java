@@ -4,6 +4,7 @@ import io.systole.control.DomainTrouble;
 import io.systole.control.status.Protection.Level;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// Corrects the protection by what only the hypervisors know.
 public final class DomainRisk {
@@ -32,8 +33,9 @@ public final class DomainRisk {
 
     /// Whether nothing else puts the cluster at risk.
     public static boolean isTheOnlyOne(ClusterStatus status) {
-        return status.troubles().stream()
-                .map(DomainRisk::reason)
+        return Stream.concat(
+                        status.troubles().stream().map(DomainRisk::reason),
+                        status.strays().stream().map(it -> it.resource() + " " + it.finding()))
                 .anyMatch(status.protection().reason()::equals);
     }
 

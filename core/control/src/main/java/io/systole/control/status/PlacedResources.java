@@ -174,6 +174,7 @@ final class PlacedResources {
     private State state(PrimitiveState status, List<NodeName> hosts) {
         if (!hosts.isEmpty() && lost.containsAll(hosts)) return State.UNKNOWN;
         if (status.migration() instanceof MigrationState.Unseen) return State.UNKNOWN;
+        if (status.migration() instanceof MigrationState.Stray) return State.RUNNING;
         if (status.failed()) return State.FAILED;
         return switch (status.pending().map(PrimitiveState.Pending::task).orElse(Task.MONITOR)) {
             case Task.MIGRATE_TO, Task.MIGRATE_FROM -> State.MIGRATING;

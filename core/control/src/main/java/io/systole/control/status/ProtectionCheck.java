@@ -17,6 +17,7 @@ import io.systole.control.text.ShutdownText;
 import io.systole.model.NameList;
 import io.systole.model.NodeName;
 import io.systole.scheduler.migrationhistory.Doubt;
+import io.systole.scheduler.migrationhistory.StrayGuest;
 import io.systole.scheduler.observe.AlarmState;
 import io.systole.scheduler.observe.Observation;
 import io.systole.scheduler.observe.PrimitiveState;
@@ -59,10 +60,12 @@ final class ProtectionCheck {
     Protection verdict() {
         if (!CibDocument.isAnyHostOnline(snapshot.document()))
             return atRisk(HostStateText.NOT_JOINED, "Check again in a minute, or on another host.");
-        return noRecovery()
+        return stray(StrayGuest::runsTwice)
+                .or(this::noRecovery)
                 .or(() -> DelayedRecovery.of(snapshot))
                 .or(this::lostHost)
                 .or(this::schedulerNotice)
+                .or(() -> stray(_ -> true))
                 .or(this::notRunning)
                 .or(this::noFencing)
                 .or(this::shutdown)
@@ -74,6 +77,13 @@ final class ProtectionCheck {
     }
 
     // ---- What is wrong now.
+
+    private Optional<Protection> stray(Predicate<StrayGuest> which) {
+        return observed.strays().stream()
+                .filter(which)
+                .findFirst()
+                .map(it -> atRisk(it.resource() + " " + it.finding(), it.advice()));
+    }
 
     private Optional<Protection> noRecovery() {
         if (!snapshot.cib().hasQuorum() && snapshot.quorumLoss() != QuorumLoss.IGNORE)

@@ -35,6 +35,7 @@ final class AssignmentContext {
     final DependentPreferences preferences;
     final ColocationScores colocationScores;
     final PromotionScores promotionScores;
+    final boolean hasUnfitHosts;
     private final BitSet choosingRoles = new BitSet();
     final Rebalancing rebalancing;
     final MerePreferences merePreferences;
@@ -52,6 +53,9 @@ final class AssignmentContext {
         this.inventory = inventory;
         this.situation = situation;
         this.constraints = constraints;
+        this.hasUnfitHosts =
+                inventory.all().stream()
+                        .anyMatch(it -> !situation.of(it).unfit().defects().isEmpty());
         this.builder = new AssignmentBuilder(inventory, situation, constraints, scores);
         this.rebalancing = new Rebalancing(inventory, situation, constraints);
         this.partners = constraints.partners(new Progress());

@@ -14,10 +14,12 @@ import io.systole.scheduler.inventory.ClusterOptions.PlacementStrategy;
 import io.systole.scheduler.inventory.Collective;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
+import io.systole.scheduler.inventory.Resource;
 import io.systole.scheduler.placement.NodeScores;
 import io.systole.scheduler.placement.ScoreContribution.Cause;
 import io.systole.scheduler.placement.ScoreLine;
 import io.systole.scheduler.placement.Utilization;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 
@@ -131,7 +133,8 @@ final class PrimitiveAssigner {
             builder.scores(primitive).ban(node, Cause.CAPACITY, "");
         if (!builder.isUnassigned(primitive)) return;
         var target = wanted.or(capacity::recommended);
-        best(primitive, target)
+        best(primitive, builder.scores(primitive), target)
+                .map(node -> preferFit(primitive, node))
                 .filter(node -> isAcceptable(primitive, node))
                 .map(node -> context.merePreferences.choose(primitive, node))
                 .ifPresentOrElse(
@@ -205,8 +208,23 @@ final class PrimitiveAssigner {
                 && (builder.isUsable(node) || node.isGuest());
     }
 
-    private Optional<Node> best(Primitive primitive, Optional<Node> wanted) {
-        NodeScores scores = builder.scores(primitive);
+    /// A host that can't run the resource, or a VM that must run with it, comes last. What is there already stays.
+    private Node preferFit(Primitive primitive, Node best) {
+        if (!context.hasUnfitHosts || !primitive.isUnique()) return best;
+        var activity = context.situation.of(primitive);
+        if (activity.active().contains(best) && !activity.failed()) return best;
+        var unfit = new LinkedHashSet<Node>();
+        for (Resource partner : ColocatedSet.of(primitive, context.partners, builder))
+            unfit.addAll(context.situation.of(partner).unfit().defects().keySet());
+        if (!unfit.contains(best)) return best;
+        NodeScores scores = builder.scores(primitive).copy();
+        unfit.forEach(node -> scores.ban(node, Cause.MIGRATION, ""));
+        return best(primitive, scores, Optional.empty())
+                .filter(node -> !unfit.contains(node) && isAcceptable(primitive, node))
+                .orElse(best);
+    }
+
+    private Optional<Node> best(Primitive primitive, NodeScores scores, Optional<Node> wanted) {
         var current = context.situation.currentNode(primitive);
         List<Node> sorted = builder.order().sorted(scores, current);
         if (sorted.isEmpty()) return Optional.empty();

@@ -176,7 +176,9 @@ final class CauseSearch {
         Primitive sake = hold.relatedResource().orElse(hold.resource());
         if (hold instanceof Hold it && it.reason() == HoldReason.Plain.DRAIN_STAY)
             return OwnCauses.setting(sake, "on-drain");
-        if (hold instanceof Hold it && it.reason() == HoldReason.Plain.CANCELLED) return List.of();
+        if (hold instanceof Hold it
+                && (it.reason() == HoldReason.Plain.CANCELLED
+                        || it.reason() instanceof HoldReason.NoFitHost)) return List.of();
         boolean spares = hold instanceof Hold it && it.reason() instanceof HoldReason.Spares;
         if (sake != hold.resource() && !spares) return fate(sake);
         return decided.without(hold).stream()

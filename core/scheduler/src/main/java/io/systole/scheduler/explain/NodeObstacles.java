@@ -51,6 +51,11 @@ final class NodeObstacles {
         if (decided.isLeftAlone(primitive) || primitive.isRemoved()) return found;
         if (search.isFollowing() && primitive.targetRole() == Role.STOPPED) return found;
         found.addAll(search.unfit(node));
+        var unfit = decided.situation.of(primitive).unfit();
+        if (unfit.include(node) && (unfit.areExcluded() || assignment.node(primitive).isPresent()))
+            found.add(
+                    new Reason.HostUnfit(primitive.plainName(), node.name(), unfit.describe(node))
+                            .end());
         if (assignment.holds().of(primitive).isPresent())
             return found.isEmpty() ? search.kept(primitive) : found;
         var bans = bans(primitive, node);
@@ -232,6 +237,8 @@ final class NodeObstacles {
         var found = new ArrayList<Cause>();
         for (Holds.Ban ban : assignment.holds().bans()) {
             if (ban.resource() != resource || ban.node() != node) continue;
+            if (ban.reason() instanceof BanReason.Unfit(var defect))
+                found.add(new Reason.HostUnfit(resource.plainName(), node.name(), defect).end());
             if (ban.reason() instanceof BanReason.Shutdown)
                 found.add(
                         new Reason.NotLive(resource.plainName(), ban.reason().describe(), false)

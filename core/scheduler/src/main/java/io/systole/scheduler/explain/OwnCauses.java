@@ -57,6 +57,8 @@ final class OwnCauses {
             return List.of(
                     new Reason.UnseenOnTarget(name, unseen.target().name(), detail)
                             .from(failures(primitive, unseen.target())));
+        if (activity.migration() instanceof MigrationState.Stray it)
+            return List.of(new Reason.Stray(name, DecidedPlan.names(it.reporters()), detail).end());
         if (activity.migration() instanceof MigrationState.StillCopying it)
             return List.of(
                     new Reason.StillCopying(name, it.source().name(), it.target().name(), detail)

@@ -45,6 +45,9 @@ public sealed interface Reason {
     /// A location with `resource-discovery=exclusive` allows only these nodes.
     record Confined(String resource, String constraint, List<NodeName> nodes) implements Reason {}
 
+    /// @param detail what the host has reported
+    record HostUnfit(String resource, NodeName node, String detail) implements Reason {}
+
     record NoNodeForIt(String resource, NodeName node, boolean insideBundle) implements Reason {}
 
     record TooManyFailures(String resource, NodeName node, int failCount, int migrationThreshold)
@@ -124,6 +127,9 @@ public sealed interface Reason {
 
     /// It has migrated to a node whose agent can't look for it.
     record UnseenOnTarget(String resource, NodeName node, String detail) implements Reason {}
+
+    /// A hypervisor runs it where no agent has found it.
+    record Stray(String resource, List<NodeName> nodes, String detail) implements Reason {}
 
     /// @param detail the agent's words
     record AskedAgain(String resource, NodeName node, String detail) implements Reason {}
@@ -341,6 +347,7 @@ public sealed interface Reason {
     default boolean isDoubt() {
         return this instanceof InDoubt
                 || this instanceof StillCopying
-                || this instanceof UnseenOnTarget;
+                || this instanceof UnseenOnTarget
+                || this instanceof Stray;
     }
 }

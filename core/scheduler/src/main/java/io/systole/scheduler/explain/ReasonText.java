@@ -35,6 +35,8 @@ final class ReasonText {
                                     + " is inside a bundle, and only what the bundle holds runs there"
                             : "%s is not the kind of node on which %s can run"
                                     .formatted(node, name);
+            case Reason.HostUnfit it ->
+                    "%s can't run on %s: %s".formatted(it.resource(), it.node(), it.detail());
             case Reason.TooManyFailures(var name, var node, var count, var most) ->
                     "%s has failed too often on %s (fail count %s, migration-threshold %s)"
                             .formatted(name, node, Score.of(count), Score.of(most));
@@ -94,6 +96,7 @@ final class ReasonText {
                     "%s is left alone: %s".formatted(it.resource(), it.detail());
             case Reason.UnseenOnTarget it ->
                     "%s is blocked: %s".formatted(it.resource(), it.detail());
+            case Reason.Stray it -> "%s is left alone: %s".formatted(it.resource(), it.detail());
             case Reason.ActiveTwice it ->
                     it.resource() + " is active in more than one place: " + list(it.nodes());
             case Reason.ChangeKept(var name, var confirmed) ->

@@ -71,7 +71,7 @@ public final class FencingPlanner {
                     && condition.online()
                     && condition.shuttingDown()
                     && !assignment.holds().existOn(node)
-                    && !awaitsArrival(node)) {
+                    && !hasGuestWithoutStop(node)) {
                 Action shutdown = shutDown(node);
                 if (isCoordinator) coordinatorDown = Optional.of(shutdown);
                 else shutdowns.add(shutdown);
@@ -86,11 +86,12 @@ public final class FencingPlanner {
         return assignment.of(node).isBeingEvacuated() && assignment.holds().existOn(node);
     }
 
-    /// The plan finishes a migration to the node, and so has no stop there that the shutdown could wait for.
-    private boolean awaitsArrival(Node node) {
+    /// The plan has no stop there that the shutdown could wait for: it finishes a migration to the node, or leaves a stray guest alone.
+    private boolean hasGuestWithoutStop(Node node) {
         if (!situation.inventory().policy().has(Behavior.WAIT_BEFORE_SHUTDOWN)) return false;
         return situation.inventory().all().stream()
-                .anyMatch(it -> situation.of(it).migrations().isMigratingTo(node));
+                .map(it -> situation.of(it).migrations())
+                .anyMatch(it -> it.isMigratingTo(node) || it.state().isStrayOn(node));
     }
 
     private boolean anyManaged() {

@@ -35,6 +35,7 @@ final class AvailableNodes {
         Score score = assignment.scores(resource).of(node);
         return assignment.isAllowed(resource, node)
                 && !score.isNegative()
+                && !situation.of(resource).unfit().exclude(node)
                 && assignment.of(node).isUsable()
                 && hasRoom(resource, node)
                 && !hasExcludedResource(resource, node);
@@ -43,6 +44,7 @@ final class AvailableNodes {
     /// It could run there if there were room.
     boolean lacksOnlyRoom(Primitive resource, Node node) {
         if (!assignment.isAllowed(resource, node) || !assignment.of(node).isUsable()) return false;
+        if (situation.of(resource).unfit().exclude(node)) return false;
         boolean lacksRoom = false;
         for (var contribution : assignment.scores(resource).contributions(node)) {
             if (contribution.cause() == Cause.CAPACITY) lacksRoom = true;

@@ -16,6 +16,7 @@ public final class HoldPlanner {
                     // What the plan interrupts, and where it must not send a resource.
                     EvacuationBeforeRecovery::extend,
                     UnreadyTargets::extend,
+                    UnfitTargets::extend,
                     InterruptionRules::extend,
                     // What can be judged only when it is known what stays.
                     HoldPhase.ifNothingIsNew(NeededResources::extend),

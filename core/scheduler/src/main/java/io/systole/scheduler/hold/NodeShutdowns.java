@@ -8,6 +8,7 @@ import io.systole.scheduler.migrationhistory.ChangeDoubt;
 import io.systole.scheduler.migrationhistory.MigrationState;
 import io.systole.scheduler.outage.ImpactAnalysis;
 import io.systole.scheduler.placement.BanReason;
+import io.systole.scheduler.placement.HoldReason;
 import io.systole.scheduler.placement.Holds;
 import io.systole.scheduler.plan.ActionPlan;
 import io.systole.scheduler.plan.PlannedAction;
@@ -33,7 +34,7 @@ record NodeShutdowns(Situation situation) {
                     node.isClusterNode()
                             && situation.of(node).shuttingDown()
                             && situation.of(node).isClean();
-            if (!leaves || isWorthWaitingFor(node)) continue;
+            if (!leaves || isWorthWaitingFor(node) || awaitsFitHost(node, holds)) continue;
             if (possible == null) possible = possible(analysis);
             for (Primitive resource : situation.runningOn(node))
                 if (isManaged(resource) && !leaves(resource, node, analysis.plan(), possible))
@@ -50,6 +51,12 @@ record NodeShutdowns(Situation situation) {
                         .filter(it -> it.reason() instanceof BanReason.Shutdown)
                         .map(Holds.Ban::resource)
                         .toList());
+    }
+
+    /// That ends at the deadline of the shutdown.
+    private static boolean awaitsFitHost(Node node, Holds holds) {
+        return holds.inPlace().stream()
+                .anyMatch(it -> it.node() == node && it.reason() instanceof HoldReason.NoFitHost);
     }
 
     private boolean isManaged(Primitive resource) {
@@ -88,10 +95,10 @@ record NodeShutdowns(Situation situation) {
                                     .filter(ChangeDoubt::endsByItself)
                                     .isPresent()
                             || !activity.migrations().avoided().isEmpty();
-            boolean lasts =
-                    state instanceof MigrationState.Unseen
-                            || state instanceof MigrationState.GivenUp;
-            if (isUnsettled && (!lasts || activity.active().contains(node))) return true;
+            boolean lasts = state.isOutOfSight() || state instanceof MigrationState.GivenUp;
+            if (isUnsettled
+                    && (!lasts || activity.active().contains(node) || state.isStrayOn(node)))
+                return true;
         }
         return false;
     }

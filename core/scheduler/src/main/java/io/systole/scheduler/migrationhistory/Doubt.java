@@ -3,15 +3,15 @@ package io.systole.scheduler.migrationhistory;
 import io.systole.model.NodeName;
 import java.util.Optional;
 
-/// A VM that is left alone because it is unclear where or whether it runs, and that may need an operator. Its operation
-/// history is the only evidence.
+/// A VM that is left alone because it is unclear where or whether it runs, and that may need an operator.
 ///
 /// @param node      where it probably runs
-/// @param source    the host that it has left, if that has a part of the evidence
+/// @param source    another host that has a part of the evidence, such as the one that it has left
 /// @param fact      a clause that begins with "it" or "its"
 /// @param cause     the agent's message, without secrets
 /// @param remedy    the next step, in lower case and without a full stop
 /// @param firstStep what must be done before a clean-up, in the same form
+/// @param cleanUp   what a clean-up would do
 /// @param endsByItself whether waiting is enough
 public record Doubt(
         String resource,
@@ -21,7 +21,18 @@ public record Doubt(
         Optional<String> cause,
         String remedy,
         String firstStep,
+        CleanUp cleanUp,
         boolean endsByItself) {
+
+    public enum CleanUp {
+        ERASES_EVIDENCE,
+        /// Only the report of `systoled` would remain.
+        LEAVES_REPORT,
+        /// The probes would find two copies.
+        RESTARTS,
+        HARMLESS
+    }
+
     /// Whether it keeps the host from being drained.
     public boolean concerns(NodeName host) {
         return node.equals(host) || source.equals(Optional.of(host));
@@ -43,8 +54,21 @@ public record Doubt(
     }
 
     /// Why a clean-up needs consent, as sentences.
-    public String cleanUpRisk() {
-        return "%1$s is in doubt: %2$s. A clean-up erases the only evidence, and can start %1$s twice. First %3$s."
-                .formatted(resource, because(), firstStep);
+    public Optional<String> cleanUpRisk() {
+        String risk =
+                switch (cleanUp) {
+                    case ERASES_EVIDENCE ->
+                            "A clean-up erases the only evidence, and can start %s twice.";
+                    case LEAVES_REPORT ->
+                            "After a clean-up only systoled's report keeps %s from starting twice.";
+                    case RESTARTS ->
+                            "After a clean-up the cluster stops each copy of %s that it finds, if there are several.";
+                    case HARMLESS -> "";
+                };
+        return Optional.of(risk)
+                .filter(it -> !it.isEmpty())
+                .map(it ->
+                        "%s is in doubt: %s. %s First %s."
+                                .formatted(resource, because(), it.formatted(resource), firstStep));
     }
 }

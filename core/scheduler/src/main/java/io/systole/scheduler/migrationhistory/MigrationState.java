@@ -92,6 +92,22 @@ public sealed interface MigrationState {
         }
     }
 
+    /// A hypervisor runs it where no agent has found it. It is neither started, stopped nor moved.
+    ///
+    /// @param host    where it counts as running: where the histories have it if it is healthy there, else where it is reported
+    /// @param toProbe has that host if its agent should be able to find the guest now
+    record Stray(Node host, List<RunningReport> reports, List<Node> toProbe)
+            implements MigrationState {
+        public Stray {
+            reports = List.copyOf(reports);
+            toProbe = List.copyOf(toProbe);
+        }
+
+        public List<Node> reporters() {
+            return reports.stream().map(RunningReport::host).toList();
+        }
+    }
+
     /// Too many attempts have failed. It stays on the host until a target may be tried again.
     record GivenUp(Node host) implements MigrationState {}
 
@@ -106,6 +122,7 @@ public sealed interface MigrationState {
             case StillCopying it -> Optional.of(it.source());
             case PossiblyCopying it -> Optional.of(it.host());
             case Unseen it -> Optional.of(it.target());
+            case Stray it -> Optional.of(it.host());
             case GivenUp it -> Optional.of(it.host());
         };
     }
@@ -119,7 +136,8 @@ public sealed interface MigrationState {
             case StillCopying it -> Optional.of(new Route(it.source().name(), it.target().name()));
             case ArrivingUnprobed it -> Optional.of(it.ends());
             case Uncertain it -> it.arrival().map(ArrivingUnprobed::ends);
-            case None _, Arrived _, PossiblyCopying _, Unseen _, GivenUp _ -> Optional.empty();
+            case None _, Arrived _, PossiblyCopying _, Unseen _, Stray _, GivenUp _ ->
+                    Optional.empty();
         };
     }
 
@@ -130,7 +148,13 @@ public sealed interface MigrationState {
             case AwaitingArrival it -> Optional.of(it.since());
             case ArrivingUnprobed it -> Optional.of(it.since());
             case Uncertain it -> it.arrival().map(ArrivingUnprobed::since);
-            case None _, Arrived _, StillCopying _, PossiblyCopying _, Unseen _, GivenUp _ ->
+            case None _,
+                    Arrived _,
+                    StillCopying _,
+                    PossiblyCopying _,
+                    Unseen _,
+                    Stray _,
+                    GivenUp _ ->
                     Optional.empty();
         };
     }
@@ -138,10 +162,19 @@ public sealed interface MigrationState {
     /// Whether it is unknown where the resource runs, so that nothing but probes may touch it.
     default boolean isInDoubt() {
         return switch (this) {
-            case Uncertain _, StillCopying _, PossiblyCopying _, Unseen _ -> true;
+            case Uncertain _, StillCopying _, PossiblyCopying _, Unseen _, Stray _ -> true;
             case None _, Copying _, AwaitingArrival _, ArrivingUnprobed _, Arrived _, GivenUp _ ->
                     false;
         };
+    }
+
+    /// Whether an agent may deny the guest that runs beside it. Only an operator ends such a doubt.
+    default boolean isOutOfSight() {
+        return this instanceof Unseen || this instanceof Stray;
+    }
+
+    default boolean isStrayOn(Node node) {
+        return this instanceof Stray it && it.reporters().contains(node);
     }
 
     /// Whether it can't move, because it is in doubt or has used up its attempts.
@@ -154,6 +187,7 @@ public sealed interface MigrationState {
         return switch (this) {
             case StillCopying it -> List.of(it.source(), it.target());
             case PossiblyCopying it -> it.otherNodes();
+            case Stray it -> it.reporters();
             case Uncertain it when it.toProbe().isEmpty() -> List.of(it.likely());
             default -> toProbe();
         };
@@ -177,6 +211,9 @@ public sealed interface MigrationState {
             case Unseen it ->
                     "it has migrated to %s and probably runs there, but its agent can't check that"
                             .formatted(it.target());
+            case Stray it ->
+                    "it runs on %s outside the cluster's control"
+                            .formatted(NameList.and(it.reporters()));
             case GivenUp _ -> "live migration has failed too often; it will be retried later";
         };
     }

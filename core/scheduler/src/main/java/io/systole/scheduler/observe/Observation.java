@@ -1,5 +1,6 @@
 package io.systole.scheduler.observe;
 
+import io.systole.cib.status.HostFact;
 import io.systole.model.AgentName;
 import io.systole.model.NaturalOrder;
 import io.systole.model.NodeName;
@@ -10,11 +11,16 @@ import io.systole.scheduler.inventory.Group;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.inventory.Resource;
+import io.systole.scheduler.migrationhistory.StrayGuest;
+import io.systole.scheduler.migrationhistory.UnfitHosts;
 import io.systole.scheduler.observe.ResourceObserver.Pending;
+import io.systole.scheduler.situation.Doubts;
 import io.systole.scheduler.situation.Situation;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -140,6 +146,30 @@ public final class Observation {
                         && node.isPresent()
                 ? RunningMigration.obstacle(vm, node.get(), situation)
                 : Optional.of(RunningMigration.Obstacle.NOT_HEALTHY);
+    }
+
+    /// Those that run twice come first.
+    public List<StrayGuest> strays() {
+        return situation.inventory().all().stream()
+                .flatMap(it ->
+                        it instanceof Primitive vm
+                                ? Doubts.stray(situation, vm).stream()
+                                : Stream.empty())
+                .sorted(Comparator.comparing(it -> !it.runsTwice()))
+                .toList();
+    }
+
+    /// The hosts to which the VM must not migrate, with their defects.
+    public Map<NodeName, List<HostFact.Unfit>> unfitTargets(String vm) {
+        var targets = new LinkedHashMap<NodeName, List<HostFact.Unfit>>();
+        situation
+                .inventory()
+                .resource(vm)
+                .map(it -> situation.of(it).unfit())
+                .filter(UnfitHosts::areExcluded)
+                .ifPresent(it ->
+                        it.defects().forEach((node, defects) -> targets.put(node.name(), defects)));
+        return targets;
     }
 
     public List<AlarmState> alarms() {

@@ -32,7 +32,7 @@ public enum InterruptionCause {
     REARRANGED;
 
     /// A failure or a loss.
-    boolean isForced() {
+    public boolean isForced() {
         return List.of(HOST_LOST, FAILED, ACTIVE_TWICE, NO_QUORUM, DEPENDENCY_DOWN).contains(this);
     }
 

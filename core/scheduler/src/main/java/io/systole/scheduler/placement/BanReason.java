@@ -23,6 +23,9 @@ public sealed interface BanReason {
     /// The instance that it needs would arrive together with it although another node has one, or waits for its recovery.
     record InstanceNotReady(Primitive instance) implements BanReason {}
 
+    /// @param defect what the host has reported, as a clause
+    record Unfit(String defect) implements BanReason {}
+
     /// It is stopped so that its host can shut down.
     record Shutdown() implements BanReason {}
 
@@ -35,7 +38,7 @@ public sealed interface BanReason {
             case StartsAfterFencing it -> Optional.of(it.needed());
             case Occupied it -> Optional.of(it.resident());
             case InstanceNotReady it -> Optional.of(it.instance());
-            case Shutdown _ -> Optional.empty();
+            case Unfit _, Shutdown _ -> Optional.empty();
         };
     }
 
@@ -49,6 +52,7 @@ public sealed interface BanReason {
                     "it needs " + other + ", which starts there only after the fencing";
             case Occupied _ -> other + " leaves that node only after the fencing";
             case InstanceNotReady _ -> "it needs " + other + ", which is not ready there";
+            case Unfit it -> it.defect();
             case Shutdown _ -> "no other node is ready for it, and a shutdown can't wait";
         };
     }

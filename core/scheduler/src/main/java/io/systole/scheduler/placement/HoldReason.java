@@ -31,6 +31,9 @@ public sealed interface HoldReason {
     /// It must first be stopped on these nodes.
     record CleanUp(List<Node> leftovers) implements HoldReason {}
 
+    /// @param defect of a host that could take it otherwise, as a clause
+    record NoFitHost(String defect) implements HoldReason {}
+
     enum Plain implements HoldReason {
         DRAIN_STAY,
         CANCELLED,
@@ -48,7 +51,7 @@ public sealed interface HoldReason {
             case Accompanies it -> Optional.of(it.other());
             case NeededBy it -> Optional.of(it.user());
             case AwaitsRetry it -> Optional.of(it.vm());
-            case LacksRoom _, Migration _, CleanUp _, Plain _ -> Optional.empty();
+            case LacksRoom _, Migration _, CleanUp _, NoFitHost _, Plain _ -> Optional.empty();
         };
     }
 }

@@ -80,16 +80,28 @@ public final class Probes {
                 MigrationState state = situation.of(primitive).migration();
                 for (Node node : state.toProbe()) {
                     if (!assignment.of(node).isClean()) continue;
+                    if (state instanceof MigrationState.Stray && !mayRunOn(primitive, node))
+                        continue;
                     Action probe = probe(primitive, node);
                     if (state instanceof MigrationState.PossiblyCopying)
                         queueBehindMigration(probe, primitive, node);
                 }
+                if (state instanceof MigrationState.Stray) return;
                 for (Node node : arrivals.withoutHistory(primitive))
                     if (discovery.isBlindSpot(primitive, node)) probe(primitive, node);
                 for (Node node : arrivals.possible(primitive))
                     probeAfter(arrivals.hostsWithoutHistory(primitive), primitive, node);
             });
         }
+    }
+
+    /// A stray guest that the cluster would stop as soon as it knew of it is left to the operator.
+    private boolean mayRunOn(Primitive vm, Node host) {
+        var scores = assignment.scores(vm);
+        List<Node> places = vm.isMigratable() ? scores.nodes() : List.of(host);
+        return !situation.inventory().options().stopAll()
+                && (vm.isMigratable() || assignment.of(host).isUsable())
+                && places.stream().anyMatch(it -> scores.has(it) && !scores.of(it).isNegative());
     }
 
     /// The probe waits on its node for a migration that may be running, and the DC counts that time towards its timeout.
@@ -196,7 +208,7 @@ public final class Probes {
         boolean active = situation.of(resource).active().contains(node);
         // An unexpected answer would replace the failed migrate_from, the only record that a
         // rewrite keeps.
-        if (!active || situation.of(resource).migration() instanceof MigrationState.Unseen)
+        if (!active || situation.of(resource).migration().isOutOfSight())
             probe.setMeta("op_target_rc", "7");
         else if (assignment.currentRole(resource) == Role.PROMOTED)
             probe.setMeta("op_target_rc", "8");

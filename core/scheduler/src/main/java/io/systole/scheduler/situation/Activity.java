@@ -7,6 +7,7 @@ import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.migrationhistory.ChangeDoubt;
 import io.systole.scheduler.migrationhistory.MigrationState;
 import io.systole.scheduler.migrationhistory.MigrationStatus;
+import io.systole.scheduler.migrationhistory.UnfitHosts;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -28,6 +29,7 @@ import java.util.Set;
 /// @param failureIgnored a failure is ignored
 /// @param migratable     configuration and history allow live migration
 /// @param migrations     what follows from its live migrations
+/// @param unfit          the hosts that can't run it
 /// @param pending        an operation in progress (never a probe)
 /// @param historyId      the name of this instance in the histories, if it is different
 /// @param lock           shutdown lock
@@ -45,6 +47,7 @@ public record Activity(
         boolean failureIgnored,
         boolean migratable,
         MigrationStatus migrations,
+        UnfitHosts unfit,
         Optional<Pending> pending,
         Optional<String> historyId,
         Optional<Lock> lock,

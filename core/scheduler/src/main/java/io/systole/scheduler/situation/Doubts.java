@@ -2,6 +2,7 @@ package io.systole.scheduler.situation;
 
 import io.systole.cib.secret.Secrets;
 import io.systole.cib.status.HistoryEntry;
+import io.systole.model.Commands;
 import io.systole.model.ExecutionStatus;
 import io.systole.model.ExitCode;
 import io.systole.model.NodeName;
@@ -12,7 +13,10 @@ import io.systole.scheduler.migrationhistory.BlockedMigration;
 import io.systole.scheduler.migrationhistory.ChangeDoubt;
 import io.systole.scheduler.migrationhistory.Doubt;
 import io.systole.scheduler.migrationhistory.MigrationState;
+import io.systole.scheduler.migrationhistory.RunningReport;
+import io.systole.scheduler.migrationhistory.StrayGuest;
 import io.systole.scheduler.migrationhistory.Transfer;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
@@ -31,6 +35,7 @@ public final class Doubts {
         var activity = situation.of(resource);
         return switch (activity.migration()) {
             case MigrationState.Unseen it -> Optional.of(doubts.unseen(it));
+            case MigrationState.Stray _ -> stray(situation, resource).map(StrayGuest::doubt);
             case MigrationState.StillCopying it ->
                     Optional.of(doubts.stillCopying(it.source(), it.target()));
             case MigrationState.PossiblyCopying it -> Optional.of(doubts.possiblyCopying(it));
@@ -43,6 +48,43 @@ public final class Doubts {
                                             .currentNode(resource)
                                             .map(node -> doubts.changed(doubt, node)));
         };
+    }
+
+    /// Under either policy. Empty if the histories explain what the hypervisors report, or a migration is being sorted out.
+    public static Optional<StrayGuest> stray(Situation situation, Primitive vm) {
+        List<RunningReport> reports = situation.runningReports(vm);
+        if (reports.isEmpty()) return Optional.empty();
+        var activity = situation.of(vm);
+        MigrationState state = activity.migration();
+        List<Node> hosts = reports.stream().map(RunningReport::host).toList();
+        boolean isHidden = reports.stream().anyMatch(it -> it.fact().isHidden());
+        boolean isExplained =
+                state.route().isPresent()
+                        || state.isInDoubt()
+                        || (!isHidden && activity.active().containsAll(hosts));
+        if (hosts.size() == 1 && isExplained && !(state instanceof MigrationState.Stray))
+            return Optional.empty();
+        // Nothing monitors a VM in maintenance mode, so it may have been migrated by hand.
+        Optional<NodeName> recorded =
+                situation
+                        .currentNode(vm)
+                        .filter(it -> hosts.size() == 1 && !hosts.contains(it))
+                        .filter(_ -> !activity.failed() && !activity.maintenance())
+                        .map(Node::name);
+        String stop =
+                Commands.of(
+                                vm.agent().type().equals("Xen")
+                                        ? "xl destroy {0}"
+                                        : "virsh destroy {0}")
+                        .with(reports.getFirst().fact().domain())
+                        .pacemaker();
+        return Optional.of(
+                new StrayGuest(
+                        vm.id(),
+                        hosts.stream().map(Node::name).toList(),
+                        recorded,
+                        isHidden,
+                        stop));
     }
 
     public static Optional<BlockedMigration> blockedMigration(
@@ -162,6 +204,7 @@ public final class Doubts {
                 masked,
                 remedy,
                 firstStep,
+                Doubt.CleanUp.ERASES_EVIDENCE,
                 endsByItself);
     }
 }

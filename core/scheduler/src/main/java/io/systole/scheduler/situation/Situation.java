@@ -7,6 +7,7 @@ import io.systole.scheduler.inventory.Inventory;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.inventory.Resource;
+import io.systole.scheduler.migrationhistory.RunningReport;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -35,6 +36,9 @@ public interface Situation {
 
     /// The same, but ignores a half-finished migration.
     Optional<Node> currentNodeIgnoringMigration(Resource resource);
+
+    /// What the hypervisors report of the VM, whatever the policy makes of it.
+    List<RunningReport> runningReports(Primitive vm);
 
     /// Primitives recorded as running on the node, in the order of reading.
     List<Primitive> runningOn(Node node);

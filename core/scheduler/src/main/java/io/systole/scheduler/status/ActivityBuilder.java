@@ -10,6 +10,7 @@ import io.systole.scheduler.inventory.Resource;
 import io.systole.scheduler.migrationhistory.ChangeDoubt;
 import io.systole.scheduler.migrationhistory.MigrationAttempt;
 import io.systole.scheduler.migrationhistory.MigrationStatus;
+import io.systole.scheduler.migrationhistory.UnfitHosts;
 import io.systole.scheduler.situation.Activity;
 import io.systole.scheduler.situation.Activity.Lock;
 import io.systole.scheduler.situation.Activity.Pending;
@@ -47,6 +48,7 @@ final class ActivityBuilder {
     Interval failureTimeout;
     Optional<MigrationAttempt> halfDone = Optional.empty();
     MigrationStatus migrations = MigrationStates.NO_MIGRATION;
+    UnfitHosts unfit = UnfitHosts.NONE;
     Optional<Pending> pending = Optional.empty();
     Optional<String> historyId = Optional.empty();
     Optional<Lock> lock = Optional.empty();
@@ -112,6 +114,7 @@ final class ActivityBuilder {
                 failureIgnored,
                 migratable,
                 migrations,
+                unfit,
                 pending,
                 historyId,
                 lock,

@@ -44,6 +44,14 @@ final class ActivityRecorder {
         resource.parent().ifPresent(parent -> add(parent, node, false));
     }
 
+    void remove(Primitive resource, NodeConditionBuilder node) {
+        node.running.remove(resource);
+        for (Resource it : resource.lineage())
+            if (it.children().stream()
+                    .noneMatch(child -> builder.of(child).active.contains(node.node)))
+                builder.of(it).active.remove(node.node);
+    }
+
     private void notePrimitive(
             Primitive primitive,
             ActivityBuilder activity,

@@ -10,6 +10,7 @@ import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.inventory.Resource;
 import io.systole.scheduler.migrationhistory.MigrationEndpoints;
+import io.systole.scheduler.migrationhistory.RunningReport;
 import io.systole.scheduler.situation.Activity;
 import io.systole.scheduler.situation.DeferredFailureCheck;
 import io.systole.scheduler.situation.FailedOperation;
@@ -132,6 +133,11 @@ public final class InterpretedStatus implements Situation {
     @Override
     public List<Primitive> runningOn(Node node) {
         return Collections.unmodifiableList(builder.of(node).running);
+    }
+
+    @Override
+    public List<RunningReport> runningReports(Primitive vm) {
+        return builder.facts.running(vm);
     }
 
     @Override

@@ -16,6 +16,7 @@ import io.systole.scheduler.migrationhistory.MigrationOptions;
 import io.systole.scheduler.migrationhistory.MigrationState;
 import io.systole.scheduler.migrationhistory.MigrationStatus;
 import io.systole.scheduler.migrationhistory.NodeReachability;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 
@@ -24,6 +25,7 @@ import java.util.Optional;
 ///
 /// | finding | state |
 /// |---|---|
+/// | a hypervisor runs it, and neither the histories nor the rows below explain that ([StrayGuests]) | `Stray` |
 /// | the evidence about a failed migration has a gap | `Uncertain`, `AwaitingArrival`, `StillCopying` or `Unseen` |
 /// | an election may have erased a pending `migrate_to` | `PossiblyCopying` |
 /// | `migrate_to` has succeeded, and `migrate_from` has no result | `AwaitingArrival` |
@@ -41,12 +43,14 @@ final class MigrationStates {
     private final OperationHistories status;
     private final ProbedMigrations evidence;
     private final MigrationBackoff backoff;
+    private final StrayGuests strays;
 
     MigrationStates(
             SituationBuilder builder, OperationHistories status, ProbedMigrations evidence) {
         this.builder = builder;
         this.status = status;
         this.evidence = evidence;
+        this.strays = new StrayGuests(builder, status, builder.facts);
         this.backoff = new MigrationBackoff(status, builder.inventoryBuilder);
     }
 
@@ -66,6 +70,16 @@ final class MigrationStates {
     }
 
     MigrationStatus of(Primitive resource) {
+        MigrationStatus known = fromHistories(resource);
+        var stray = strays.find(resource, known).orElse(null);
+        if (stray == null) return known;
+        var toProbe = new LinkedHashSet<>(known.state().toProbe());
+        if (stray.isProbeDue()) toProbe.add(stray.host());
+        var state = new MigrationState.Stray(stray.host(), stray.reports(), List.copyOf(toProbe));
+        return status(builder.of(resource), state, true, known.failedTargets());
+    }
+
+    private MigrationStatus fromHistories(Primitive resource) {
         var activity = builder.of(resource);
         if (!builder.inventoryBuilder.policy().has(Behavior.PROBE_AFTER_FAILED_MIGRATION))
             return status(activity, recorded(resource, 0), false, List.of());
@@ -237,7 +251,8 @@ final class MigrationStates {
         Node host = activity.active.getFirst();
         if (!(isGivenUp || isIdle) || !builder.of(host).shuttingDown) return false;
         return isGivenUp
-                || (failures > 0 && ShutdownDeadline.isOver(host, builder.inventoryBuilder.now()));
+                || (failures > 0
+                        && builder.inventoryBuilder.now().isAfter(ShutdownDeadline.of(host)));
     }
 
     private boolean isClean(Node node) {

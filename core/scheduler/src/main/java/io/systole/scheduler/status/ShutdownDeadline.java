@@ -13,11 +13,11 @@ final class ShutdownDeadline {
     private ShutdownDeadline() {}
 
     /// The node attribute `shutdown` contains the time of the request in epoch seconds.
-    static boolean isOver(Node node, Instant now) {
+    static Instant of(Node node) {
         long since =
                 node.attribute("shutdown")
                         .map(text -> LenientParser.integer(text).orElse(0))
                         .orElse(0L);
-        return now.isAfter(Instant.ofEpochSecond(since).plus(LIMIT));
+        return Instant.ofEpochSecond(since).plus(LIMIT);
     }
 }

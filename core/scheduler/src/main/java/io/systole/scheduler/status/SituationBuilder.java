@@ -25,6 +25,7 @@ import org.jspecify.annotations.Nullable;
 /// found.
 final class SituationBuilder {
     final InventoryBuilder inventoryBuilder;
+    final HostFacts facts = new HostFacts(this);
     final List<RecoveryNeed> findings = new ArrayList<>();
     final List<Alarm> alarms = new ArrayList<>();
     final List<ScoreChange> scoreChanges = new ArrayList<>();

@@ -70,11 +70,14 @@ final class StatusReading {
                     .ifPresent(node -> requests.stop(container, builder.of(node)));
         }
         for (Node node : inventoryBuilder.nodes()) remoteNodes.settle(node);
+        builder.facts.read();
         for (Resource resource : inventoryBuilder.topLevel())
             resource.forEachPrimitive(it -> builder.of(it).migrations = states.of(it));
         histories.recoverMissed();
         histories.confirmAlarmsOfUncleanNodes();
         guests.settle();
+        for (Resource resource : inventoryBuilder.topLevel())
+            resource.forEachPrimitive(it -> builder.of(it).unfit = builder.facts.unfit(it));
     }
 
     /// A node without any state may run anything, unless `startup-fencing` is disabled.

@@ -259,6 +259,8 @@ final class RemedyFinder {
                     Reason.InDoubt _,
                     Reason.StillCopying _,
                     Reason.UnseenOnTarget _,
+                    Reason.Stray _,
+                    Reason.HostUnfit _,
                     Reason.AskedAgain _,
                     Reason.ActiveTwice _,
                     Reason.ChangeKept _,

@@ -86,7 +86,7 @@ final class Changes {
     void make(Call call, Request request, Outages outages, Optional<String> reason)
             throws InterruptedException {
         User user = call.user();
-        if (isMade(request, feed.present())) return;
+        if (isMade(request, feed.present(), call.isSet(Route.FORCE))) return;
         limit.check(user.name(), user.name() + " has made too many changes.");
         var caller = new Caller(questions, outages, call.isSet(Route.FORCE));
         Submission.submit(operated.apply(user), request, reason, caller).ifPresent(Changes::refuse);
@@ -106,14 +106,14 @@ final class Changes {
         Cluster cluster = operated.apply(call.user()).cluster();
         cluster.repeatChecks();
         Snapshot now = feed.present().with(cluster.reports());
-        check(questions.work(() -> RunPlan.of(now, hosts).obstacle(call.isSet(Route.FORCE))));
+        check(questions.work(() -> RunPlan.of(now, hosts, call.isSet(Route.FORCE)).obstacle()));
     }
 
     /// Whether nothing is left to change.
-    private boolean isMade(Request request, Snapshot now) {
+    private boolean isMade(Request request, Snapshot now, boolean isForced) {
         if (request.ready(feed.latest().view()) instanceof Progress.UnderWay(var obstacle))
             throw refusal(obstacle);
-        Optional<String> objection = request.objection(now.document());
+        Optional<String> objection = request.objection(now.document(), isForced);
         boolean isHopeless = request.progress(feed.latest().view()) instanceof Progress.Blocked;
         if (isHopeless) check(objection);
         return objection.isPresent();

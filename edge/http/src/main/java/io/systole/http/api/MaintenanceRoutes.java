@@ -158,7 +158,10 @@ final class MaintenanceRoutes {
         if (hosts.isEmpty())
             throw Refusal.of(422, "No host", "'hosts' is empty.", "Name at least one host.");
         changes.checkRun(call, hosts);
-        request(call, "run " + String.join(" ", wanted.hosts()), requests -> requests.run(hosts));
+        request(
+                call,
+                "run " + String.join(" ", wanted.hosts()),
+                requests -> requests.run(hosts, call.isSet(Route.FORCE)));
         return new Accepted(PATH);
     }
 

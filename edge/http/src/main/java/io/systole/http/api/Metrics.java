@@ -6,6 +6,7 @@ import io.systole.control.status.HostStatus;
 import io.systole.control.status.PlacedResource;
 import io.systole.control.status.Protection.Level;
 import io.systole.http.feed.ClusterFeed;
+import io.systole.scheduler.migrationhistory.StrayGuest;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
@@ -40,6 +41,12 @@ final class Metrics {
                 "Resources by state",
                 PlacedResource.State.values(),
                 status.resources().stream().map(PlacedResource::state).toList());
+        long twice = status.strays().stream().filter(StrayGuest::runsTwice).count();
+        metrics.add("vms_running_twice", "VMs that run on more than one host", twice);
+        metrics.add(
+                "vms_stray",
+                "Other VMs that run outside the cluster's control",
+                status.strays().size() - twice);
         metrics.add(
                 "host_cpu_ratio",
                 "Measured CPU demand as a share of the host's cores",

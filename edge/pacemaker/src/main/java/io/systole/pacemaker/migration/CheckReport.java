@@ -85,7 +85,7 @@ record CheckReport(Instant at, long request, String boot, List<CheckResult> resu
                         .sorted(Comparator.comparing(CheckResult.Defined.class::isInstance))
                         .toList())
             switch (result) {
-                case CheckResult.Lacks _, CheckResult.Defined _ ->
+                case CheckResult.Lacks _, CheckResult.Defined _, CheckResult.Autostarts _ ->
                         entries.add(result.resource() + " " + finding(result));
                 case CheckResult.Unreachable _, CheckResult.Unchecked _ ->
                         shared.computeIfAbsent(finding(result), _ -> new ArrayList<>())
@@ -100,6 +100,7 @@ record CheckReport(Instant at, long request, String boot, List<CheckResult> resu
             case CheckResult.Defined(_, var checksum, var domain) ->
                     "defines " + checksum + " " + domain;
             case CheckResult.Lacks(_, var kind, var subject) -> word(kind) + " " + subject;
+            case CheckResult.Autostarts(_, var file) -> "autostart " + file;
             case CheckResult.Unreachable(_, var target, var error) ->
                     "unreachable " + target + " " + error;
             case CheckResult.Unchecked(_, var reason, var target, var detail) ->
@@ -145,6 +146,10 @@ record CheckReport(Instant at, long request, String boot, List<CheckResult> resu
         return switch (words[0]) {
             case "defines" ->
                     Optional.of(new CheckResult.Defined(resource, words[1], words[2].strip()));
+            case "autostart" ->
+                    Optional.of(
+                            new CheckResult.Autostarts(
+                                    resource, (words[1] + " " + words[2]).strip()));
             case "unreachable" ->
                     Optional.of(
                             new CheckResult.Unreachable(

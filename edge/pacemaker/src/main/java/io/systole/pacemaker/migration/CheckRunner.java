@@ -6,10 +6,12 @@ import io.systole.control.MissedCheck;
 import io.systole.control.MissedCheck.Reason;
 import io.systole.control.Snapshot;
 import io.systole.control.TaskStatus;
+import io.systole.control.facts.DefectFinder;
 import io.systole.control.migration.CheckResult;
 import io.systole.control.migration.Hypervisor.Guest;
 import io.systole.control.migration.Preflight;
 import io.systole.model.NodeName;
+import io.systole.pacemaker.facts.FactReporter;
 import io.systole.pacemaker.tools.PacemakerTools;
 import io.systole.pacemaker.tools.RootHelper;
 import io.systole.pacemaker.tools.ToolException;
@@ -20,6 +22,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -31,7 +34,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Runs the pre-flight checks of this host, and publishes their results. To be used by one thread, which a hung mount may block:
+/// Runs the pre-flight checks of this host, and publishes their results. The [FactReporter] gets those of the files, more often. To be used by one thread, which a hung mount may block:
 /// then the host is late.
 public final class CheckRunner {
     /// Between two calls of [#update]. It delays the answer to a request, and each call starts a process.
@@ -39,7 +42,7 @@ public final class CheckRunner {
 
     static final Duration INTERVAL = Duration.ofMinutes(10);
 
-    /// In a large cluster it takes a while to find out what is to be checked.
+    /// Every host logs each report.
     private static final Duration AFTER_A_CHANGE = Duration.ofSeconds(30);
 
     /// How long the findings about files wait for the tests of connections. After that they are published first.
@@ -52,7 +55,8 @@ public final class CheckRunner {
     /// Among the fields after the name of the process.
     private static final int START_TIME = 19;
 
-    /// @param files the guests whose files must be here
+    /// @param guests those that may migrate
+    /// @param files those of all VMs whose files must be here
     /// @param local the guests that run here
     private record Subjects(
             List<Guest> guests, List<Guest> files, List<Guest> local, List<NodeName> targets) {}
@@ -60,11 +64,15 @@ public final class CheckRunner {
     private final NodeName host;
     private final PacemakerTools tools;
     private final HelperChecks helper;
+    private final FactReporter facts;
     private final Supplier<Snapshot> cluster;
     private final TaskStatus status;
     private final Consumer<String> log;
 
     private Subjects subjects = new Subjects(List.of(), List.of(), List.of(), List.of());
+    private List<DefectFinder.Vm> vms = List.of();
+    private Subjects reported = subjects;
+    private List<CheckResult> reportedFiles = List.of();
     private @Nullable Element examined;
     private Instant examinedAt = Instant.EPOCH;
     private Optional<CheckReport> published = Optional.empty();
@@ -75,22 +83,32 @@ public final class CheckRunner {
     public CheckRunner(
             NodeName host,
             PacemakerTools tools,
+            FactReporter facts,
             Supplier<Snapshot> cluster,
             TaskStatus status,
             Consumer<String> log) {
-        this(host, tools, RootHelper.at(LocalHypervisor.HELPER_SOCKET), cluster, status, log);
+        this(
+                host,
+                tools,
+                RootHelper.at(LocalHypervisor.HELPER_SOCKET),
+                facts,
+                cluster,
+                status,
+                log);
     }
 
     public CheckRunner(
             NodeName host,
             PacemakerTools tools,
             RootHelper helper,
+            FactReporter facts,
             Supplier<Snapshot> cluster,
             TaskStatus status,
             Consumer<String> log) {
         this.host = host;
         this.tools = tools;
         this.helper = new HelperChecks(helper);
+        this.facts = facts;
         this.cluster = cluster;
         this.status = status;
         this.log = log;
@@ -122,21 +140,28 @@ public final class CheckRunner {
                 published
                         .filter(it -> it.request() == request && isWithin(interval, it.at(), now))
                         .isEmpty();
-        boolean isRecent = isWithin(AFTER_A_CHANGE, examinedAt, now);
-        boolean isSame = now.document() == examined;
-        if (!isDue && (isSame || isRecent)) return;
-        Subjects former = subjects;
-        if (!(isSame && isRecent)) {
+        boolean areFilesDue = facts.isCheckDue(now.now());
+        if (!isDue && !areFilesDue) return;
+        if (now.document() != examined || !isWithin(INTERVAL, examinedAt, now)) {
+            vms = DefectFinder.Vm.all(now, host);
             subjects = subjects(now);
             examined = now.document();
             examinedAt = now.now();
         }
-        if (isDue || !subjects.equals(former)) check(now, request);
+        boolean isRecent =
+                published.filter(it -> isWithin(AFTER_A_CHANGE, it.at(), now)).isPresent();
+        if (isDue || (!isRecent && !subjects.equals(reported))) check(now, request);
+        else {
+            List<CheckResult> files = files(now);
+            if (subjects.equals(reported) && !files.equals(reportedFiles)) check(now, request);
+        }
     }
 
     private void check(Snapshot now, long request) throws ToolException, IOException {
         var tests = testConnections();
         List<CheckResult> files = files(now);
+        reported = subjects;
+        reportedFiles = files;
         tests.copy()
                 .completeOnTimeout(List.of(), FOR_CONNECTIONS.toMillis(), TimeUnit.MILLISECONDS)
                 .join();
@@ -190,7 +215,7 @@ public final class CheckRunner {
         List<Guest> guests = Preflight.guests(now, host);
         return new Subjects(
                 guests,
-                Preflight.checkable(guests, now, host),
+                Preflight.checkable(vms.stream().map(DefectFinder.Vm::guest).toList(), now, host),
                 Preflight.local(guests, now, host),
                 now.clusterNodes().stream()
                         .filter(it -> !it.equals(host) && CibDocument.isOnline(now.document(), it))
@@ -224,7 +249,29 @@ public final class CheckRunner {
         return results;
     }
 
-    private List<CheckResult> files(Snapshot before) {
+    /// The facts are published first, so that the scheduler has them when a command gets its answer.
+    private List<CheckResult> files(Snapshot now) throws ToolException {
+        var results = new LinkedHashMap<NodeName, List<CheckResult>>();
+        if (!vms.isEmpty())
+            tools.attribute(CheckReport.ATTRIBUTE)
+                    .forEach((other, text) ->
+                            CheckReport.parse(text)
+                                    .ifPresent(
+                                            it -> results.put(new NodeName(other), it.results())));
+        results.put(host, checkFiles(now));
+        if (facts.checked(now, vms, results)) {
+            results.put(host, checkFiles(now));
+            facts.checked(cluster.get(), vms, results);
+        }
+        Set<String> migratable =
+                subjects.guests().stream().map(Guest::resource).collect(Collectors.toSet());
+        return results.getOrDefault(host, List.of()).stream()
+                .filter(it ->
+                        migratable.contains(it.resource()) || it instanceof CheckResult.Autostarts)
+                .toList();
+    }
+
+    private List<CheckResult> checkFiles(Snapshot before) {
         List<Guest> ready = subjects.files();
         var results = new ArrayList<CheckResult>();
         try {

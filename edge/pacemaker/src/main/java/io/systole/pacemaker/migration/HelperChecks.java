@@ -46,7 +46,7 @@ final class HelperChecks {
 
     private static List<String> connection(Guest guest) {
         return Stream.concat(
-                        Stream.of(guest.parameters().containsKey("config") ? "libvirt" : "xen"),
+                        Stream.of(guest.isXen() ? "xen" : "libvirt"),
                         CONNECTION.stream().map(it -> guest.parameters().getOrDefault(it, "")))
                 .toList();
     }

@@ -78,14 +78,13 @@ final class Libvirt {
         String config = guest.parameters().get("config");
         if (config == null) return Map.of();
         DomainNames.Name domain = names.of(guest.resource(), Path.of(config));
-        String uri = guest.parameters().getOrDefault("hypervisor", "");
         var command =
                 new ArrayList<>(
                         List.of(
                                 "virsh",
                                 "--readonly",
                                 "--connect",
-                                uri.isEmpty() ? "qemu:///system" : uri,
+                                guest.libvirtUri(),
                                 "domjobinfo",
                                 domain.value(),
                                 "--rawstats"));

@@ -75,7 +75,8 @@ public final class ReportedChecks {
                 boots,
                 schedulers,
                 LoadReporter.reports(tools, document),
-                Preflight.missed(answers));
+                Preflight.missed(answers),
+                Preflight.autostarts(results));
     }
 
     private HostAnswer answer(HostReport reported, Request request) {

@@ -121,6 +121,15 @@ public final class PacemakerTools {
         run("attrd_updater", "--name", name, "--update", value);
     }
 
+    public void deleteAttribute(String name) throws ToolException {
+        run("attrd_updater", "--name", name, "--delete");
+    }
+
+    /// Has the attributes of all hosts written to the document again.
+    public void refreshAttributes() throws ToolException {
+        run("attrd_updater", "--refresh");
+    }
+
     public Optional<String> clusterOption(String name) throws ToolException {
         String[] command = {
             "crm_attribute", "--type", "crm_config", "--name", name, "--query", "--quiet"

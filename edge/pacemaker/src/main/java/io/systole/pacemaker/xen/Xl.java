@@ -9,7 +9,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
 /// Xen's command. Only root may use it, so the script `xen-domains` of the package runs it for us.
-final class Xl {
+public final class Xl {
     private static final String SOCKET = "/run/systole-xen.sock";
     private static final Pattern ROW =
             Pattern.compile(
@@ -17,15 +17,15 @@ final class Xl {
 
     private final RootHelper script;
 
-    Xl(RootHelper script) {
+    public Xl(RootHelper script) {
         this.script = script;
     }
 
-    static Xl ofThisHost() {
+    public static Xl ofThisHost() {
         return new Xl(RootHelper.at(SOCKET));
     }
 
-    List<Domain> list() throws IOException {
+    public List<Domain> list() throws IOException {
         String[] parts = script.run("xl", "list").split("(?m)^--$", -1);
         if (parts.length != 3 || !ROW.matcher(parts[1]).find())
             throw new IOException("`xl list` answers in an unknown form");

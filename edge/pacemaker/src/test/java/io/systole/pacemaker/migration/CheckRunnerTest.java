@@ -15,9 +15,11 @@ import io.systole.control.request.ChangePlan;
 import io.systole.control.request.Request;
 import io.systole.model.NodeName;
 import io.systole.model.Policy;
+import io.systole.pacemaker.facts.FactReporter;
 import io.systole.pacemaker.tools.PacemakerTools;
 import io.systole.pacemaker.tools.Programs;
 import io.systole.pacemaker.tools.RootHelper;
+import io.systole.pacemaker.xen.Xl;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.file.Files;
@@ -83,7 +85,11 @@ class CheckRunnerTest {
     }
 
     private PacemakerTools tools(String host) {
-        return new PacemakerTools((_, command) -> {
+        return new PacemakerTools(programs(host));
+    }
+
+    private Programs programs(String host) {
+        return (_, command) -> {
             String name = command.get(command.indexOf("--name") + 1);
             var values = attributes.computeIfAbsent(name, _ -> new ConcurrentHashMap<>());
             if (command.contains("--update")) {
@@ -98,7 +104,7 @@ class CheckRunnerTest {
                                             .formatted(name, it.getKey(), it.getValue()))
                             .collect(Collectors.joining("\n")),
                     "");
-        });
+        };
     }
 
     private Snapshot snapshot() {
@@ -116,9 +122,23 @@ class CheckRunnerTest {
                     @Override
                     public void succeeded() {}
                 };
+        var facts =
+                new FactReporter(
+                        new NodeName(host),
+                        programs(host),
+                        new Xl(helper),
+                        this::snapshot,
+                        status,
+                        log::add);
         var runner =
                 new CheckRunner(
-                        new NodeName(host), tools(host), helper, this::snapshot, status, log::add);
+                        new NodeName(host),
+                        tools(host),
+                        helper,
+                        facts,
+                        this::snapshot,
+                        status,
+                        log::add);
         runner.update();
         return runner;
     }

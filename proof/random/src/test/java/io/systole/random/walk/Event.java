@@ -43,6 +43,18 @@ record Event(Kind kind, List<String> arguments) {
         REMOVE_XML,
         /// `VM HOST`
         RESTORE_XML,
+        /// `MILLISECONDS`: from now on the hosts report their facts, so long after each change.
+        REPORT_FACTS,
+        /// `HOST`: its `systoled` hangs, and its facts stay as they are.
+        FREEZE_FACTS,
+        /// `VM`: it may migrate to an unfit host, as after `--force`.
+        FORCE,
+        /// `VM HOST`: someone starts a copy there.
+        START_BY_HAND,
+        /// `VM HOST`: someone ends the copy there.
+        DESTROY,
+        /// `VM`: it runs once, and the cluster knows where.
+        EXPECT_CONTROL,
         /// `RESOURCE`: it runs, but its monitors fail until it is restarted.
         SICKEN,
         /// `RESOURCE TIMEOUTS`: so many monitors of the healthy resource time out; with 0, one says "not running".

@@ -3,6 +3,7 @@ package io.systole.random.walk;
 import io.systole.cib.status.HistoryEntry;
 import io.systole.cib.status.NodeState;
 import io.systole.cib.xml.CibReader;
+import io.systole.control.facts.PublishedFacts;
 import io.systole.rehearsal.Host;
 import io.systole.transition.Step;
 import java.nio.charset.StandardCharsets;
@@ -40,6 +41,8 @@ record Fingerprint(UUID digest) {
                                     + entry.route()
                                     + entry.wasAborted());
         for (Host host : cluster.hosts()) {
+            text.append(
+                    PublishedFacts.of(cluster.document(), host.name()).replaceAll("[0-9]{9,}", ""));
             text.append(host.isUp()).append(host.calls().stream().map(Host.Call::call).toList());
             for (String vm : judged.layout().machines())
                 text.append(cluster.running().runs(vm, host.name()))
@@ -48,7 +51,7 @@ record Fingerprint(UUID digest) {
         }
         if (judged.layout().machines().stream().anyMatch(judged::hasPausedCopy))
             text.append(departure);
-        text.append(new TreeSet<>(judged.health().faulty));
+        text.append(new TreeSet<>(judged.health().faulty)).append(judged.health().hasStaleFacts);
         for (Step step : judged.plans().getLast().graph().steps())
             text.append(step.key()).append(step.target());
         return new Fingerprint(

@@ -20,6 +20,12 @@ final class Health {
     /// The number of false alarms, by resource.
     final Map<String, Integer> alarms = new HashMap<>();
 
+    /// VMs that may migrate to an unfit host.
+    final Set<String> forced = new HashSet<>();
+
+    /// Whether a `systoled` has been frozen.
+    boolean hasStaleFacts;
+
     /// Whether a resource has been set to unmanaged.
     boolean hasUnmanaged;
 

@@ -6,10 +6,12 @@ import io.systole.cib.xml.CibWriter;
 import io.systole.control.ClusterView;
 import io.systole.control.Drain;
 import io.systole.control.FollowUp;
+import io.systole.control.ForcedMigrations;
 import io.systole.control.Migration;
 import io.systole.control.ResourceSettings;
 import io.systole.control.Snapshot;
 import io.systole.control.Wish;
+import io.systole.control.facts.PublishedFacts;
 import io.systole.control.migration.Abort;
 import io.systole.model.NodeName;
 import io.systole.model.Policy;
@@ -271,6 +273,22 @@ final class JudgedCluster {
                 cluster.removeDefinition(event.text(0), event.host(1));
             }
             case RESTORE_XML -> cluster.restoreDefinition(event.text(0), event.host(1));
+            case REPORT_FACTS ->
+                    cluster.facts().start(Duration.ofMillis(Long.parseLong(event.text(0))));
+            case FREEZE_FACTS -> {
+                health.hasStaleFacts = true;
+                cluster.facts().freeze(event.host(0));
+            }
+            case FORCE -> {
+                health.forced.add(event.text(0));
+                change(it ->
+                        ForcedMigrations.noted(
+                                new Snapshot(it, now, _ -> Policy.CONTINUITY),
+                                List.of(event.text(0))));
+            }
+            case START_BY_HAND -> cluster.startByHand(event.text(0), event.host(1));
+            case DESTROY -> cluster.crash(event.text(0), event.host(1));
+            case EXPECT_CONTROL -> status.expectControl(event.text(0));
             case EXPECT_SERVICE -> status.expectService();
             case SICKEN -> {
                 health.faulty.add(event.text(0));
@@ -381,6 +399,7 @@ final class JudgedCluster {
         operations.checkEffects(cluster.now());
         operations.check(call, host, lastCheck);
         events.called(call, host);
+        if (call.is(Task.MIGRATE_TO)) checkTarget(resource, host, call.partner().orElseThrow());
         Optional<Fault> fault = faults.of(call, host);
         recorder.called(call, host, fault);
         log(() -> Script.nameOf(call, host) + " " + Outcome.of(fault));
@@ -402,6 +421,14 @@ final class JudgedCluster {
         else if (call.is(Task.START) && cluster.running().hosts(resource).isEmpty())
             health.faulty.remove(resource);
         return fault;
+    }
+
+    /// Judged by the input of the plan. A host that can't wait any longer may send a VM anywhere.
+    private void checkTarget(String vm, NodeName source, NodeName target) {
+        boolean isUnfit = PublishedFacts.of(planned, target).contains(vm + " definition-missing ");
+        boolean canWait = !health.unclean.contains(source) && !health.leaving.contains(source);
+        if (isUnfit && canWait && !health.forced.contains(vm))
+            broken("%s migrates to %s, which is unfit".formatted(vm, target));
     }
 
     private static boolean isCrash(Fault fault) {

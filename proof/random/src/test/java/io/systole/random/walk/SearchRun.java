@@ -89,6 +89,10 @@ final class SearchRun {
             isExposed = false;
             if (lacksXml()) {
                 judged.apply(Kind.RESTORE_XML, setting.victim(), TARGET);
+                if (isOnTime() && cluster.running().runs(setting.victim(), TARGET)) {
+                    judged.apply(Kind.WAIT, 60_000);
+                    judged.apply(Kind.EXPECT_CONTROL, setting.victim());
+                }
                 judged.apply(Kind.CLEAN_UP, setting.victim());
             }
             judged.apply(Kind.BOOT_ALL);
@@ -99,6 +103,7 @@ final class SearchRun {
             // migration.
             wasUndetectable =
                     lacksXml()
+                            && !isOnTime()
                             && struck > 0
                             && (!hasArrivalBeenRecorded || judged.hasPausedCopy(setting.victim()));
             if (!wasUndetectable) throw finding;
@@ -141,7 +146,12 @@ final class SearchRun {
     }
 
     private boolean lacksXml() {
-        return setting.variant() == Setting.Variant.NO_XML;
+        return setting.lacksXml();
+    }
+
+    private boolean isOnTime() {
+        return setting.facts() == Setting.Facts.ON_TIME
+                || (setting.facts() == Setting.Facts.STALE && !judged.health().hasStaleFacts);
     }
 
     private boolean isBeyondLastFault() {
@@ -188,6 +198,8 @@ final class SearchRun {
         if (cluster.running().host(setting.victim()).isPresent())
             events.add(Event.of(Kind.CRASH, setting.victim()));
         events.add(Event.of(Kind.CLEAN_UP, setting.victim()));
+        if (setting.facts() == Setting.Facts.STALE && !judged.health().hasStaleFacts)
+            events.add(Event.of(Kind.FREEZE_FACTS, TARGET));
         if (judged.abortable(setting.victim()).isPresent())
             for (Kind abort : List.of(Kind.ABORT, Kind.ABORT_TOO_LATE))
                 events.add(Event.of(abort, setting.victim()));

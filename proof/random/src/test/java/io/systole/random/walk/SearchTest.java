@@ -3,10 +3,12 @@ package io.systole.random.walk;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.systole.random.walk.Setting.Facts;
 import io.systole.random.walk.Setting.Request;
 import io.systole.random.walk.Setting.Variant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /// Tries every sequence of up to `systole.search.depth` faults during a drain, a shutdown and a `migrate`. `systole.search.only` is
@@ -32,25 +34,38 @@ class SearchTest {
 
     private Search.Count search(Setting setting, int depth) {
         Search.Count count = new Search(setting, depth, findings).run();
-        if (depth > 2) System.out.println(setting + ": " + count);
+        if (depth > 2 || count.undetectable() > 0) System.out.println(setting + ": " + count);
         return count;
     }
 
-    /// All requests on two and on three hosts; then the other victims and the variants, each with one request on each.
+    /// All settings with the facts on time and without them; late and stale ones only where a host has something to report.
     private static List<Setting> settings() {
+        return Stream.of(Facts.values())
+                .flatMap(facts -> settings(facts).stream())
+                .filter(it ->
+                        switch (it.facts()) {
+                            case ON_TIME -> true;
+                            case LATE, STALE -> it.lacksXml();
+                            case MISSING -> it.variant() != Variant.NO_XML_FORCED;
+                        })
+                .toList();
+    }
+
+    /// All requests on two and on three hosts; then the other victims and the variants, each with one request on each.
+    private static List<Setting> settings(Facts facts) {
         var settings = new ArrayList<Setting>();
         for (int hosts = 2; hosts <= 3; hosts++) {
             for (Request request : Request.values())
-                settings.add(new Setting(hosts, request, Variant.PLAIN, "db"));
+                settings.add(new Setting(hosts, request, Variant.PLAIN, "db", facts));
             Request request = hosts == 2 ? Request.DRAIN : Request.SHUTDOWN;
             for (String victim : List.of("app", "web"))
-                settings.add(new Setting(hosts, request, Variant.PLAIN, victim));
+                settings.add(new Setting(hosts, request, Variant.PLAIN, victim, facts));
             for (Variant variant : Variant.values())
                 if (variant != Variant.PLAIN)
-                    settings.add(new Setting(hosts, request, variant, "db"));
+                    settings.add(new Setting(hosts, request, variant, "db", facts));
         }
         // Only this request leaves the DC out of the migration.
-        settings.add(new Setting(3, Request.MIGRATE, Variant.OTHER_DC, "db"));
+        settings.add(new Setting(3, Request.MIGRATE, Variant.OTHER_DC, "db", facts));
         return settings;
     }
 }

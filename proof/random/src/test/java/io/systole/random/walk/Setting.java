@@ -3,6 +3,7 @@ package io.systole.random.walk;
 import io.systole.cib.document.Element;
 import io.systole.random.Documents;
 import io.systole.random.walk.Event.Kind;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -11,7 +12,7 @@ import java.util.stream.IntStream;
 /// wants them or one of them to leave.
 ///
 /// @param victim the VM that the faults strike
-record Setting(int hosts, Request request, Variant variant, String victim) {
+record Setting(int hosts, Request request, Variant variant, String victim, Facts facts) {
     static final List<String> MACHINES = List.of("db", "app", "web");
 
     enum Request {
@@ -30,7 +31,22 @@ record Setting(int hosts, Request request, Variant variant, String victim) {
         /// The DC is the last host instead of the source.
         OTHER_DC,
         /// The victim's XML is missing on n2.
-        NO_XML
+        NO_XML,
+        /// The same, and the operator forces it there.
+        NO_XML_FORCED
+    }
+
+    /// What the hosts report to the scheduler.
+    enum Facts {
+        ON_TIME,
+        LATE,
+        /// A `systoled` may freeze, which counts as a fault.
+        STALE,
+        MISSING
+    }
+
+    boolean lacksXml() {
+        return variant == Variant.NO_XML || variant == Variant.NO_XML_FORCED;
     }
 
     /// What follows the start of the cluster.
@@ -41,9 +57,14 @@ record Setting(int hosts, Request request, Variant variant, String victim) {
                     case SHUTDOWN -> Event.of(Kind.SHUT_DOWN, "n1");
                     case MIGRATE -> Event.of(Kind.MIGRATE, victim, "n2");
                 };
-        return variant == Variant.NO_XML
-                ? List.of(Event.of(Kind.REMOVE_XML, victim, "n2"), asked)
-                : List.of(asked);
+        var events = new ArrayList<Event>();
+        if (facts != Facts.MISSING)
+            events.add(Event.of(Kind.REPORT_FACTS, facts == Facts.LATE ? 25_000 : 0));
+        if (lacksXml()) events.add(Event.of(Kind.REMOVE_XML, victim, "n2"));
+        if (lacksXml() && facts != Facts.MISSING) events.add(Event.of(Kind.WAIT, 1000));
+        if (variant == Variant.NO_XML_FORCED) events.add(Event.of(Kind.FORCE, victim));
+        events.add(asked);
+        return events;
     }
 
     Element configuration() {
@@ -91,7 +112,13 @@ record Setting(int hosts, Request request, Variant variant, String victim) {
                 switch (variant) {
                     case P2P -> "--p2p";
                     case POST_COPY -> "--postcopy --postcopy-after-precopy";
-                    case PLAIN, NO_PROBES, NO_DISCOVERY, ON_FAIL_BLOCK, OTHER_DC, NO_XML ->
+                    case PLAIN,
+                            NO_PROBES,
+                            NO_DISCOVERY,
+                            ON_FAIL_BLOCK,
+                            OTHER_DC,
+                            NO_XML,
+                            NO_XML_FORCED ->
                             "--persistent";
                 };
         return """
@@ -123,7 +150,8 @@ record Setting(int hosts, Request request, Variant variant, String victim) {
 
     @Override
     public String toString() {
-        return "%d-hosts-%s-%s-%s"
-                .formatted(hosts, Event.word(request), Event.word(variant), victim);
+        return "%d-hosts-%s-%s-%s-facts-%s"
+                .formatted(
+                        hosts, Event.word(request), Event.word(variant), victim, Event.word(facts));
     }
 }

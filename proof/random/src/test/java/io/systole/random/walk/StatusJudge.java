@@ -50,6 +50,7 @@ final class StatusJudge {
                 switch (state) {
                     case RUNNING ->
                             really.containsAll(hosts)
+                                    || (isFaulty && health.hasStaleFacts)
                                     || (isFaulty && !isWatched(resource))
                                     || health.frozen.contains(resource);
                     case DOWN, DISABLED -> really.isEmpty();
@@ -118,6 +119,17 @@ final class StatusJudge {
         for (Host host : cluster.hosts())
             if (host.isUp() && health.leaving.contains(host.name()))
                 broken.accept(host.name() + " can't shut down");
+    }
+
+    void expectControl(String vm) {
+        List<NodeName> really = cluster.running().hosts(vm);
+        boolean isControlled =
+                snapshot().observe().primitives().stream()
+                        .anyMatch(it ->
+                                it.id().equals(vm)
+                                        && it.nodes().equals(really)
+                                        && !it.migration().isInDoubt());
+        if (really.size() != 1 || !isControlled) broken.accept(vm + " is not under control");
     }
 
     private boolean hasQuorum() {

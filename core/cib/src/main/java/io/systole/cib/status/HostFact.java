@@ -1,0 +1,112 @@
+package io.systole.cib.status;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// What a host knows of a VM, and its agent doesn't report. `systoled` keeps the facts of its host in one transient attribute, which a
+/// healthy host doesn't have: `VM running|hidden TIME DOMAIN|VM definition-missing FILE`.
+public sealed interface HostFact {
+    /// Pacemaker's tools don't show names that begin with `#`.
+    String ATTRIBUTE = "#systole-facts";
+
+    String resource();
+
+    /// The VM can't run on the host.
+    ///
+    /// @param subject the file, the bridge or the other name
+    record Unfit(String resource, Defect defect, String subject) implements HostFact {
+        /// @param where such as "there" or "on kvm4"
+        public String describe(String where) {
+            return switch (defect) {
+                case DEFINITION_MISSING ->
+                        "its definition %s is missing %s".formatted(subject, where);
+                case OTHER_NAME ->
+                        "its definition %s names another domain, %s".formatted(where, subject);
+                case FILE_MISSING -> "its disk %s is missing %s".formatted(subject, where);
+                case BRIDGE_MISSING -> "its bridge %s is missing %s".formatted(subject, where);
+            };
+        }
+    }
+
+    enum Defect {
+        DEFINITION_MISSING,
+        OTHER_NAME,
+        FILE_MISSING,
+        BRIDGE_MISSING;
+
+        /// A guest may run without a disk that was detached, or a bridge that is isolated on purpose.
+        public boolean mayBeHarmless() {
+            return this == FILE_MISSING || this == BRIDGE_MISSING;
+        }
+
+        private String word() {
+            return name().toLowerCase(Locale.ROOT).replace('_', '-');
+        }
+    }
+
+    /// The hypervisor runs the VM, although the cluster doesn't know that, or another host runs it too.
+    ///
+    /// @param isHidden the agent can't find it, because the definition is missing or names another domain
+    /// @param seen     by the host's clock
+    record Running(String resource, boolean isHidden, Instant seen, String domain)
+            implements HostFact {
+        /// A `systoled` that hangs must not prevent a recovery for ever.
+        public static final Duration LIFETIME = Duration.ofMinutes(3);
+
+        public Instant expiry() {
+            return seen.plus(LIFETIME);
+        }
+
+        public boolean isValid(Instant now) {
+            return now.isBefore(expiry()) && now.isAfter(seen.minus(LIFETIME));
+        }
+    }
+
+    /// Skips what it doesn't understand: a later version may have written it.
+    static List<HostFact> parse(String value) {
+        var facts = new ArrayList<HostFact>();
+        for (String entry : value.split("\\|", -1)) {
+            String[] words = entry.split(" ", 3);
+            if (words.length == 3) parse(words[0], words[1], words[2]).ifPresent(facts::add);
+        }
+        return facts;
+    }
+
+    private static Optional<? extends HostFact> parse(String resource, String kind, String rest) {
+        if (!kind.equals("running") && !kind.equals("hidden"))
+            return Stream.of(Defect.values())
+                    .filter(it -> it.word().equals(kind))
+                    .findFirst()
+                    .map(it -> new Unfit(resource, it, rest));
+        if (!rest.matches("\\d{1,12} .+")) return Optional.empty();
+        String[] words = rest.split(" ", 2);
+        Instant seen = Instant.ofEpochSecond(Long.parseLong(words[0]));
+        return Optional.of(new Running(resource, kind.equals("hidden"), seen, words[1]));
+    }
+
+    /// The value of the attribute.
+    static String format(List<? extends HostFact> facts) {
+        return facts.stream()
+                .map(it -> format(it).replaceAll("[|\"\\p{Cntrl}]", " "))
+                .collect(Collectors.joining("|"));
+    }
+
+    private static String format(HostFact fact) {
+        return switch (fact) {
+            case Unfit(var resource, var defect, var subject) ->
+                    resource + " " + defect.word() + " " + subject;
+            case Running(var resource, var isHidden, var seen, var domain) ->
+                    resource
+                            + (isHidden ? " hidden " : " running ")
+                            + seen.getEpochSecond()
+                            + " "
+                            + domain;
+        };
+    }
+}

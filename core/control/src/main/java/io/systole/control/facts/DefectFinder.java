@@ -1,0 +1,165 @@
+package io.systole.control.facts;
+
+import io.systole.cib.status.HostFact;
+import io.systole.control.MigrationProblem;
+import io.systole.control.Snapshot;
+import io.systole.control.migration.CheckResult;
+import io.systole.control.migration.Hypervisor.Guest;
+import io.systole.control.migration.Preflight;
+import io.systole.model.NodeName;
+import io.systole.scheduler.observe.PrimitiveState;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/// Turns the checks of one host's files into the VMs that it can't run, and into the names of their domains. A defect counts when two
+/// checks in a row have found it, and ends with the first that doesn't.
+public final class DefectFinder {
+
+    /// @param home       where it runs, if that is certain
+    /// @param isOnItsWay it is migrating, or in doubt
+    public record Vm(Guest guest, Optional<NodeName> home, boolean isOnItsWay) {
+
+        /// All VMs of libvirt and Xen, whether they run or not.
+        public static List<Vm> all(Snapshot cluster, NodeName host) {
+            var states = new HashMap<String, PrimitiveState>();
+            cluster.observe().primitives().forEach(it -> states.put(it.id(), it));
+            return Preflight.defined(cluster, host).stream()
+                    .flatMap(guest ->
+                            Optional.ofNullable(states.get(guest.resource()))
+                                    .map(it -> of(guest, it))
+                                    .stream())
+                    .toList();
+        }
+
+        private static Vm of(Guest guest, PrimitiveState state) {
+            boolean isOnItsWay =
+                    state.migration().isInDoubt() || state.nodes().size() > 1 || state.failed();
+            return new Vm(
+                    guest, state.nodes().stream().findFirst().filter(_ -> !isOnItsWay), isOnItsWay);
+        }
+    }
+
+    private final NodeName host;
+    private Map<Guest, GuestName> names = Map.of();
+    private Set<HostFact.Unfit> seen = Set.of();
+    private List<HostFact.Unfit> defects = List.of();
+
+    public DefectFinder(NodeName host) {
+        this.host = host;
+    }
+
+    public List<HostFact.Unfit> defects() {
+        return defects;
+    }
+
+    /// By VM.
+    public Map<Guest, GuestName> names() {
+        return names;
+    }
+
+    /// Whether something has been seen that is not reported yet.
+    public boolean awaitsConfirmation() {
+        return defects.size() < seen.size();
+    }
+
+    /// @param results the latest of each host
+    /// @param domains those that exist here
+    public void look(List<Vm> vms, Map<NodeName, List<CheckResult>> results, Set<String> domains) {
+        var byHost = new LinkedHashMap<NodeName, Map<String, List<CheckResult>>>();
+        results.forEach((it, all) ->
+                byHost.put(it, all.stream().collect(Collectors.groupingBy(CheckResult::resource))));
+        var found = new ArrayList<HostFact.Unfit>();
+        var current = new LinkedHashMap<Guest, GuestName>();
+        for (Vm vm : vms) {
+            Guest guest = vm.guest();
+            var ofVm = new LinkedHashMap<NodeName, List<CheckResult>>();
+            byHost.forEach(
+                    (it, all) -> ofVm.put(it, all.getOrDefault(guest.resource(), List.of())));
+            List<CheckResult> own = ofVm.getOrDefault(host, List.of());
+            for (CheckResult result : own)
+                if (result instanceof CheckResult.Lacks(var resource, var kind, var subject))
+                    new MigrationProblem(resource, host, kind, subject)
+                            .asFact()
+                            .ifPresent(found::add);
+
+            String domain = domain(vm, ofVm, domains);
+            Optional<String> defined = definedName(guest, own);
+            if (defined.filter(it -> !it.equals(domain)).isPresent())
+                found.add(
+                        new HostFact.Unfit(
+                                guest.resource(), HostFact.Defect.OTHER_NAME, defined.get()));
+            current.put(guest, new GuestName(domain, isHidden(guest, domain, own)));
+        }
+        names = current;
+        defects = found.stream().distinct().filter(seen::contains).toList();
+        seen = new HashSet<>(found);
+    }
+
+    /// A guest keeps its name whatever becomes of the files. Otherwise the host on which it runs knows best.
+    private String domain(Vm vm, Map<NodeName, List<CheckResult>> results, Set<String> domains) {
+        Guest guest = vm.guest();
+        Optional<String> known = Optional.ofNullable(names.get(guest)).map(GuestName::domain);
+        var hosts = new ArrayList<>(results.keySet());
+        hosts.addFirst(host);
+        vm.home().ifPresent(hosts::addFirst);
+        Optional<String> defined =
+                hosts.stream()
+                        .flatMap(it ->
+                                definedName(guest, results.getOrDefault(it, List.of())).stream())
+                        .findFirst();
+        return known.filter(it -> vm.isOnItsWay() || domains.contains(it))
+                .or(() -> defined)
+                .or(() -> known)
+                .orElseGet(() -> withoutDefinition(guest).orElseGet(() -> guess(guest)));
+    }
+
+    /// Without a result of the check it is as hidden as before.
+    private boolean isHidden(Guest guest, String domain, List<CheckResult> own) {
+        boolean isMissing =
+                own.stream()
+                        .anyMatch(it ->
+                                it instanceof CheckResult.Lacks(_, var kind, _)
+                                        && kind == MigrationProblem.Kind.DEFINITION_MISSING);
+        if (isMissing) return !withoutDefinition(guest).equals(Optional.of(domain));
+        return definedName(guest, own)
+                .map(it -> !it.equals(domain))
+                .orElseGet(() ->
+                        Optional.ofNullable(names.get(guest))
+                                .filter(GuestName::isHidden)
+                                .isPresent());
+    }
+
+    /// The domain that the agent looks for on a host that has the definition.
+    private static Optional<String> definedName(Guest guest, List<CheckResult> results) {
+        for (CheckResult result : results)
+            if (result instanceof CheckResult.Defined(_, _, var domain))
+                return domain.isEmpty() || nameParameter(guest).isPresent()
+                        ? withoutDefinition(guest)
+                        : Optional.of(domain);
+        return Optional.empty();
+    }
+
+    /// Only the agent for Xen can do without.
+    private static Optional<String> withoutDefinition(Guest guest) {
+        return guest.isXen()
+                ? nameParameter(guest).or(() -> Optional.of(guest.resource()))
+                : Optional.empty();
+    }
+
+    private static Optional<String> nameParameter(Guest guest) {
+        return Optional.ofNullable(guest.parameters().get("name"))
+                .filter(it -> guest.isXen() && !it.isEmpty());
+    }
+
+    /// libvirt names its own files after their domains.
+    private static String guess(Guest guest) {
+        return guest.definition().orElse("").replaceAll(".*/|\\.xml$", "");
+    }
+}

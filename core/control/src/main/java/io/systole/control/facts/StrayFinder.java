@@ -1,0 +1,155 @@
+package io.systole.control.facts;
+
+import io.systole.cib.document.Element;
+import io.systole.cib.status.HostFact;
+import io.systole.cib.status.OperationHistories;
+import io.systole.control.ActiveOnHost;
+import io.systole.control.CibDocument;
+import io.systole.control.Snapshot;
+import io.systole.model.NodeName;
+import io.systole.scheduler.migrationhistory.MigrationState;
+import io.systole.scheduler.observe.PrimitiveState;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/// Compares the domains of one host with the CIB. A running guest is reported if two looks in a row find that
+///
+/// - its agent here can't see it,
+/// - the histories don't have it here, and no migration explains that, or
+/// - another host reports it, too.
+public final class StrayFinder {
+    /// Well within [HostFact.Running#LIFETIME]. Each renewal ends the running transition.
+    private static final Duration RENEWAL = Duration.ofMinutes(1);
+
+    /// The result of an operation may be on its way to the CIB.
+    private static final Duration FOR_A_RESULT = Duration.ofSeconds(2);
+
+    /// Without any history here, as after a clean-up, a probe is about to find it.
+    private static final Duration FOR_A_PROBE = Duration.ofSeconds(20);
+
+    /// Of a domain that exists.
+    public enum State {
+        RUNNING,
+        /// Also the incomplete copy of a migration.
+        PAUSED
+    }
+
+    private final NodeName host;
+    private Map<String, Instant> firstSeen = Map.of();
+    private Map<String, HostFact.Running> reports = Map.of();
+
+    public StrayFinder(NodeName host) {
+        this.host = host;
+    }
+
+    public List<HostFact.Running> reports() {
+        return List.copyOf(reports.values());
+    }
+
+    /// Whether something has been seen that is not reported yet.
+    public boolean awaitsConfirmation() {
+        return !reports.keySet().containsAll(firstSeen.keySet());
+    }
+
+    /// Continues the reports of an earlier run, so that a restart leaves no gap. The next look verifies them.
+    public void takeOver(Element document) {
+        var earlier = new LinkedHashMap<String, HostFact.Running>();
+        for (HostFact fact : HostFact.parse(PublishedFacts.of(document, host)))
+            if (fact instanceof HostFact.Running it) earlier.put(it.resource(), it);
+        reports = earlier;
+    }
+
+    /// Nothing is known of the domains any more.
+    public void forget() {
+        firstSeen = Map.of();
+        reports = Map.of();
+    }
+
+    /// @param names   by VM
+    /// @param domains by name
+    public void look(Snapshot cluster, Map<String, GuestName> names, Map<String, State> domains) {
+        var look = new Look(cluster);
+        var seen = new HashMap<String, Instant>();
+        var confirmed = new LinkedHashMap<String, HostFact.Running>();
+        names.forEach((vm, name) -> {
+            State state = domains.get(name.domain());
+            if (state == null || !look.isSuspect(vm, name)) return;
+            // A hidden guest that is arriving is reported at the first look at which it runs.
+            if (state == State.RUNNING || name.isHidden() || reports.containsKey(vm))
+                seen.put(vm, firstSeen.getOrDefault(vm, cluster.now()));
+            if (reports.containsKey(vm) || (state == State.RUNNING && look.isConfirmed(vm, name)))
+                confirmed.put(vm, report(vm, name, cluster.now()));
+        });
+        firstSeen = seen;
+        reports = confirmed;
+    }
+
+    private HostFact.Running report(String vm, GuestName name, Instant now) {
+        return Optional.ofNullable(reports.get(vm))
+                .filter(it ->
+                        it.isHidden() == name.isHidden() && !hasPassed(RENEWAL, it.seen(), now))
+                .orElseGet(() ->
+                        new HostFact.Running(
+                                vm,
+                                name.isHidden(),
+                                now.truncatedTo(ChronoUnit.SECONDS),
+                                name.domain()));
+    }
+
+    /// The clock may have been set back.
+    private static boolean hasPassed(Duration time, Instant since, Instant now) {
+        return Duration.between(since, now).abs().compareTo(time) >= 0;
+    }
+
+    /// Asks the scheduler only about a guest that the histories don't plainly have here.
+    private final class Look {
+        private final Snapshot cluster;
+        private final Set<String> recorded;
+        private final Set<String> reportedElsewhere = new HashSet<>();
+        private final Map<String, PrimitiveState> states = new HashMap<>();
+
+        Look(Snapshot cluster) {
+            this.cluster = cluster;
+            this.recorded = ActiveOnHost.on(cluster.document(), host);
+            for (NodeName other : cluster.clusterNodes())
+                if (!other.equals(host) && CibDocument.isOnline(cluster.document(), other))
+                    for (HostFact fact :
+                            HostFact.parse(PublishedFacts.of(cluster.document(), other)))
+                        if (fact instanceof HostFact.Running it && it.isValid(cluster.now()))
+                            reportedElsewhere.add(it.resource());
+        }
+
+        boolean isSuspect(String vm, GuestName name) {
+            if (name.isHidden() || reportedElsewhere.contains(vm)) return true;
+            if (recorded.contains(vm) && !reports.containsKey(vm)) return false;
+            if (states.isEmpty())
+                cluster.observe().primitives().forEach(it -> states.put(it.id(), it));
+            PrimitiveState state = states.get(vm);
+            if (state == null) return false;
+            MigrationState migration = state.migration();
+            if (migration.isOutOfSight()) return true;
+            if (recorded.contains(vm)) return false;
+            return reports.containsKey(vm)
+                    || !(state.nodes().contains(host)
+                            || migration.isInDoubt()
+                            || migration.route().isPresent());
+        }
+
+        boolean isConfirmed(String vm, GuestName name) {
+            Instant first = firstSeen.get(vm);
+            if (first == null) return false;
+            if (name.isHidden() || reportedElsewhere.contains(vm)) return true;
+            boolean isUnknown =
+                    OperationHistories.of(cluster.document()).isUnknownOn(host.value(), vm);
+            return hasPassed(isUnknown ? FOR_A_PROBE : FOR_A_RESULT, first, cluster.now());
+        }
+    }
+}

@@ -1,0 +1,66 @@
+package io.systole.scheduler.hold;
+
+import io.systole.scheduler.inventory.Node;
+import io.systole.scheduler.inventory.Primitive;
+import io.systole.scheduler.migrationhistory.UnfitHosts;
+import io.systole.scheduler.outage.Interruption;
+import io.systole.scheduler.placement.BanReason;
+import io.systole.scheduler.placement.Hold;
+import io.systole.scheduler.placement.Hold.Strength;
+import io.systole.scheduler.placement.HoldReason;
+import io.systole.scheduler.placement.Holds;
+import io.systole.scheduler.plan.MoveKind;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/// Placement avoids [UnfitHosts] while there is another. If a VM would migrate to one all the same, it is banned from all of them.
+/// If the next plan then interrupts it, it is held, whatever `on-drain` or a shutdown allow.
+record UnfitTargets(PlanReview review) {
+
+    static Prevention extend(PlanReview review, Prevention found) {
+        var targets = new UnfitTargets(review);
+        var bans = new ArrayList<Holds.Ban>();
+        for (var resource : review.situation().inventory().all())
+            if (resource instanceof Primitive vm) bans.addAll(targets.bans(vm));
+        var holds =
+                review.analysis().interruptions().stream().flatMap(it -> targets.hold(it).stream());
+        return found.withBans(bans).withPins(holds.toList());
+    }
+
+    private List<Holds.Ban> bans(Primitive vm) {
+        var activity = review.situation().of(vm);
+        UnfitHosts unfit = activity.unfit();
+        boolean applies =
+                unfit.areExcluded()
+                        && activity.requiredNode().isEmpty()
+                        && review.analysis().plan().moves().get(vm.index())
+                                instanceof MoveKind.Live move
+                        && unfit.include(move.to());
+        if (!applies) return List.of();
+        return unfit.defects().keySet().stream()
+                .map(node -> new Holds.Ban(vm, node, new BanReason.Unfit(unfit.describe(node))))
+                .toList();
+    }
+
+    private Optional<Hold> hold(Interruption interruption) {
+        Primitive vm = interruption.resource();
+        var cause = interruption.cause().kind();
+        if (!review.situation().of(vm).unfit().areExcluded()
+                || cause.isForced()
+                || cause.isAskedFor()
+                || !review.running().canBeHeld(vm)) return Optional.empty();
+        var strength =
+                review.holds().holdOf(vm).isPresent() ? Strength.KEEP_RUNNING : Strength.KEEP_NODE;
+        List<Node> banned =
+                review.holds().bans().stream()
+                        .filter(it -> it.resource() == vm && it.reason() instanceof BanReason.Unfit)
+                        .map(Holds.Ban::node)
+                        .toList();
+        return banned.stream()
+                .filter(it -> review.assignment().of(it).isUsable())
+                .findFirst()
+                .map(it -> new HoldReason.NoFitHost(review.situation().of(vm).unfit().describe(it)))
+                .map(reason -> review.running().hold(vm, strength, reason));
+    }
+}

@@ -1,0 +1,78 @@
+package io.systole.scheduler.migrationhistory;
+
+import io.systole.model.NameList;
+import io.systole.model.NodeName;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// A VM that a hypervisor runs outside the cluster's control, in words.
+///
+/// @param hosts    those that report it
+/// @param recorded another host on which the cluster has it as running, if only one reports it
+/// @param isHidden the agent on one of the hosts can't find it
+/// @param stop     the command that ends a copy at once, on its host
+public record StrayGuest(
+        String resource,
+        List<NodeName> hosts,
+        Optional<NodeName> recorded,
+        boolean isHidden,
+        String stop) {
+
+    public StrayGuest {
+        hosts = List.copyOf(hosts);
+    }
+
+    /// A host without `systoled` can't confirm its copy. Its monitor does.
+    public boolean runsTwice() {
+        return hosts.size() > 1 || recorded.isPresent();
+    }
+
+    /// A clause without its subject.
+    public String finding() {
+        if (hosts.size() > 1) return "runs twice, on " + NameList.and(hosts);
+        if (recorded.isPresent())
+            return "seems to run twice: on %s, and by the cluster's records on %s"
+                    .formatted(hosts.getFirst(), recorded.get());
+        return isHidden
+                ? "runs on %s, where its agent can't find it".formatted(hosts.getFirst())
+                : "runs on %s, where the cluster has not started it".formatted(hosts.getFirst());
+    }
+
+    /// The next step, in lower case and without a full stop.
+    public String remedy() {
+        if (runsTwice())
+            return "two copies can ruin its disks, so look at both, and end the wrong one at once: `%s` on its host"
+                    .formatted(stop);
+        return isHidden
+                ? "put its definition on %s".formatted(hosts.getFirst())
+                : "unless the cluster takes it over by itself, shut it down on %s, or run `systole cleanup %s` to have it probed"
+                        .formatted(hosts.getFirst(), resource);
+    }
+
+    /// The remedy as a sentence.
+    public String advice() {
+        return doubt().advice();
+    }
+
+    public Doubt doubt() {
+        NodeName host = recorded.orElse(hosts.getFirst());
+        String wayOut =
+                "; the cluster then takes it over without a restart. If it does not run there, stop systoled on %s"
+                        .formatted(host);
+        return new Doubt(
+                resource,
+                host,
+                Stream.concat(hosts.stream(), recorded.stream())
+                        .filter(it -> !it.equals(host))
+                        .findFirst(),
+                "it " + finding(),
+                Optional.empty(),
+                isHidden && !runsTwice() ? remedy() + wayOut : remedy(),
+                remedy(),
+                runsTwice()
+                        ? Doubt.CleanUp.RESTARTS
+                        : isHidden ? Doubt.CleanUp.LEAVES_REPORT : Doubt.CleanUp.HARMLESS,
+                false);
+    }
+}

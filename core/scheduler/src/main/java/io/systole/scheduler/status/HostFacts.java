@@ -1,0 +1,96 @@
+package io.systole.scheduler.status;
+
+import io.systole.cib.status.HostFact;
+import io.systole.model.Behavior;
+import io.systole.scheduler.inventory.Node;
+import io.systole.scheduler.inventory.Primitive;
+import io.systole.scheduler.migrationhistory.RunningReport;
+import io.systole.scheduler.migrationhistory.UnfitHosts;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/// The [HostFact]s that count: those of online hosts that will not be fenced, about VMs of libvirt and Xen that may run only once.
+final class HostFacts {
+    private record Report(Node host, HostFact fact) {}
+
+    private final SituationBuilder builder;
+    private final Map<String, List<Report>> reports = new HashMap<>();
+
+    HostFacts(SituationBuilder builder) {
+        this.builder = builder;
+    }
+
+    /// Call this when it is known which nodes are lost.
+    void read() {
+        for (Node host : builder.inventoryBuilder.nodes())
+            if (host.isClusterNode() && builder.of(host).isClean())
+                for (HostFact fact :
+                        host.attribute(HostFact.ATTRIBUTE).map(HostFact::parse).orElse(List.of()))
+                    reports.computeIfAbsent(fact.resource(), _ -> new ArrayList<>())
+                            .add(new Report(host, fact));
+    }
+
+    private List<Report> about(Primitive vm) {
+        boolean counts =
+                !reports.isEmpty()
+                        && vm.isUnique()
+                        && !vm.isRemoved()
+                        && vm.agent().isLibvirtOrXen();
+        return counts ? reports.getOrDefault(vm.id(), List.of()) : List.of();
+    }
+
+    /// Under either policy, one for each host.
+    List<RunningReport> running(Primitive vm) {
+        if (about(vm).isEmpty()) return List.of();
+        var running = new LinkedHashMap<Node, RunningReport>();
+        for (Report report : about(vm))
+            if (report.fact() instanceof HostFact.Running it
+                    && it.isValid(builder.inventoryBuilder.now()))
+                running.putIfAbsent(report.host(), new RunningReport(report.host(), it));
+        return List.copyOf(running.values());
+    }
+
+    UnfitHosts unfit(Primitive vm) {
+        if (about(vm).isEmpty()
+                || !builder.inventoryBuilder.policy().has(Behavior.AVOID_UNFIT_HOSTS))
+            return UnfitHosts.NONE;
+        var activity = builder.of(vm);
+        List<Node> homes = activity.failed ? List.of() : activity.active;
+        if (homes.stream().anyMatch(it -> isForced(vm, it))) return UnfitHosts.NONE;
+        var defects = new LinkedHashMap<Node, List<HostFact.Unfit>>();
+        for (Report report : about(vm))
+            if (report.fact() instanceof HostFact.Unfit it
+                    && !homes.contains(report.host())
+                    && !runsWithout(vm, it, homes))
+                defects.computeIfAbsent(report.host(), _ -> new ArrayList<>()).add(it);
+        return defects.isEmpty()
+                ? UnfitHosts.NONE
+                : new UnfitHosts(
+                        defects, !homes.isEmpty() && homes.stream().allMatch(this::canWait));
+    }
+
+    private static boolean isForced(Primitive vm, Node home) {
+        return List.of(home.attribute(UnfitHosts.FORCED).orElse("").split(",", -1))
+                .contains(vm.id());
+    }
+
+    private boolean runsWithout(Primitive vm, HostFact.Unfit lacking, List<Node> homes) {
+        return lacking.defect().mayBeHarmless()
+                && homes.stream().anyMatch(home -> about(vm).contains(new Report(home, lacking)));
+    }
+
+    /// A fact must not cause a fencing, or a stop for a shutdown. So it doesn't hold up a host that is out of time.
+    boolean canWait(Node host) {
+        var condition = builder.of(host);
+        if (condition.isBeingEvacuated()) return false;
+        if (!condition.shuttingDown) return true;
+        Instant deadline = ShutdownDeadline.of(host);
+        if (builder.inventoryBuilder.now().isAfter(deadline)) return false;
+        builder.inventoryBuilder.changes().at(deadline.plusSeconds(1));
+        return true;
+    }
+}

@@ -1,0 +1,41 @@
+package io.systole.pacemaker.facts;
+
+import java.time.Duration;
+import java.time.Instant;
+
+/// When a look is due: often for a while after an alert, otherwise every half minute.
+final class Cadence {
+    private static final Duration AT_REST = Duration.ofSeconds(30);
+    private static final Duration ALERT = Duration.ofSeconds(20);
+
+    /// On a slow host a pause is at least so many times as long as a look.
+    private static final int RESTRAINT = 4;
+
+    private final Duration whileAlert;
+    private Instant alerted = Instant.EPOCH;
+    private Instant looked = Instant.EPOCH;
+    private Duration took = Duration.ZERO;
+
+    Cadence(Duration whileAlert) {
+        this.whileAlert = whileAlert;
+    }
+
+    void alert(Instant now) {
+        alerted = now;
+    }
+
+    /// The clock may have been set back.
+    boolean isDue(Instant now) {
+        Duration since = Duration.between(looked, now).abs();
+        boolean isAlert = Duration.between(alerted, now).abs().compareTo(ALERT) < 0;
+        return since.compareTo(AT_REST) >= 0
+                || (isAlert
+                        && since.compareTo(whileAlert) >= 0
+                        && since.compareTo(took.multipliedBy(RESTRAINT)) >= 0);
+    }
+
+    void looked(Instant began, Instant ended) {
+        looked = ended;
+        took = Duration.between(began, ended);
+    }
+}

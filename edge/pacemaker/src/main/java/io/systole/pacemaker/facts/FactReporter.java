@@ -1,0 +1,210 @@
+package io.systole.pacemaker.facts;
+
+import io.systole.cib.document.Element;
+import io.systole.cib.status.HostFact;
+import io.systole.control.CibDocument;
+import io.systole.control.MigrationProblem;
+import io.systole.control.Snapshot;
+import io.systole.control.TaskStatus;
+import io.systole.control.facts.DefectFinder;
+import io.systole.control.facts.GuestName;
+import io.systole.control.facts.Incidents;
+import io.systole.control.facts.PublishedFacts;
+import io.systole.control.facts.StrayFinder;
+import io.systole.control.migration.CheckResult;
+import io.systole.control.migration.Hypervisor.Guest;
+import io.systole.model.NodeName;
+import io.systole.model.Policy;
+import io.systole.pacemaker.tools.PacemakerTools;
+import io.systole.pacemaker.tools.Programs;
+import io.systole.pacemaker.tools.ToolException;
+import io.systole.pacemaker.xen.Xl;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/// Publishes the [HostFact]s of this host. One thread lists the domains, and another checks the files: a hung mount must not let the
+/// report of a running guest expire.
+public final class FactReporter {
+    /// Between two calls of [#update].
+    public static final Duration PAUSE = Duration.ofMillis(500);
+
+    private final NodeName host;
+    private final LocalDomains hypervisors;
+    private final FactAttribute attribute;
+    private final Supplier<Snapshot> cluster;
+    private final TaskStatus status;
+    private final Consumer<String> log;
+    private final DefectFinder defects;
+    private final StrayFinder strays;
+    private final Cadence checks = new Cadence(Duration.ofSeconds(2));
+    private final Cadence looks = new Cadence(Duration.ZERO);
+    private Element seen = Element.of("cib");
+    private Set<String> incidents = Set.of();
+    private Set<String> domains = Set.of();
+    private List<HostFact> logged = List.of();
+    private boolean isChecked;
+    private boolean usesDefects;
+    private Optional<String> listFailure = Optional.empty();
+
+    public FactReporter(
+            NodeName host,
+            Programs programs,
+            Xl xl,
+            Supplier<Snapshot> cluster,
+            TaskStatus status,
+            Consumer<String> log) {
+        this.host = host;
+        this.hypervisors = new LocalDomains(programs, xl);
+        this.attribute = new FactAttribute(new PacemakerTools(programs));
+        this.cluster = cluster;
+        this.status = status;
+        this.log = log;
+        this.defects = new DefectFinder(host);
+        this.strays = new StrayFinder(host);
+        strays.takeOver(cluster.get().document());
+    }
+
+    // ---- Files.
+
+    public synchronized boolean isCheckDue(Instant now) {
+        return checks.isDue(now);
+    }
+
+    /// @param before  the cluster when the check began
+    /// @param results the latest of each host
+    /// @return whether a second check must confirm something
+    public synchronized boolean checked(
+            Snapshot before, List<DefectFinder.Vm> vms, Map<NodeName, List<CheckResult>> results) {
+        Snapshot now = cluster.get();
+        var former = defects.names();
+        defects.look(vms, results, domains);
+        checks.looked(before.now(), now.now());
+        if (!defects.defects().isEmpty()) checks.alert(now.now());
+        if (!former.equals(defects.names())) looks.alert(now.now());
+        isChecked = true;
+        // Under Pacemaker's rules they would only end transitions.
+        usesDefects = !defects.defects().isEmpty() && before.policy() == Policy.CONTINUITY;
+        publish(now);
+        return defects.awaitsConfirmation();
+    }
+
+    // ---- Domains.
+
+    /// To be called again and again while the document is up to date.
+    public void update() {
+        Snapshot before = cluster.get();
+        Optional<Map<Guest, GuestName>> names = namesIfDue(before);
+        if (names.isEmpty()) return;
+        try {
+            listed(before, names.get(), hypervisors.list(names.get().keySet()));
+        } catch (IOException failure) {
+            failed(before, String.valueOf(failure.getMessage()));
+        }
+    }
+
+    private synchronized Optional<Map<Guest, GuestName>> namesIfDue(Snapshot now) {
+        if (!isChecked || !CibDocument.isOnline(now.document(), host)) return Optional.empty();
+        if (now.document() != seen && !defects.names().isEmpty()) {
+            seen = now.document();
+            Set<String> present = Incidents.in(seen, host);
+            if (!incidents.containsAll(present)) {
+                checks.alert(now.now());
+                looks.alert(now.now());
+            }
+            incidents = present;
+        }
+        return Optional.of(defects.names()).filter(_ -> looks.isDue(now.now()));
+    }
+
+    private synchronized void listed(
+            Snapshot before, Map<Guest, GuestName> names, Map<String, StrayFinder.State> found) {
+        Snapshot now = cluster.get();
+        var byVm = new LinkedHashMap<String, GuestName>();
+        names.forEach((guest, name) -> byVm.put(guest.resource(), name));
+        strays.look(now, byVm, found);
+        domains = found.keySet();
+        listFailure = Optional.empty();
+        looked(before, now);
+    }
+
+    /// One failure may be a restart of libvirt.
+    private synchronized void failed(Snapshot before, String cause) {
+        Snapshot now = cluster.get();
+        if (listFailure.isEmpty()) looks.alert(now.now());
+        else {
+            strays.forget();
+            status.failed(
+                    "This host's domains can't be listed (%s), so a guest that runs here unknown to the cluster is not noticed."
+                            .formatted(cause),
+                    "Check `virsh --readonly list` as the user hacluster, or `xl list` and systole-xen.socket.");
+        }
+        listFailure = Optional.of(cause);
+        looked(before, now);
+    }
+
+    private void looked(Snapshot before, Snapshot now) {
+        looks.looked(before.now(), now.now());
+        if (strays.awaitsConfirmation() || !strays.reports().isEmpty()) looks.alert(now.now());
+        publish(now);
+    }
+
+    // ---- The report.
+
+    private void publish(Snapshot now) {
+        var facts = new ArrayList<HostFact>(strays.reports());
+        if (usesDefects) facts.addAll(defects.defects());
+        try {
+            attribute.update(facts, PublishedFacts.of(now.document(), host), now.now());
+            log(facts);
+            if (listFailure.isEmpty()) status.succeeded();
+        } catch (ToolException failure) {
+            status.failed(
+                    "The scheduler can't be told which VMs this host runs or lacks (%s)."
+                            .formatted(failure.getMessage()),
+                    "Check `systemctl status pacemaker`.");
+        }
+    }
+
+    /// A line for each new stray guest, and one for all new defects: a new host may lack a thousand definitions.
+    private void log(List<HostFact> facts) {
+        if (facts.equals(logged)) return;
+        var known = Set.copyOf(logged);
+        var problems = new ArrayList<MigrationProblem>();
+        for (HostFact fact : facts)
+            switch (fact) {
+                case HostFact.Unfit it -> {
+                    if (!known.contains(it)) problems.add(MigrationProblem.of(host, it));
+                }
+                case HostFact.Running it -> {
+                    if (logged.stream()
+                            .noneMatch(old ->
+                                    old instanceof HostFact.Running
+                                            && old.resource().equals(it.resource())))
+                        log.accept(
+                                "%s runs here, and the cluster is told not to start it elsewhere. `systole status` has the next step."
+                                        .formatted(it.resource()));
+                }
+            }
+        if (!problems.isEmpty())
+            log.accept(
+                    problems.getFirst().sentence()
+                            + " "
+                            + problems.getFirst().advice()
+                            + (problems.size() > 1
+                                    ? " `systole doctor` shows %d more."
+                                            .formatted(problems.size() - 1)
+                                    : ""));
+        if (facts.isEmpty())
+            log.accept("This host no longer reports a missing file or a stray guest.");
+        logged = facts;
+    }
+}

@@ -1,0 +1,65 @@
+package io.systole.pacemaker.facts;
+
+import io.systole.control.facts.StrayFinder.State;
+import io.systole.control.migration.Hypervisor.Guest;
+import io.systole.control.xen.Domain;
+import io.systole.pacemaker.tools.Programs;
+import io.systole.pacemaker.tools.ToolException;
+import io.systole.pacemaker.xen.Xl;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/// Asks the hypervisors of this host which domains exist.
+record LocalDomains(Programs programs, Xl xl) {
+    private static final Duration LIMIT = Duration.ofSeconds(5);
+    private static final String SEPARATOR = "/";
+
+    /// Only the hypervisors of these guests are asked.
+    Map<String, State> list(Collection<Guest> guests) throws IOException {
+        var domains = new HashMap<String, State>();
+        if (guests.stream().anyMatch(Guest::isXen))
+            for (Domain it : xl.list())
+                if (it.state() != Domain.State.ENDED)
+                    domains.put(
+                            it.name(),
+                            it.state() == Domain.State.RUNNING ? State.RUNNING : State.PAUSED);
+        for (String uri :
+                guests.stream()
+                        .filter(it -> !it.isXen())
+                        .map(Guest::libvirtUri)
+                        .distinct()
+                        .toList())
+            // Each host would find the domains of a remote hypervisor.
+            if (uri.matches("\\w+(\\+unix)?:///(system)?")) domains.putAll(ofLibvirt(uri));
+        return domains;
+    }
+
+    /// The paused ones are listed first, so that one that ends between the lists isn't taken for running.
+    private Map<String, State> ofLibvirt(String uri) throws IOException {
+        String lists = "list --name --state-paused; echo %s; list --name".formatted(SEPARATOR);
+        Programs.Result answer;
+        try {
+            answer = programs.run(LIMIT, List.of("virsh", "--readonly", "--connect", uri, lists));
+        } catch (ToolException failure) {
+            // Such as a host that only gives its vote.
+            if (failure.reason() == ToolException.Reason.NOT_INSTALLED) return Map.of();
+            throw new IOException("virsh does not answer", failure);
+        }
+        List<String> lines = answer.output().lines().toList();
+        int middle = lines.indexOf(SEPARATOR);
+        if (answer.exitCode() != 0 || middle < 0 || answer.errors().contains("error:"))
+            throw new IOException(
+                    "virsh: " + answer.errors().lines().findFirst().orElse("no list"));
+        var domains = new HashMap<String, State>();
+        for (String name : lines.subList(middle + 1, lines.size()))
+            if (!name.isEmpty())
+                domains.put(
+                        name,
+                        lines.subList(0, middle).contains(name) ? State.PAUSED : State.RUNNING);
+        return domains;
+    }
+}
