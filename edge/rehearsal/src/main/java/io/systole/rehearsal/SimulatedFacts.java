@@ -30,6 +30,8 @@ public final class SimulatedFacts {
     private final Map<NodeName, StrayFinder> finders = new HashMap<>();
     private final Set<NodeName> frozen = new HashSet<>();
     private Optional<Duration> delay = Optional.empty();
+    private Policy policy = Policy.CONTINUITY;
+    private String policyEpoch = "unread";
     private boolean isLookDue;
     private boolean isRenewalDue;
     private boolean isConfirmationDue;
@@ -113,10 +115,18 @@ public final class SimulatedFacts {
             lookAgain();
 
         var facts = new ArrayList<HostFact>(finder.reports());
-        if (!defects.isEmpty() && now.policy() == Policy.CONTINUITY) facts.addAll(defects);
+        if (!defects.isEmpty() && isContinuity(now)) facts.addAll(defects);
         String value = HostFact.format(facts);
         if (!value.equals(PublishedFacts.of(cluster.document(), host)))
             cluster.report(host, HostFact.ATTRIBUTE, value);
+    }
+
+    /// Reading the policy costs more than the rest of a look.
+    private boolean isContinuity(Snapshot now) {
+        String epoch = now.document().attribute("epoch", "");
+        if (!epoch.equals(policyEpoch)) policy = now.policy();
+        policyEpoch = epoch;
+        return policy == Policy.CONTINUITY;
     }
 
     private void lookAgain() {

@@ -160,7 +160,13 @@ final class DevCluster {
                 && FollowUp.due(view()).isEmpty()
                 && dueMove().isEmpty()
                 && (isRemoteNodeBroken()
+                        || hasOnlyStrays()
                         || cluster.recheck().filter(now().plus(SOON)::isAfter).isEmpty());
+    }
+
+    /// Their reports are renewed before the scheduler's next look.
+    private boolean hasOnlyStrays() {
+        return !view().awaitsRetry() && !view().snapshot().observe().strays().isEmpty();
     }
 
     /// Then the cluster tries to reconnect for ever.

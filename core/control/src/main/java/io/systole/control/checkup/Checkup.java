@@ -15,13 +15,13 @@ public final class Checkup {
 
     private static final List<Check> CHECKS =
             List.of(
+                    DomainCheck::examine,
                     HostLossCheck::examine,
                     FencingCheck::examine,
                     OptionCheck::examine,
                     MaintenanceCheck::examine,
                     MachineCheck::examine,
                     AlarmCheck::examine,
-                    DomainCheck::examine,
                     MigrationCheck::examine,
                     RoomCheck::examine,
                     LoadCheck::examine,

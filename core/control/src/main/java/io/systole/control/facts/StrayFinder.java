@@ -76,6 +76,10 @@ public final class StrayFinder {
     /// @param names   by VM
     /// @param domains by name
     public void look(Snapshot cluster, Map<String, GuestName> names, Map<String, State> domains) {
+        if (domains.isEmpty()) {
+            forget();
+            return;
+        }
         var look = new Look(cluster);
         var seen = new HashMap<String, Instant>();
         var confirmed = new LinkedHashMap<String, HostFact.Running>();

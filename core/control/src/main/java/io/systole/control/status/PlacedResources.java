@@ -191,6 +191,7 @@ final class PlacedResources {
     }
 
     private Optional<String> note(PrimitiveState status, State state) {
+        if (status.migration() instanceof MigrationState.Stray it) return Optional.of(it.brief());
         if (status.blockedMigration().isPresent())
             return status.blockedMigration().map(BlockedMigration::because);
         if (status.doubt().isPresent() && !lost.containsAll(status.nodes()))

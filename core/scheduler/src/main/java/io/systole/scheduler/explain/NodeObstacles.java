@@ -54,7 +54,10 @@ final class NodeObstacles {
         var unfit = decided.situation.of(primitive).unfit();
         if (unfit.include(node) && (unfit.areExcluded() || assignment.node(primitive).isPresent()))
             found.add(
-                    new Reason.HostUnfit(primitive.plainName(), node.name(), unfit.describe(node))
+                    new Reason.HostUnfit(
+                                    primitive.plainName(),
+                                    node.name(),
+                                    unfit.describe(node, "there"))
                             .end());
         if (assignment.holds().of(primitive).isPresent())
             return found.isEmpty() ? search.kept(primitive) : found;

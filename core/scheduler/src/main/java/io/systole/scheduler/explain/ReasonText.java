@@ -96,7 +96,9 @@ final class ReasonText {
                     "%s is left alone: %s".formatted(it.resource(), it.detail());
             case Reason.UnseenOnTarget it ->
                     "%s is blocked: %s".formatted(it.resource(), it.detail());
-            case Reason.Stray it -> "%s is left alone: %s".formatted(it.resource(), it.detail());
+            case Reason.Stray it ->
+                    "%s is left alone: %s"
+                            .formatted(it.resource(), it.detail().replaceFirst("\\.$", ""));
             case Reason.ActiveTwice it ->
                     it.resource() + " is active in more than one place: " + list(it.nodes());
             case Reason.ChangeKept(var name, var confirmed) ->

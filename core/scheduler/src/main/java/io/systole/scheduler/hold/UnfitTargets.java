@@ -39,7 +39,8 @@ record UnfitTargets(PlanReview review) {
                         && unfit.include(move.to());
         if (!applies) return List.of();
         return unfit.defects().keySet().stream()
-                .map(node -> new Holds.Ban(vm, node, new BanReason.Unfit(unfit.describe(node))))
+                .map(node ->
+                        new Holds.Ban(vm, node, new BanReason.Unfit(unfit.describe(node, "there"))))
                 .toList();
     }
 
@@ -60,7 +61,9 @@ record UnfitTargets(PlanReview review) {
         return banned.stream()
                 .filter(it -> review.assignment().of(it).isUsable())
                 .findFirst()
-                .map(it -> new HoldReason.NoFitHost(review.situation().of(vm).unfit().describe(it)))
+                .map(it ->
+                        new HoldReason.NoFitHost(
+                                review.situation().of(vm).unfit().describe(it, "on " + it)))
                 .map(reason -> review.running().hold(vm, strength, reason));
     }
 }

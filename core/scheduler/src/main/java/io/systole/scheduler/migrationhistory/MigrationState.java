@@ -95,12 +95,20 @@ public sealed interface MigrationState {
     /// A hypervisor runs it where no agent has found it. It is neither started, stopped nor moved.
     ///
     /// @param host    where it counts as running: where the histories have it if it is healthy there, else where it is reported
-    /// @param toProbe has that host if its agent should be able to find the guest now
+    /// @param toProbe the hosts whose agents may end the doubt now
     record Stray(Node host, List<RunningReport> reports, List<Node> toProbe)
             implements MigrationState {
         public Stray {
             reports = List.copyOf(reports);
             toProbe = List.copyOf(toProbe);
+        }
+
+        /// What to add to "running".
+        public String brief() {
+            var others = reporters().stream().filter(it -> it != host).toList();
+            return others.isEmpty()
+                    ? "outside the cluster's control"
+                    : "also on " + NameList.and(others);
         }
 
         public List<Node> reporters() {

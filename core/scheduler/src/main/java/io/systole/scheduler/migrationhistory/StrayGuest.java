@@ -42,7 +42,7 @@ public record StrayGuest(
     /// The next step, in lower case and without a full stop.
     public String remedy() {
         if (runsTwice())
-            return "two copies can ruin its disks, so look at both, and end the wrong one at once: `%s` on its host"
+            return "end the wrong copy at once, with `%s` on its host: two can ruin its disks"
                     .formatted(stop);
         return isHidden
                 ? "put its definition on %s".formatted(hosts.getFirst())

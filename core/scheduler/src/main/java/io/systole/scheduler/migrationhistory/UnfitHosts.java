@@ -29,7 +29,9 @@ public record UnfitHosts(Map<Node, List<HostFact.Unfit>> defects, boolean areExc
     }
 
     /// The first defect of an unfit host, as a clause.
-    public String describe(Node node) {
-        return defects.getOrDefault(node, List.of()).getFirst().describe("on " + node);
+    ///
+    /// @param where such as "there" or "on kvm4"
+    public String describe(Node node, String where) {
+        return defects.getOrDefault(node, List.of()).getFirst().describe(where);
     }
 }

@@ -9,6 +9,7 @@ import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.migration.ArrivalChecks;
 import io.systole.scheduler.migration.LiveMigrationActions;
 import io.systole.scheduler.migration.MigrationDecision;
+import io.systole.scheduler.migrationhistory.MigrationState;
 import io.systole.scheduler.placement.Assignment;
 import io.systole.scheduler.plan.Action;
 import io.systole.scheduler.plan.ActionReason;
@@ -223,6 +224,9 @@ final class PrimitiveOperations {
             draft.obtain(resource, Task.START, node, need);
         }
         if (node.isPresent() && isExpected(node.get(), restarting)) start.setPseudo(true);
+        // What was stopped with a disabled VM must not start because someone runs that by hand.
+        if (activity.migration() instanceof MigrationState.Stray
+                && resource.targetRole() == Role.STOPPED) start.setRunnable(false);
     }
 
     private void promote(Optional<Node> node, Necessity need, boolean restarting) {

@@ -80,8 +80,7 @@ public final class Probes {
                 MigrationState state = situation.of(primitive).migration();
                 for (Node node : state.toProbe()) {
                     if (!assignment.of(node).isClean()) continue;
-                    if (state instanceof MigrationState.Stray && !mayRunOn(primitive, node))
-                        continue;
+                    if (state.isStrayOn(node) && !mayRunOn(primitive, node)) continue;
                     Action probe = probe(primitive, node);
                     if (state instanceof MigrationState.PossiblyCopying)
                         queueBehindMigration(probe, primitive, node);

@@ -74,7 +74,7 @@ final class MigrationStates {
         var stray = strays.find(resource, known).orElse(null);
         if (stray == null) return known;
         var toProbe = new LinkedHashSet<>(known.state().toProbe());
-        if (stray.isProbeDue()) toProbe.add(stray.host());
+        toProbe.addAll(stray.toProbe());
         var state = new MigrationState.Stray(stray.host(), stray.reports(), List.copyOf(toProbe));
         return status(builder.of(resource), state, true, known.failedTargets());
     }

@@ -1,6 +1,7 @@
 package io.systole.scheduler.status;
 
 import io.systole.cib.status.HistoryEntry;
+import io.systole.cib.status.HistoryOrder;
 import io.systole.cib.status.OperationHistories;
 import io.systole.model.Behavior;
 import io.systole.scheduler.inventory.Node;
@@ -9,7 +10,6 @@ import io.systole.scheduler.migrationhistory.MigrationState;
 import io.systole.scheduler.migrationhistory.MigrationStatus;
 import io.systole.scheduler.migrationhistory.RunningReport;
 import io.systole.scheduler.situation.RecoveryNeed;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -17,9 +17,8 @@ import java.util.stream.Stream;
 /// Compares the histories of a VM with what the hypervisors report, and corrects where it counts as running.
 record StrayGuests(SituationBuilder builder, OperationHistories status, HostFacts facts) {
 
-    /// @param host        where it counts as running
-    /// @param isProbeDue  the agent there should be able to find it now
-    record Finding(Node host, List<RunningReport> reports, boolean isProbeDue) {}
+    /// @param host where it counts as running
+    record Finding(Node host, List<RunningReport> reports, List<Node> toProbe) {}
 
     /// Empty if the histories explain all reports, or will do so when a migration or its probes have ended.
     Optional<Finding> find(Primitive vm, MigrationStatus known) {
@@ -45,16 +44,29 @@ record StrayGuests(SituationBuilder builder, OperationHistories status, HostFact
         reports.forEach(it -> builder.inventoryBuilder.ruleChanges().at(it.fact().expiry()));
 
         RunningReport stray = unexplained.getFirst();
-        // A probe that finds a second copy has both restarted, even if the first has only not been
-        // stopped yet.
-        boolean isProbeDue =
-                reports.size() == 1
-                        && activity.active.stream().allMatch(it -> it == stray.host())
-                        && !stray.fact().isHidden()
-                        && !isProbedSince(vm, stray);
-        Node host = home.orElse(stray.host());
-        countAsRunning(vm, host, reports);
-        return Optional.of(new Finding(host, reports, isProbeDue));
+        var finding =
+                new Finding(
+                        home.orElse(stray.host()),
+                        reports,
+                        reports.size() > 1 ? List.of() : toProbe(vm, stray));
+        countAsRunning(vm, finding.host());
+        return Optional.of(finding);
+    }
+
+    /// A probe that finds a second copy has both restarted. So the hosts on which it has failed must first deny it.
+    private List<Node> toProbe(Primitive vm, RunningReport stray) {
+        var activity = builder.of(vm);
+        var others = activity.active.stream().filter(it -> it != stray.host()).toList();
+        if (others.isEmpty())
+            return stray.fact().isHidden() || isProbedSince(vm, stray)
+                    ? List.of()
+                    : List.of(stray.host());
+        return others.stream().filter(it -> activity.failed && !hasJustBeenProbed(vm, it)).toList();
+    }
+
+    private boolean hasJustBeenProbed(Primitive vm, Node host) {
+        var entries = HistoryOrder.sorted(status.entries(host.name().value(), vm.id()));
+        return !entries.isEmpty() && entries.getLast().isProbe();
     }
 
     private static boolean resolvesItself(MigrationStatus known) {
@@ -78,19 +90,11 @@ record StrayGuests(SituationBuilder builder, OperationHistories status, HostFact
                                 && it.lastChange() >= report.fact().seen().getEpochSecond());
     }
 
-    /// What has failed on another host is stopped there, unless that hypervisor runs it.
-    private void countAsRunning(Primitive vm, Node host, List<RunningReport> reports) {
+    private void countAsRunning(Primitive vm, Node host) {
         var activity = builder.of(vm);
         var recorder = new ActivityRecorder(builder);
-        for (Node other : new ArrayList<>(activity.active)) {
-            if (other == host) continue;
-            recorder.remove(vm, builder.of(other));
-            if (activity.failed
-                    && builder.of(other).isClean()
-                    && !activity.danglingSources.contains(other))
-                activity.danglingSources.add(other);
-        }
-        reports.forEach(it -> activity.danglingSources.remove(it.host()));
+        for (Node other : List.copyOf(activity.active))
+            if (other != host) recorder.remove(vm, builder.of(other));
         builder.findings.removeIf(
                 it -> it instanceof RecoveryNeed.StopWanted stop && stop.resource() == vm);
         activity.halfDone = Optional.empty();

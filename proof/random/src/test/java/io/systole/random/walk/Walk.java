@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import java.util.TreeMap;
 
 /// Draws the life of one cluster from one seed: changes by the operator, crashes, lost hosts, and agents that fail, hang or lie.
 final class Walk {
@@ -56,6 +57,11 @@ final class Walk {
     private final Random random;
     private final Random samples;
     private final Random joins;
+
+    /// Present if the hosts report their facts.
+    private final Optional<Random> defects;
+
+    private final Map<String, NodeName> missingDefinitions = new TreeMap<>();
     private final JudgedCluster judged;
     private final RehearsedCluster cluster;
     private final Layout layout;
@@ -76,6 +82,8 @@ final class Walk {
         judged = new JudgedCluster(new MigratableCluster(random).document(), seed, this::fault);
         cluster = judged.cluster();
         layout = judged.layout();
+        defects = Optional.of(new Random(seed + 1)).filter(_ -> seed % 3 == 0);
+        if (defects.isPresent()) judged.apply(Kind.REPORT_FACTS, 0);
     }
 
     /// Runs until so many transitions have been carried out.
@@ -86,6 +94,7 @@ final class Walk {
             switch (judged.step()) {
                 case AT_REST -> {
                     if (samples.nextInt(SAMPLE) == 0) judged.judgeAtRest();
+                    defects.ifPresent(this::changeDefinition);
                     event();
                 }
                 case BUSY -> {
@@ -109,6 +118,7 @@ final class Walk {
     /// For the end of a walk, because it takes hosts away.
     private void tryPromises() {
         isTryingPromises = true;
+        missingDefinitions.forEach((vm, host) -> judged.apply(Kind.RESTORE_XML, vm, host));
         if (samples.nextBoolean()) judged.apply(Kind.BOOT_ALL);
         judged.apply(Kind.RECOVER);
         List<NodeName> mayLose = judged.status().mayLose();
@@ -177,6 +187,18 @@ final class Walk {
             case 20 -> judged.apply(Kind.SICKEN, one(layout.singles()));
             case 21, 22 -> changeParameter();
             default -> judged.apply(Kind.CLEAN_UP, one(layout.singles()));
+        }
+    }
+
+    /// A definition goes missing on a host where its VM does not run, or comes back.
+    private void changeDefinition(Random choices) {
+        String vm = layout.machines().get(choices.nextInt(layout.machines().size()));
+        NodeName host = cluster.hosts().get(choices.nextInt(cluster.hosts().size())).name();
+        NodeName lacking = missingDefinitions.remove(vm);
+        if (lacking != null) judged.apply(Kind.RESTORE_XML, vm, lacking);
+        else if (choices.nextBoolean() && !cluster.running().isThere(vm, host)) {
+            missingDefinitions.put(vm, host);
+            judged.apply(Kind.REMOVE_XML, vm, host);
         }
     }
 
