@@ -8,6 +8,7 @@ import io.systole.model.NodeName;
 import io.systole.model.Task;
 import io.systole.model.TaskName;
 import io.systole.scheduler.Schedule;
+import io.systole.scheduler.observe.PrimitiveState;
 import io.systole.transition.Step;
 import java.util.HashSet;
 import java.util.List;
@@ -58,8 +59,9 @@ final class RemainingWork {
                 for (HistoryEntry entry : history.getValue())
                     if (ActiveOnHost.isPending(entry)) add(history.getKey(), entry.task(), host);
         }
-        for (RecordedMigration migration : histories.migrations())
-            if (migration.isPending()) migrating.add(InstanceName.base(migration.resource()));
+        for (PrimitiveState state : cluster.observe().primitives())
+            if (state.pending().isPresent() && state.migration().route().isPresent())
+                migrating.add(state.id());
     }
 
     private void add(Step step) {
@@ -80,7 +82,8 @@ final class RemainingWork {
         concernsAll |= task.equals(Task.START) || task.equals(Task.PROMOTE);
     }
 
-    /// Both ends may have to be probed until a migration is over, and the history of a failed one is cleaned up.
+    /// The simulation omits the deletion of histories after a failed migration, and the probes that follow. They may concern
+    /// the ends of all migrations that the resource has on record.
     private void addEndsOfMigrations() {
         for (RecordedMigration migration : histories.migrations()) {
             String resource = InstanceName.base(migration.resource());

@@ -1,9 +1,12 @@
 package io.systole.control.history;
 
 import io.systole.cib.document.Element;
+import io.systole.control.history.MigrationEnds.Holds;
+import io.systole.model.Task;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /// Tells from each document of a series what has happened since the one before. Events and histories are both made of it.
 final class ClusterChanges {
@@ -17,12 +20,17 @@ final class ClusterChanges {
 
     private final NewOperations operations = new NewOperations();
     private final FalseAlarms alarms = new FalseAlarms();
-    private final Leftovers leftovers = new Leftovers();
-    private final ProbedArrivals arrivals = new ProbedArrivals();
-    private final Membership membership = new Membership(leftovers);
+    private final MigrationEnds ends = new MigrationEnds();
+    private final Membership membership = new Membership(ends);
+    private Element last;
 
     ClusterChanges(Element first, Instant at) {
-        operations.inFirst(first, at).forEach(leftovers::follow);
+        last = first;
+        List<PastOperation> earlier = operations.inFirst(first, at);
+        for (PastOperation operation : earlier)
+            ends.follow(
+                    operation,
+                    operation.isPending() ? heldBefore(operation, earlier, at) : Holds.RESOURCE);
         membership.in(first, at);
     }
 
@@ -31,18 +39,27 @@ final class ClusterChanges {
         var found = new ArrayList<PastOperation>();
         var removed = new ArrayList<PastOperation>();
         for (PastOperation operation : operations.in(document)) {
-            if (operation.hasWorked() && leftovers.stopsFoundCopy(operation))
-                removed.add(operation);
-            if (!leftovers.follow(operation)) found.add(operation);
-            arrivals.follow(operation)
-                    .ifPresent(arrival -> {
-                        leftovers.follow(arrival);
-                        found.add(arrival);
-                    });
+            Holds held = heldBefore(operation, found, at);
+            Optional<PastOperation> arrival = ends.follow(operation, held);
+            if (held == Holds.RESOURCE || operation.failure().isPresent()) found.add(operation);
+            else if (held == Holds.INCOMPLETE_COPY && operation.hasWorked()) removed.add(operation);
+            arrival.ifPresent(found::add);
         }
+        last = document;
         var refuted = new ArrayList<FalseAlarm>();
         for (PastOperation operation : found)
             alarms.follow(operation, document).ifPresent(refuted::add);
         return new News(hosts, found, refuted, removed);
+    }
+
+    /// If an arrival and a stop are new in the same document, none shows the state between them.
+    private Holds heldBefore(PastOperation operation, List<PastOperation> earlier, Instant at) {
+        if (!operation.is(Task.STOP)) return Holds.RESOURCE;
+        for (PastOperation it : earlier.reversed())
+            if (it.resource().equals(operation.resource()) && it.isArrival()) {
+                if (it.source().equals(operation.host())) return Holds.LEFTOVER;
+                if (it.host().equals(operation.host())) return Holds.RESOURCE;
+            }
+        return ends.on(operation.host(), operation.resource(), last, at);
     }
 }

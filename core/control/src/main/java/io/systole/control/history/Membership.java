@@ -30,10 +30,10 @@ final class Membership {
     /// The latest document in which each host was online.
     private final Map<NodeName, Element> lastOnline = new HashMap<>();
 
-    private final Leftovers leftovers;
+    private final MigrationEnds ends;
 
-    Membership(Leftovers leftovers) {
-        this.leftovers = leftovers;
+    Membership(MigrationEnds ends) {
+        this.ends = ends;
     }
 
     List<HostEvent> in(Element document, Instant at) {
@@ -45,7 +45,7 @@ final class Membership {
             if (LenientParser.isTrue(entry.attribute("remote_node", ""))) continue;
             var host = new NodeName(entry.attribute("uname", entry.id()));
             State was = states.get(host);
-            State is = isGivenUp(entry) ? State.OFF : state(document, host, was);
+            State is = isGivenUp(entry) ? State.OFF : state(document, host, was, at);
             states.put(host, is);
             if (is == State.ONLINE) lastOnline.put(host, document);
             if (is == was || was == null) continue;
@@ -65,13 +65,13 @@ final class Membership {
                             at,
                             host,
                             kind,
-                            isSudden ? ranOn(host) : List.of(),
+                            isSudden ? ranOn(host, at) : List.of(),
                             Optional.empty()));
         }
         return events;
     }
 
-    private State state(Element document, NodeName host, @Nullable State was) {
+    private State state(Element document, NodeName host, @Nullable State was, Instant at) {
         if (CibDocument.isOnline(document, host)) return State.ONLINE;
         if (CibDocument.hasLeft(document, host) || was == State.OFF) return State.OFF;
         // Where only the controller has ended, all resources go on.
@@ -80,7 +80,7 @@ final class Membership {
         boolean wasLeaving =
                 was == State.ONLINE
                         && CibDocument.isShuttingDown(lastOnline.getOrDefault(host, document), host)
-                        && ranOn(host).isEmpty();
+                        && ranOn(host, at).isEmpty();
         return wasLeaving ? State.OFF : State.LOST;
     }
 
@@ -103,11 +103,12 @@ final class Membership {
         return origin.contains("stonith") || origin.contains("fenc");
     }
 
-    private List<String> ranOn(NodeName host) {
+    private List<String> ranOn(NodeName host, Instant at) {
         Element document = Objects.requireNonNull(lastOnline.get(host));
         return ActiveOnHost.on(document, host).stream()
                 .filter(ConfiguredResources.of(document).single()::contains)
-                .filter(resource -> !leftovers.isAt(resource, host))
+                .filter(resource ->
+                        ends.on(host, resource, document, at) == MigrationEnds.Holds.RESOURCE)
                 .toList();
     }
 }

@@ -58,6 +58,10 @@ public record PastOperation(String resource, NodeName host, HistoryEntry entry) 
                 || entry.exitCode() == ExitCode.INVALID_PARAMETER;
     }
 
+    boolean isArrival() {
+        return is(Task.MIGRATE_FROM) && hasWorked();
+    }
+
     boolean isProbedArrival() {
         return entry.id().equals(PROBED);
     }

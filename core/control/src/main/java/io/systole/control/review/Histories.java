@@ -2,8 +2,6 @@ package io.systole.control.review;
 
 import io.systole.cib.document.Element;
 import io.systole.cib.status.OperationHistories;
-import io.systole.cib.status.RecordedMigration;
-import io.systole.cib.status.Route;
 import io.systole.control.CibDocument;
 import io.systole.control.history.PastOperation;
 import io.systole.model.NodeName;
@@ -12,7 +10,6 @@ import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /// What the operation histories of one document say of each resource on each host.
 final class Histories {
@@ -59,29 +56,13 @@ final class Histories {
         return latest(resource, host).map(Histories::after).orElse(Presence.UNKNOWN);
     }
 
-    /// Whether a migration is the latest thing that a member has done, and has not ended with an arrival there.
-    boolean hasUnfinishedMigration(String resource) {
-        return lastMigrations(resource).anyMatch(it -> it.isDeparture() || !it.entry().succeeded());
-    }
-
-    /// Of a migration that has succeeded, if its source has done nothing since.
+    /// The target of a successful `migrate_to`, if its source has done nothing since.
     Optional<NodeName> reachedTarget(String resource) {
-        return lastMigrations(resource)
-                .filter(it -> it.isDeparture() && it.entry().succeeded())
-                .flatMap(it -> it.route().stream())
-                .map(Route::target)
+        return members.stream()
+                .flatMap(host -> latest(resource, host).stream())
+                .filter(it -> it.is(Task.MIGRATE_TO) && it.hasWorked())
+                .map(PastOperation::target)
                 .findFirst();
-    }
-
-    private Stream<RecordedMigration> lastMigrations(String resource) {
-        return histories.migrations(resource).stream()
-                .filter(it -> {
-                    var host = new NodeName(it.host());
-                    return isMember(host)
-                            && latest(resource, host)
-                                    .filter(last -> last.entry().equals(it.entry()))
-                                    .isPresent();
-                });
     }
 
     Optional<PastOperation> latest(String resource, NodeName host) {

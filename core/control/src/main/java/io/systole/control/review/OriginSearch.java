@@ -1,5 +1,6 @@
 package io.systole.control.review;
 
+import io.systole.control.history.ResourceExcerpt;
 import io.systole.model.ExitCode;
 import io.systole.model.InstanceName;
 import io.systole.model.NodeName;
@@ -8,6 +9,7 @@ import io.systole.scheduler.explain.Cause;
 import io.systole.scheduler.explain.Explanation;
 import io.systole.scheduler.explain.Reason;
 import io.systole.scheduler.explain.Why;
+import io.systole.scheduler.migrationhistory.MigrationState;
 import io.systole.scheduler.outage.ImpactReport;
 import io.systole.scheduler.outage.InterruptionCause;
 import io.systole.scheduler.outage.ResourceImpact.Outage;
@@ -19,6 +21,7 @@ import java.util.Optional;
 ///
 /// @param down the resources that earlier plans have interrupted. This plan no longer knows why.
 record OriginSearch(
+        SavedInput input,
         Explanation explanation,
         ImpactReport impact,
         Histories histories,
@@ -86,7 +89,7 @@ record OriginSearch(
         if (cause == InterruptionCause.HOST_LOST)
             return histories.isMember(host) ? Trigger.HOST_FENCED : Trigger.HOST_LOST;
         if (cause == InterruptionCause.NO_QUORUM) return Trigger.NO_QUORUM;
-        if (!cause.isAskedFor() && histories.hasUnfinishedMigration(resource))
+        if (!cause.isAskedFor() && hasUnfinishedMigration(resource))
             return Trigger.MIGRATION_CUT_SHORT;
         return switch (cause) {
             case FAILED -> Trigger.OPERATION_FAILED;
@@ -99,6 +102,22 @@ record OriginSearch(
             case RELOCATED -> departure(reasons, resource, host).orElse(Trigger.MOVED);
             default -> departure(reasons, resource, host).orElse(Trigger.REARRANGED);
         };
+    }
+
+    private boolean hasUnfinishedMigration(String resource) {
+        return ResourceExcerpt.observe(input.document(), resource, input.at()).stream()
+                .anyMatch(state ->
+                        switch (state.migration()) {
+                            case MigrationState.Arrived it -> it.hasMigrated();
+                            // No migration is recorded.
+                            case MigrationState.PossiblyCopying _ -> false;
+                            case MigrationState it ->
+                                    it.isInDoubt()
+                                            || it.route().isPresent()
+                                            || state.pending()
+                                                    .filter(step -> step.task().isMigration())
+                                                    .isPresent();
+                        });
     }
 
     private static Optional<Trigger> departure(

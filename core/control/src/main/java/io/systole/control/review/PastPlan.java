@@ -151,7 +151,8 @@ final class PastPlan {
 
     private Diagnosis diagnosis(Made plan, Outage outage) {
         Explanation explanation = plan.schedule().explanation();
-        Origin origin = new OriginSearch(explanation, plan.impact(), histories, down).of(outage);
+        Origin origin =
+                new OriginSearch(input, explanation, plan.impact(), histories, down).of(outage);
         Diagnosis earlier = unfinished.get(outage.resource());
         if (earlier != null && earlier.origin().equals(origin)) return earlier;
         var causes =

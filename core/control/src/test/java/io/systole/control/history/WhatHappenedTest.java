@@ -29,6 +29,7 @@ class WhatHappenedTest {
     private static final String LOST =
             "in_ccm='false' crmd='offline' join='down' expected='member'";
     private static final String OFF = "in_ccm='false' crmd='offline' join='down' expected='down'";
+    private static final String AGENT = "class='ocf' provider='heartbeat' type='Xen'";
     private static final NodeName XEN1 = new NodeName("xen1");
     private static final NodeName XEN2 = new NodeName("xen2");
 
@@ -54,10 +55,11 @@ class WhatHappenedTest {
         String id = task.startsWith("migrate") ? task : "last";
         operations.put(
                 host + id,
-                "<lrm_rsc_op id='vm_%s_0' operation='%s' transition-key='1:%d:0:dc' transition-magic='%d' op-status='%d' rc-code='%d' last-rc-change='%d' exec-time='1000' migrate_source='xen1' migrate_target='xen2'/>"
+                "<lrm_rsc_op id='vm_%s_0' operation='%s' interval='0' call-id='%d' transition-key='1:%d:0:dc' transition-magic='%d' op-status='%d' rc-code='%d' last-rc-change='%d' exec-time='1000' migrate_source='xen1' migrate_target='xen2'/>"
                         .formatted(
                                 id,
                                 task,
+                                code < 0 ? -1 : second,
                                 transition,
                                 code,
                                 Math.min(code, 0),
@@ -77,14 +79,14 @@ class WhatHappenedTest {
                         .filter(it -> it.getKey().startsWith("" + id))
                         .map(Map.Entry::getValue)
                         .collect(Collectors.joining());
-        return "<node_state id='%1$d' uname='xen%1$d' %2$s><lrm><lrm_resources><lrm_resource id='vm'>%3$s</lrm_resource></lrm_resources></lrm></node_state>"
-                .formatted(id, state, own);
+        return "<node_state id='%1$d' uname='xen%1$d' %2$s><lrm><lrm_resources><lrm_resource id='vm' %4$s>%3$s</lrm_resource></lrm_resources></lrm></node_state>"
+                .formatted(id, state, own, AGENT);
     }
 
     private void tell() {
         String text =
-                "<cib num_updates='%d'><configuration><resources><primitive id='vm'/></resources></configuration><status>%s%s</status></cib>"
-                        .formatted(entries.size(), host(1, xen1), host(2, ONLINE));
+                "<cib num_updates='%d' have-quorum='1'><configuration><nodes><node id='1' uname='xen1'/><node id='2' uname='xen2'/></nodes><resources><primitive id='vm' %s/></resources></configuration><status>%s%s</status></cib>"
+                        .formatted(entries.size(), AGENT, host(1, xen1), host(2, ONLINE));
         Element document =
                 ((XmlTreeReader.Parsed.Tree) XmlTreeReader.parse(new StringReader(text), "a test"))
                         .root();
@@ -241,12 +243,58 @@ class WhatHappenedTest {
     @Test
     void aMigrationWhoseResultWasLostEndsWithTheProbes() {
         result(1, "migrate_to", -1);
+        operations.remove("1migrate_to");
         result(2, "monitor", 0);
         result(1, "monitor", 7);
         result(1, "stop", 0);
         assertEquals(
                 List.of(new Movement.Result.Done(Duration.ofSeconds(3))),
                 movements().stream().map(Movement::result).toList());
+    }
+
+    @Test
+    void aWholeMigrationBetweenTwoDocumentsStopsNothing() {
+        result(1, "migrate_to", 0, 7);
+        result(2, "migrate_from", 0, 7);
+        operations.remove("1migrate_to");
+        result(1, "stop", 0, 7);
+        entries.subList(1, 3).clear();
+        assertEquals(List.of("vm has arrived on xen2."), events());
+    }
+
+    @Test
+    void theCleanUpAfterAMigrationFromBeforeTheFirstDocumentStopsNothing() {
+        result(1, "migrate_to", 0);
+        result(2, "migrate_from", 0);
+        result(1, "stop", -1);
+        result(1, "stop", 0);
+        for (int dropped : List.of(2, 1)) {
+            entries.subList(0, dropped).clear();
+            assertEquals(List.of(), events());
+        }
+    }
+
+    @Test
+    void theCopyOnTheTargetIsRemovedWhenTheVmHasFailedOnItsSource() {
+        result(1, "migrate_to", 1);
+        result(2, "monitor", 0);
+        result(1, "monitor", 1);
+        result(2, "stop", 0);
+        result(1, "stop", 0);
+        assertEquals(
+                List.of(
+                        "vm could not migrate from xen1 to xen2.",
+                        "The incomplete copy of vm on xen2 is removed.",
+                        "vm is stopped on xen1."),
+                events());
+    }
+
+    @Test
+    void aVmGoesDownWithASourceThatHasNotAnsweredItsProbe() {
+        result(1, "migrate_to", 1);
+        result(2, "monitor", 0);
+        becomes(LOST);
+        assertEquals(List.of("vm"), hosts().getFirst().resources());
     }
 
     @Test

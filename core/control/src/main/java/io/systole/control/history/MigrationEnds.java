@@ -1,0 +1,115 @@
+package io.systole.control.history;
+
+import io.systole.cib.document.Element;
+import io.systole.model.NodeName;
+import io.systole.model.Task;
+import io.systole.scheduler.observe.PrimitiveState;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/// Asks the scheduler what the ends of a live migration hold. It remembers which migrations were recorded, so that other operations
+/// cost nothing.
+final class MigrationEnds {
+    enum Holds {
+        /// Also for a host that is no end of a migration.
+        RESOURCE,
+        /// The resource has left, or has not arrived. A stop there interrupts nothing.
+        LEFTOVER,
+        /// A leftover that a probe has found on the target.
+        INCOMPLETE_COPY
+    }
+
+    private record Place(String resource, NodeName host) {}
+
+    /// A `migrate_to` without an arrival, and the latest answers of its ends. Elections and lost hosts erase these records, and
+    /// a single document then shows a paused copy like a guest that has arrived.
+    private static final class Departure {
+        final PastOperation operation;
+        boolean hasLeft;
+        boolean isFound;
+
+        Departure(PastOperation operation) {
+            this.operation = operation;
+            hasLeft = operation.hasWorked();
+        }
+    }
+
+    private final Map<String, Departure> departures = new HashMap<>();
+
+    /// The ends of migrations that the scheduler is asked about.
+    private final Set<Place> open = new HashSet<>();
+
+    /// Its answers from before pending stops, whose records replace the evidence.
+    private final Map<Place, Holds> stopping = new HashMap<>();
+
+    /// @param held for a stop, what its host held before
+    /// @return the arrival, if this is the last of the probes that prove one
+    Optional<PastOperation> follow(PastOperation operation, Holds held) {
+        String resource = operation.resource();
+        var here = new Place(resource, operation.host());
+        if (operation.is(Task.STOP) && operation.isPending()) stopping.put(here, held);
+        else stopping.remove(here);
+        if (operation.task().isMigration()) {
+            open.add(new Place(resource, operation.source()));
+            open.add(new Place(resource, operation.target()));
+        }
+        if (operation.is(Task.MIGRATE_TO)) departures.put(resource, new Departure(operation));
+        if (operation.is(Task.START) || operation.isArrival()) {
+            departures.remove(resource);
+            open.remove(here);
+        }
+        Departure departure = departures.get(resource);
+        if (departure == null) {
+            if (operation.is(Task.STOP) && operation.hasWorked()) open.remove(here);
+            return Optional.empty();
+        }
+        boolean isMonitor = operation.is(Task.MONITOR);
+        if (isMonitor && operation.isPending()) return Optional.empty();
+        if (operation.host().equals(departure.operation.target()))
+            departure.isFound = isMonitor && operation.hasWorked();
+        else if (isMonitor && operation.host().equals(departure.operation.host()))
+            departure.hasLeft = operation.saysStopped();
+        if (!isMonitor || !departure.hasLeft || !departure.isFound) return Optional.empty();
+        PastOperation arrival = operation.asArrivalOf(departure.operation);
+        follow(arrival, Holds.RESOURCE);
+        return Optional.of(arrival);
+    }
+
+    Holds on(NodeName host, String resource, Element document, Instant at) {
+        var place = new Place(resource, host);
+        if (stopping.containsKey(place) || !open.contains(place))
+            return stopping.getOrDefault(place, Holds.RESOURCE);
+        var departure = Optional.ofNullable(departures.get(resource));
+        var target = departure.filter(it -> it.operation.target().equals(host));
+        List<PrimitiveState> states = ResourceExcerpt.observe(document, resource, at);
+        if (states.stream().anyMatch(it -> it.leftovers().contains(host)))
+            return target.filter(it -> it.isFound).isPresent()
+                    ? Holds.INCOMPLETE_COPY
+                    : Holds.LEFTOVER;
+        boolean hasLeft = departure.filter(it -> it.hasLeft).isPresent();
+        boolean isHeld =
+                target.isPresent()
+                        ? states.stream().anyMatch(it -> hasSettledOn(host, it))
+                        : states.stream().allMatch(it -> it.nodes().isEmpty())
+                                || states.stream()
+                                        .anyMatch(it ->
+                                                it.nodes().contains(host)
+                                                        || (!hasLeft && awaitsProbeOn(host, it)));
+        return isHeld ? Holds.RESOURCE : Holds.LEFTOVER;
+    }
+
+    private static boolean hasSettledOn(NodeName host, PrimitiveState state) {
+        return state.nodes().contains(host)
+                && !state.migration().isInDoubt()
+                && state.migration().route().isEmpty();
+    }
+
+    private static boolean awaitsProbeOn(NodeName host, PrimitiveState state) {
+        return state.migration().toProbe().stream().anyMatch(it -> it.name().equals(host));
+    }
+}

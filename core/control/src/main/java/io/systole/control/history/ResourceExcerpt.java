@@ -1,0 +1,55 @@
+package io.systole.control.history;
+
+import io.systole.cib.document.Element;
+import io.systole.cib.xml.CibReader;
+import io.systole.model.InstanceName;
+import io.systole.model.Policy;
+import io.systole.scheduler.Scheduler;
+import io.systole.scheduler.observe.PrimitiveState;
+import java.time.Instant;
+import java.util.List;
+
+/// Asks the scheduler about one resource, in a document without the other resources. It misses only a fencing that they cause.
+public final class ResourceExcerpt {
+    private ResourceExcerpt() {}
+
+    /// Always under `continuity`: by Pacemaker's rules a resource is active on both ends of a failed migration.
+    ///
+    /// @param resource its id in the histories
+    /// @return a state for each instance
+    public static List<PrimitiveState> observe(Element document, String resource, Instant at) {
+        var excerpt = CibReader.understand(excerpt(document, resource));
+        return Scheduler.observe(excerpt, at, Policy.CONTINUITY).primitives().stream()
+                .filter(it -> it.id().equals(InstanceName.base(resource)))
+                .toList();
+    }
+
+    private static Element excerpt(Element element, String resource) {
+        var children = element.children().stream();
+        return element.withChildren(
+                switch (element.name()) {
+                    case "cib", "configuration", "status", "node_state", "lrm" ->
+                            children.map(it -> excerpt(it, resource)).toList();
+                    case "resources" ->
+                            children.filter(it -> isNeeded(it, InstanceName.base(resource)))
+                                    .toList();
+                    case "lrm_resources" ->
+                            children.filter(it -> it.id().equals(resource) || isConnection(it))
+                                    .toList();
+                    case "constraints" -> List.of();
+                    default -> element.children();
+                });
+    }
+
+    private static boolean isNeeded(Element definition, String id) {
+        if (definition.is("primitive"))
+            return definition.id().equals(id) || isConnection(definition);
+        return definition.is("template")
+                || definition.children().stream().anyMatch(it -> isNeeded(it, id));
+    }
+
+    /// A remote node is online only with its connection.
+    private static boolean isConnection(Element resource) {
+        return resource.attribute("type", "").equals("remote");
+    }
+}
