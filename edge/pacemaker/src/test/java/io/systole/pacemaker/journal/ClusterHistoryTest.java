@@ -28,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class ClusterHistoryTest {
     private static final Instant NOON = Instant.parse("2026-01-05T12:00:00Z");
+    private static final String AGENT = "class='ocf' provider='heartbeat' type='Xen'";
 
     @TempDir private Path folder;
 
@@ -55,10 +56,11 @@ class ClusterHistoryTest {
         String key = "3:%d:0:dc".formatted(transition);
         operations.put(
                 host + id,
-                "<lrm_rsc_op id='%s' operation='%s' transition-key='%s' transition-magic='0:%d;%s' op-status='%d' rc-code='%d' last-rc-change='%d' exec-time='1000' migrate_source='xen%d' migrate_target='xen%d'/>"
+                "<lrm_rsc_op id='%s' operation='%s' interval='0' call-id='%d' transition-key='%s' transition-magic='0:%d;%s' op-status='%d' rc-code='%d' last-rc-change='%d' exec-time='1000' migrate_source='xen%d' migrate_target='xen%d'/>"
                         .formatted(
                                 id,
                                 task,
+                                result < 0 ? -1 : second,
                                 key,
                                 result,
                                 key,
@@ -74,16 +76,16 @@ class ClusterHistoryTest {
         for (int host = 1; host <= 2; host++) {
             String start = Integer.toString(host);
             status.append(
-                    "<node_state id='%1$d' uname='xen%1$d' in_ccm='%2$b' crmd='%2$b'><lrm id='%1$d'><lrm_resources><lrm_resource id='vm'>"
-                            .formatted(host, online.contains(host)));
+                    "<node_state id='%1$d' uname='xen%1$d' in_ccm='%2$b' crmd='%2$b' join='member' expected='member'><lrm id='%1$d'><lrm_resources><lrm_resource id='vm' %3$s>"
+                            .formatted(host, online.contains(host), AGENT));
             operations.forEach((place, operation) -> {
                 if (place.startsWith(start)) status.append(operation);
             });
             status.append("</lrm_resource></lrm_resources></lrm></node_state>");
         }
         String text =
-                "<cib epoch='7' num_updates='%d'><configuration><resources><primitive id='vm'/></resources></configuration><status>%s</status></cib>"
-                        .formatted(version, status);
+                "<cib epoch='7' num_updates='%d'><configuration><nodes><node id='1' uname='xen1'/><node id='2' uname='xen2'/></nodes><resources><primitive id='vm' %s/></resources></configuration><status>%s</status></cib>"
+                        .formatted(version, AGENT, status);
         Element document =
                 ((XmlTreeReader.Parsed.Tree) XmlTreeReader.parse(new StringReader(text), "a test"))
                         .root();
@@ -128,6 +130,7 @@ class ClusterHistoryTest {
 
     @Test
     void aMigrationIsOneMovementAlsoWhereAnotherCoordinatorEndsIt() throws IOException {
+        online.addAll(List.of(1, 2));
         try (var journal = new Journal(folder, Journal.USUALLY_KEPT)) {
             journal.write(NOON, document(0));
             told(journal, 1, 10, "start", 0);
