@@ -49,7 +49,13 @@ class ServiceTest {
     private final Peers peers =
             new Peers(
                     new PacemakerTools((_, command) -> {
-                        if (command.contains("--update")) announced = command.getLast();
+                        String last = command.getLast();
+                        // As attrd_updater, which takes such a value for options.
+                        if (command.contains("--update") && last.startsWith("-"))
+                            return new Result(64, "", "Unknown option");
+                        if (command.contains("--update")) announced = last;
+                        if (last.startsWith("--update="))
+                            announced = last.substring("--update=".length());
                         return new Result(
                                 0,
                                 "name=\"systoled\" host=\"xen2\" value=\"%s\"".formatted(announced),

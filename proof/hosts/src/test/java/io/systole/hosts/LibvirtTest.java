@@ -41,6 +41,66 @@ class LibvirtTest {
         }
     }
 
+    /// Each host has its own copy of the definition, and the target lacks it.
+    @Test
+    @Needs(SYSTEMD)
+    void aGuestThatItsAgentCantSeeIsNotStartedAgain() throws Exception {
+        try (var cluster = ClusterSetup.of("xen1", "xen2").start()) {
+            Host source = cluster.coordinator();
+            Host target = cluster.host(source.name().equals("xen1") ? "xen2" : "xen1");
+            source.run(
+                    "crm_attribute --type op_defaults --name timeout --update 60s; make-guest vm1");
+            for (Host host : cluster.hosts()) host.run("start-libvirt");
+            source.run("cp /shared/vm1.xml /etc/guest.xml");
+            cluster.standby(target);
+            cluster.add(
+                    domain("vm1")
+                            .withParameter("config", "/etc/guest.xml")
+                            .withParameter("force_stop", "true"));
+            cluster.endStandby(target);
+            var watch = cluster.watch();
+            try (var first = Systoled.on(source);
+                    var second = Systoled.on(target)) {
+                until(
+                        "the target has reported its defect",
+                        () -> facts(source).contains("vm1 definition-missing"));
+                until(
+                        "the source has named the domain",
+                        () ->
+                                target.attempt(
+                                                "attrd_updater -Q -A -n systole-checks | grep defines")
+                                        .succeeded());
+                cluster.standby(source);
+                cluster.untilIdle();
+                assertEquals(List.of(), watch.operations("migrate_to", "vm1"));
+
+                first.systole("drain --force --no-wait " + source);
+                until(
+                        "the target has reported the guest",
+                        () -> facts(source).contains("vm1 hidden"));
+                cluster.endStandby(source);
+                cluster.untilIdle();
+                source.run("crm_resource --refresh --resource vm1");
+                cluster.untilIdle();
+                String status = second.systole("status");
+                assertTrue(
+                        status.startsWith("At risk: vm1 runs on " + target + ", where its agent"),
+                        status);
+
+                target.run("cp /shared/vm1.xml /etc/guest.xml");
+                until("the guest is taken over", () -> facts(source).isEmpty());
+                cluster.untilIdle();
+                assertEquals(List.of(), watch.operations("start", "vm1"));
+                assertEquals(List.of(), watch.interruptionsOfGuests());
+                assertEquals(List.of(), cluster.stockActions());
+            }
+        }
+    }
+
+    private static String facts(Host host) {
+        return host.run("cibadmin --query | grep '#systole-facts' || true").strip();
+    }
+
     @Test
     @Needs(SYSTEMD)
     void eachHostSeesHowFarAMigrationIs() throws Exception {

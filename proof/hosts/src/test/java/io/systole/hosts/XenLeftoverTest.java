@@ -114,6 +114,38 @@ class XenLeftoverTest {
         assertFalse(source.run("cibadmin --query").contains("systole-xen"));
     }
 
+    /// With a disk of its own, because QEMU's lock would refuse it.
+    @Test
+    void aSecondCopyIsReportedWithItsCauseAndNeitherIsStopped() {
+        var watch = cluster.watch();
+        target.run(
+                """
+                cp /shared/disks/vm1.img /tmp/copy.img; mkdir -p /etc/xen/auto
+                sed 's|/vms/vm1.img|/tmp/copy.img|; s|/serial/vm1|/tmp/copy.serial|' /shared/vm1.cfg >/etc/xen/auto/vm1.cfg
+                xl create /etc/xen/auto/vm1.cfg
+                """);
+        try {
+            until(
+                    "both hosts report it",
+                    Duration.ofSeconds(2),
+                    () ->
+                            systole("status")
+                                    .startsWith("At risk: vm1 runs twice, on xen1 and xen2."));
+            until(
+                    "its cause is found",
+                    () ->
+                            systole("doctor || true")
+                                    .contains(target + " starts vm1 at each boot, by xendomains"));
+            assertSays("-b----", target.run("xl list vm1"));
+        } finally {
+            target.run("rm -r /etc/xen/auto; xl destroy vm1");
+        }
+        until(
+                "the reports are withdrawn",
+                () -> !source.run("cibadmin --query").contains("#systole-facts"));
+        assertEquals(List.of(), watch.interruptions());
+    }
+
     @Test
     void theScriptThatRunsAsRootDestroysNoGuest() {
         String id = source.run("xl list vm1 | awk 'NR == 2 { print $2 }'").strip();

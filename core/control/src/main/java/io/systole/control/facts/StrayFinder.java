@@ -44,6 +44,7 @@ public final class StrayFinder {
 
     private final NodeName host;
     private Map<String, Instant> firstSeen = Map.of();
+    private Set<String> formerDomains = Set.of();
     private Map<String, HostFact.Running> reports = Map.of();
 
     public StrayFinder(NodeName host) {
@@ -70,6 +71,7 @@ public final class StrayFinder {
     /// Nothing is known of the domains any more.
     public void forget() {
         firstSeen = Map.of();
+        formerDomains = Set.of();
         reports = Map.of();
     }
 
@@ -86,13 +88,14 @@ public final class StrayFinder {
         names.forEach((vm, name) -> {
             State state = domains.get(name.domain());
             if (state == null || !look.isSuspect(vm, name)) return;
-            // A hidden guest that is arriving is reported at the first look at which it runs.
+            // A hidden guest that is arriving is watched closely.
             if (state == State.RUNNING || name.isHidden() || reports.containsKey(vm))
                 seen.put(vm, firstSeen.getOrDefault(vm, cluster.now()));
             if (reports.containsKey(vm) || (state == State.RUNNING && look.isConfirmed(vm, name)))
                 confirmed.put(vm, report(vm, name, cluster.now()));
         });
         firstSeen = seen;
+        formerDomains = new HashSet<>(domains.keySet());
         reports = confirmed;
     }
 
@@ -148,9 +151,12 @@ public final class StrayFinder {
         }
 
         boolean isConfirmed(String vm, GuestName name) {
+            // Its agent may deny it at any moment, so the last look counts even if all was well
+            // then.
+            if (name.isHidden()) return formerDomains.contains(name.domain());
             Instant first = firstSeen.get(vm);
             if (first == null) return false;
-            if (name.isHidden() || reportedElsewhere.contains(vm)) return true;
+            if (reportedElsewhere.contains(vm)) return true;
             boolean isUnknown =
                     OperationHistories.of(cluster.document()).isUnknownOn(host.value(), vm);
             return hasPassed(isUnknown ? FOR_A_PROBE : FOR_A_RESULT, first, cluster.now());

@@ -101,7 +101,7 @@ public final class Preflight {
             List<Hypervisor.Guest> guests, Snapshot cluster, NodeName host) {
         Set<String> here =
                 cluster.observe().primitives().stream()
-                        .filter(it -> it.nodes().contains(host))
+                        .filter(it -> it.nodes().contains(host) && !it.migration().isOutOfSight())
                         .map(PrimitiveState::id)
                         .collect(Collectors.toSet());
         return guests.stream().filter(it -> here.contains(it.resource())).toList();

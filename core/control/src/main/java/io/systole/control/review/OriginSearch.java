@@ -110,7 +110,7 @@ record OriginSearch(
                         switch (state.migration()) {
                             case MigrationState.Arrived it -> it.hasMigrated();
                             // No migration is recorded.
-                            case MigrationState.PossiblyCopying _ -> false;
+                            case MigrationState.PossiblyCopying _, MigrationState.Stray _ -> false;
                             case MigrationState it ->
                                     it.isInDoubt()
                                             || it.route().isPresent()

@@ -17,7 +17,7 @@ import java.util.function.Predicate;
 
 /// A half-done migration is finished before anything is stopped beneath it on the target. What has failed there can't be
 /// held, so its recovery is left to the next transition, in which the resource can leave or stop first. So is the restart
-/// of a dependency whose definition has changed, on any node.
+/// of a dependency whose definition has changed or that is active twice, on any node.
 ///
 /// A recovery also waits for a resource that the cluster manages but can't stop now: it is being looked for, or one of its
 /// dependants is blocked.
@@ -32,6 +32,11 @@ public final class PostponedRecoveries {
             Predicate<Primitive> isRedefined) {
         var needs = new Needs(constraints);
         var running = new RunningResources(situation, constraints);
+        Predicate<Primitive> restarts =
+                isRedefined.or(it ->
+                        situation.of(it).active().size() > 1
+                                && !situation.of(it).failed()
+                                && situation.of(it).halfDone().isEmpty());
         var postponed = new LinkedHashSet<PlannedAction>();
         for (PlannedAction action : plan.chosen())
             if (action.is(Task.STOP)
@@ -39,7 +44,7 @@ public final class PostponedRecoveries {
                     && plan.moves().get(user.index()) instanceof MoveKind.Live move
                     && move.resumed())
                 for (PlannedAction other : plan.chosen())
-                    if (takesAway(other, user, move.to(), needs, isRedefined)) postponed.add(other);
+                    if (takesAway(other, user, move.to(), needs, restarts)) postponed.add(other);
         for (PlannedAction action : plan.actions())
             if (action.resource().orElse(null) instanceof Primitive user
                     && showsThatItStays(action, user, plan, situation))
@@ -86,9 +91,9 @@ public final class PostponedRecoveries {
             Primitive user,
             Node node,
             Needs needs,
-            Predicate<Primitive> isRedefined) {
+            Predicate<Primitive> restarts) {
         return takesDown(action)
-                && (action.isOn(node) || action.primitive().filter(isRedefined).isPresent())
+                && (action.isOn(node) || action.primitive().filter(restarts).isPresent())
                 && needs.of(user).stream()
                         .anyMatch(need -> action.resource().filter(need::includes).isPresent());
     }

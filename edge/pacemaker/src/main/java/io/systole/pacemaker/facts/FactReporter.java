@@ -21,7 +21,6 @@ import io.systole.pacemaker.tools.ToolException;
 import io.systole.pacemaker.xen.Xl;
 import java.io.IOException;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -75,8 +74,9 @@ public final class FactReporter {
 
     // ---- Files.
 
-    public synchronized boolean isCheckDue(Instant now) {
-        return checks.isDue(now);
+    public synchronized boolean isCheckDue(Snapshot now) {
+        noticeIncidents(now);
+        return checks.takeTurn(now.now());
     }
 
     /// @param before  the cluster when the check began
@@ -113,16 +113,22 @@ public final class FactReporter {
 
     private synchronized Optional<Map<Guest, GuestName>> namesIfDue(Snapshot now) {
         if (!isChecked || !CibDocument.isOnline(now.document(), host)) return Optional.empty();
-        if (now.document() != seen && !defects.names().isEmpty()) {
-            seen = now.document();
-            Set<String> present = Incidents.in(seen, host);
-            if (!incidents.containsAll(present)) {
-                checks.alert(now.now());
+        noticeIncidents(now);
+        return Optional.of(defects.names()).filter(_ -> looks.takeTurn(now.now()));
+    }
+
+    private void noticeIncidents(Snapshot now) {
+        if (now.document() == seen || defects.names().isEmpty()) return;
+        seen = now.document();
+        Set<String> present = Incidents.in(seen, host);
+        if (!incidents.containsAll(present)) {
+            checks.request();
+            looks.request();
+            // A guest that arrives may be hidden at once.
+            if (defects.names().values().stream().anyMatch(GuestName::isHidden))
                 looks.alert(now.now());
-            }
-            incidents = present;
         }
-        return Optional.of(defects.names()).filter(_ -> looks.isDue(now.now()));
+        incidents = present;
     }
 
     private synchronized void listed(

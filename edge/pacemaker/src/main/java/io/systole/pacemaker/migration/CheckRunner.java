@@ -140,7 +140,7 @@ public final class CheckRunner {
                 published
                         .filter(it -> it.request() == request && isWithin(interval, it.at(), now))
                         .isEmpty();
-        boolean areFilesDue = facts.isCheckDue(now.now());
+        boolean areFilesDue = facts.isCheckDue(now);
         if (!isDue && !areFilesDue) return;
         if (now.document() != examined || !isWithin(INTERVAL, examinedAt, now)) {
             vms = DefectFinder.Vm.all(now, host);

@@ -113,12 +113,21 @@ public final class PacemakerTools {
     /// Sets an attribute of this host that only the cluster's memory holds. Nothing is decided anew because of it.
     public void setPrivateAttribute(String name, String value) throws ToolException {
         // Readers see the value at once. The delay only spares a second log line for each change.
-        run("attrd_updater", "--private", "--delay", "1h", "--name", name, "--update", value);
+        update(value, "--private", "--delay", "1h", "--name", name);
     }
 
     /// Sets a transient attribute of this host in the document, which ends the running transition.
     public void setAttribute(String name, String value) throws ToolException {
-        run("attrd_updater", "--name", name, "--update", value);
+        update(value, "--name", name);
+    }
+
+    private void update(String value, String... options) throws ToolException {
+        var command = new ArrayList<>(List.of("attrd_updater"));
+        command.addAll(List.of(options));
+        // The tool would split such a word into options.
+        command.addAll(
+                value.startsWith("-") ? List.of("--update=" + value) : List.of("--update", value));
+        run(command.toArray(String[]::new));
     }
 
     public void deleteAttribute(String name) throws ToolException {

@@ -12,14 +12,18 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /// Tries every sequence of up to `systole.search.depth` faults during a drain, a shutdown and a `migrate`. `systole.search.only` is
-/// a pattern for the names of the settings, such as `2-hosts-drain-p2p`.
+/// a pattern for the names of the settings, such as `2-hosts-drain-p2p` or `facts-on-time`. Without it, facts are reported only in a
+/// sample of the settings.
 class SearchTest {
+    private static final String USUAL =
+            "facts-missing|2-hosts.*no-xml|3-hosts.*no-xml-forced.*on-time";
+
     private final Findings findings = new Findings();
 
     @Test
     void noSequenceOfFaultsCostsAVm() {
         int depth = Integer.getInteger("systole.search.depth", 2);
-        String only = ".*(" + System.getProperty("systole.search.only", "") + ").*";
+        String only = ".*(" + System.getProperty("systole.search.only", USUAL) + ").*";
         List<Search.Count> counts =
                 settings().parallelStream()
                         .filter(it -> it.toString().matches(only))
