@@ -321,6 +321,11 @@ public final class RehearsedCluster implements Cluster {
     }
 
     @Override
+    public void repeatChecks() {
+        facts.lookNow();
+    }
+
+    @Override
     public RunCommand runCommand() {
         return runCommand;
     }

@@ -70,6 +70,11 @@ public final class SimulatedFacts {
                 });
     }
 
+    /// As when a command has the hosts check again.
+    void lookNow() {
+        if (delay.isPresent()) look();
+    }
+
     private void look() {
         var now =
                 new Snapshot(

@@ -183,6 +183,7 @@ class FailedMigrationTest {
 
     @Test
     void eachTargetKeepsItsCause() {
+        cluster.facts().freeze(N2);
         cluster.removeDisk("db", N2);
         for (int i = 0; i < 9; i++) departures.add(new Fault.Fails(Fault.Done.NOTHING));
         cluster.change(cluster.document(), Drain.begin(cluster.document(), N1, cluster.now()));
@@ -211,8 +212,9 @@ class FailedMigrationTest {
         return call.is(Task.MIGRATE_TO) ? Optional.ofNullable(departures.poll()) : Optional.empty();
     }
 
-    /// As `pcs node standby` does: without a note of what ran there.
+    /// As `pcs node standby` does: without a note of what ran there. The target reports no facts, so only the histories count.
     private void drainToBlindTarget() {
+        cluster.facts().freeze(N2);
         cluster.removeDefinition("db", N2);
         var drained = Drain.begin(cluster.document(), N1, cluster.now());
         cluster.change(cluster.document(), withoutNotes(drained));

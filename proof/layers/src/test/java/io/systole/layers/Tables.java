@@ -186,9 +186,9 @@ final class Tables {
                     transition | . xml
                     scheduler  | . migrationhistory observe check explain outage
                     simulator  | . remedy audit
-                    control    | . secret access quorum text xen migration history status request comparison review checkup load balance output
+                    control    | . secret access quorum text xen migration facts history status request comparison review checkup load balance output
                     http       | . json client
-                    pacemaker  | libqb wire archive tools handover watch migration xen live journal
+                    pacemaker  | libqb wire archive tools handover watch facts migration xen live journal
                     """);
 
     /// Exported packages that only some modules may use: the package, then these modules.

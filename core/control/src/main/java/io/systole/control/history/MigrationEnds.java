@@ -110,6 +110,6 @@ final class MigrationEnds {
     }
 
     private static boolean awaitsProbeOn(NodeName host, PrimitiveState state) {
-        return state.migration().toProbe().stream().anyMatch(it -> it.name().equals(host));
+        return state.migration().awaitsProbeOn(host);
     }
 }

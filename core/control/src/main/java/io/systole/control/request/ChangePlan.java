@@ -68,7 +68,13 @@ public record ChangePlan(Snapshot before, Element changed, Schedule schedule, Im
                         before,
                         request,
                         reason.map(it -> request.because(requested, it)).orElse(requested));
-        List<MigrationProblem> defects = isForced ? request.defects(plan) : List.of();
+        if (!isForced) return plan;
+        // What the checks have just found is about to become a fact.
+        List<MigrationProblem> defects =
+                Stream.concat(
+                                request.defects(plan).stream(),
+                                plan.problems().stream().filter(MigrationProblem::blocks))
+                        .toList();
         return defects.isEmpty()
                 ? plan
                 : of(before, request, ForcedMigrations.overriding(plan.after(), defects));

@@ -2,6 +2,7 @@ package io.systole.scheduler.migrationhistory;
 
 import io.systole.cib.status.Route;
 import io.systole.model.NameList;
+import io.systole.model.NodeName;
 import io.systole.scheduler.inventory.Node;
 import java.time.Instant;
 import java.util.List;
@@ -199,6 +200,10 @@ public sealed interface MigrationState {
             case Uncertain it when it.toProbe().isEmpty() -> List.of(it.likely());
             default -> toProbe();
         };
+    }
+
+    default boolean awaitsProbeOn(NodeName host) {
+        return toProbe().stream().anyMatch(it -> it.name().equals(host));
     }
 
     default List<Node> toProbe() {
