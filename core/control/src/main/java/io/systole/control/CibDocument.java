@@ -219,6 +219,14 @@ public final class CibDocument {
                                 block -> Edit.withoutPair(block, name)));
     }
 
+    /// Also removes a block that this leaves empty.
+    static Element withoutTraceOf(Element document, NodeName host, String name) {
+        return changingNode(
+                withoutAttribute(document, host, name),
+                host,
+                node -> Edit.without(node, it -> appliesAlways(it) && it.children().isEmpty()));
+    }
+
     /// A block with a rule may apply only at times.
     private static boolean appliesAlways(Element block) {
         return block.is("instance_attributes") && block.child("rule").isEmpty();

@@ -25,7 +25,7 @@ public final class FollowUp {
     /// The changed document, if something is due.
     public static Optional<Element> due(ClusterView view) {
         return Restart.due(view)
-                .or(() -> fulfilledRule(view))
+                .or(() -> fulfilledRule(view).map(it -> ForcedMigrations.withoutEnded(view, it)))
                 .or(() -> refilledHost(view))
                 .or(() -> ForcedMigrations.due(view))
                 .or(() -> MaintenanceRun.due(view));

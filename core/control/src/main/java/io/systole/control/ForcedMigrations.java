@@ -67,21 +67,26 @@ public final class ForcedMigrations {
                 .anyMatch(it -> !on(document, it).isEmpty());
     }
 
-    /// The document without the note of a host, when none of its VMs is asked to leave any more.
+    /// The document without the notes of requests that have ended, if there are any.
     static Optional<Element> due(ClusterView view) {
-        Element document = view.document();
-        for (NodeName host : view.snapshot().clusterNodes()) {
-            List<String> vms = on(document, host);
-            if (!vms.isEmpty()
-                    && vms.stream().noneMatch(it -> isAskedToLeave(view, it, host))
-                    && view.allowsChange())
-                return Optional.of(CibDocument.withoutAttribute(document, host, UnfitHosts.FORCED));
-        }
-        return Optional.empty();
+        return Optional.of(withoutEnded(view, view.document()))
+                .filter(it -> it != view.document() && view.allowsChange());
     }
 
-    private static boolean isAskedToLeave(ClusterView view, String vm, NodeName host) {
-        Element document = view.document();
+    /// @param changed the view's document, perhaps without a request
+    static Element withoutEnded(ClusterView view, Element changed) {
+        Element document = changed;
+        for (NodeName host : view.snapshot().clusterNodes()) {
+            List<String> vms = on(changed, host);
+            if (!vms.isEmpty()
+                    && vms.stream().noneMatch(it -> isAskedToLeave(view, changed, it, host)))
+                document = CibDocument.withoutTraceOf(document, host, UnfitHosts.FORCED);
+        }
+        return document;
+    }
+
+    private static boolean isAskedToLeave(
+            ClusterView view, Element document, String vm, NodeName host) {
         return view.parts(vm).stream().anyMatch(it -> it.nodes().contains(host))
                 && (Drain.isOn(document, host)
                         || view.snapshot().clusterNodes().stream()

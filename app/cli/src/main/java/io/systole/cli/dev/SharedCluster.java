@@ -108,6 +108,14 @@ final class SharedCluster implements Cluster, InstantSource, DevSession.Clock {
     }
 
     @Override
+    public void repeatChecks() {
+        inTurn(() -> {
+            cluster.repeatChecks();
+            return true;
+        });
+    }
+
+    @Override
     public HostChecks checks() {
         return inTurn(cluster::checks);
     }

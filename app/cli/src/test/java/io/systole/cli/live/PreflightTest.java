@@ -26,6 +26,8 @@ class PreflightTest extends RehearsedCommands {
 
     @Test
     void drainMigrateAndMaintenanceAreRefusedBeforeAnythingMoves() {
+        // The host reports its defect, which is a change of the status.
+        cluster.repeatChecks();
         Element before = cluster.document();
         for (String command :
                 List.of(
