@@ -271,11 +271,23 @@ public record ChangePlan(Snapshot before, Element changed, Schedule schedule, Im
         cancelled(before, changed).forEach(it -> notes.add(cancellation(it)));
         overriddenPins().forEach(it -> notes.add(it.tell()));
         problems().forEach(it -> notes.add(it.sentence()));
+        warningsBeside(request.defects(this)).forEach(it -> notes.add(it.sentence()));
         postCopyWarnings().forEach(notes::add);
         if (request.isChecked())
             MissedCheck.warnings(missedChecks()).forEach(it -> notes.add(it.sentence()));
         notes.addAll(request.notes(this));
         return notes;
+    }
+
+    /// What else is wrong on the unfit hosts, so that one repair is enough.
+    private Stream<MigrationProblem> warningsBeside(List<MigrationProblem> defects) {
+        return before.reports().checks().problems().stream()
+                .filter(it -> !it.blocks())
+                .filter(it ->
+                        defects.stream()
+                                .anyMatch(defect ->
+                                        defect.resource().equals(it.resource())
+                                                && defect.host().equals(it.host())));
     }
 
     Stream<String> postCopyWarnings() {
