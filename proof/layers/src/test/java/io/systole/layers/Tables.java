@@ -172,7 +172,9 @@ final class Tables {
                             fence       | render command access request
                             maintenance | command access request
                             history     | render command access request
-                            live        | access status request fence maintenance history
+                            vm          | command access request
+                            dependency  | command access request
+                            live        | access status request fence maintenance history vm dependency
                             dev         | render command files access live
                             .           | *
                             """));

@@ -14,7 +14,9 @@ public final class CommandGroups {
             List.of(
                     new Group(
                             "Inspect the cluster",
-                            List.of("status", "why", "why-not", "doctor", "history", "config")),
+                            List.of(
+                                    "status", "why", "why-not", "doctor", "history", "config",
+                                    "wait")),
                     new Group(
                             "Maintain hosts",
                             List.of("drain", "undrain", "balance", "maintenance", "fence")),
@@ -31,6 +33,9 @@ public final class CommandGroups {
                                     "pin",
                                     "avoid",
                                     "unpin")),
+                    new Group(
+                            "Configure VMs",
+                            List.of("add", "edit", "remove", "check", "depend", "separate")),
                     new Group(
                             "Analyze files and simulate",
                             List.of("simulate", "audit", "review", "dev", "conformance")),

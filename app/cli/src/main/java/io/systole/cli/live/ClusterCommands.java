@@ -4,6 +4,7 @@ import io.systole.cli.access.ClusterAccess;
 import io.systole.cli.access.LiveAccess;
 import io.systole.cli.access.NamesCommand;
 import io.systole.cli.access.RemoteAccess;
+import io.systole.cli.dependency.DependencyCommands;
 import io.systole.cli.fence.FenceCommand;
 import io.systole.cli.history.ConfigCommand;
 import io.systole.cli.history.HistoryCommand;
@@ -19,6 +20,7 @@ import io.systole.cli.status.DoctorCommand;
 import io.systole.cli.status.StatusCommand;
 import io.systole.cli.status.WhyCommand;
 import io.systole.cli.status.WhyNotCommand;
+import io.systole.cli.vm.VmCommands;
 import io.systole.control.request.CancelMigration;
 import io.systole.control.request.RestartResource;
 import io.systole.control.request.StartResource;
@@ -108,6 +110,8 @@ public final class ClusterCommands {
                                         UnpinResource::new,
                                         "  systole unpin web")
                                 .command());
+        commands.putAll(VmCommands.all(access));
+        commands.putAll(DependencyCommands.all(access));
         commands.put("maintenance", () -> new MaintenanceCommand(access).command());
         commands.put("history", () -> new HistoryCommand(access).command());
         commands.put("config", () -> new ConfigCommand(access).command());

@@ -33,7 +33,12 @@ import java.util.stream.Collectors;
 
 /// A request of an operator: a change of the document, and the state that it leads to.
 public sealed interface Request
-        permits Request.DrainHosts, Request.UndrainHosts, ResourceRequest, RestoreConfiguration {
+        permits Request.DrainHosts,
+                Request.UndrainHosts,
+                ResourceRequest,
+                DependencyRequest,
+                VmRequest,
+                RestoreConfiguration {
     /// The changed document.
     Element in(Element document, Instant now);
 

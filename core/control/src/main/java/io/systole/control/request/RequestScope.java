@@ -24,6 +24,8 @@ public final class RequestScope {
             case Request.DrainHosts it -> add(it.hosts());
             case Request.UndrainHosts it -> add(it.hosts());
             case ResourceRequest it -> resources.addAll(Names.parts(document, it.resource()));
+            case DependencyRequest it -> resources.addAll(it.resources());
+            case VmRequest it -> resources.addAll(it.resources());
             case RestoreConfiguration _ -> {}
         }
     }
