@@ -13,6 +13,12 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: A VM runs where the cluster can neither monitor nor move it. See `systole status`.
+      - alert: SystoleVmUnhealthy
+        expr: max by (cluster) (systole_vms_unhealthy) > 0
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: A VM runs, but the check of its service has not passed. See `systole status`.
       - alert: SystoleResourceDown
         expr: max by (cluster) (systole_resources{state=~"down|failed|unknown"}) > 0
         for: 5m

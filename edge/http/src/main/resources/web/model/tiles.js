@@ -100,7 +100,7 @@ function movingTile(migration, host, now) {
  */
 function restingTile(vm, host, now) {
     if (vm.state === 'unknown') return {look: 'unknown', note: 'not heard of'};
-    if (vm.state === 'failed') return {look: 'failed', note: 'failed'};
+    if (vm.state === 'failed' || vm.state === 'unhealthy') return {look: 'failed', note: vm.state};
     if (vm.state === 'starting' || vm.state === 'stopping') return {look: 'busy', note: vm.state};
     if (host.drain?.blockers.some((blocker) => blocker.resource === vm.id))
         return STUCK;

@@ -99,7 +99,7 @@ function vacancy(host, cluster) {
  * @return {!Object}
  */
 function carrier({id, state}) {
-    const tone = {running: '', failed: 'bad', down: 'bad', unknown: 'warn'}[state] ?? 'move';
+    const tone = {running: '', failed: 'bad', unhealthy: 'bad', down: 'bad', unknown: 'warn'}[state] ?? 'move';
     return html`<li><a class=${tone} href=${address('overview', 'vm', id)}>${id}${state === 'running'
         ? nothing : html` ${state}`}</a></li>`;
 }

@@ -69,6 +69,8 @@ function lead({id, state, host, hosts, migration, memory: size, since, home, kin
         case 'running':
             return html`Runs on <b>${kind === 'clone' ? list(hosts) : host}</b>${size ? ` with ${memory(size)}` : ''}${time
                 ? `, since ${time}` : ''}. ${home && home !== host ? `It goes back to ${home}.` : ''} ${note ? sentence(withLocalTimes(note, now())) : ''}`;
+        case 'unhealthy':
+            return html`<span class="bad">Runs on ${host}, but is unhealthy.</span> ${note ? sentence(note) : ''}`;
         case 'unknown':
             return html`<span class="warn">Its state is unknown.</span> ${host ? `It may still run on ${host}.` : ''}
                 ${note ? sentence(withLocalTimes(note, now())) : ''}`;
@@ -111,7 +113,8 @@ function actions(vm, cluster) {
     const tomorrow = new Date(now() + 86400e3).toISOString().slice(0, 16) + 'Z';
     const targets = [...cluster.hosts.values()].filter((it) => it.state === 'active' && it.name !== host);
     const rows = [];
-    if (state === 'running' && host && targets.length) {
+    const runs = state === 'running' || state === 'unhealthy';
+    if (runs && host && targets.length) {
         rows.push(line(migrateChoice(id, targets), commandLine('migrate', id, targets[0].name)));
         rows.push(vm.wishes.length
             ? line(smallAction(`Unpin it from ${vm.wishes[0].host}`, () => forgetWish(id)), commandLine('unpin', id))
@@ -119,12 +122,14 @@ function actions(vm, cluster) {
                 commandLine('pin', id, host, '--until', '1d')));
         rows.push(line(whatIf(id, host, targets), undefined));
     }
-    if (state === 'running') for (const action of ['restart', 'stop'])
+    if (runs) for (const action of ['restart', 'stop'])
         rows.push(line(smallAction(`${action === 'stop' ? 'Stop' : 'Restart'} it…`, () => consider(id, action)), commandLine(action, id)));
     const began = vm.migration?.began;
     if (began && cancelling.get(id) !== began)
         rows.push(line(smallAction('Cancel the migration', () => cancel(id, began)), commandLine('cancel', id)));
     if (state === 'disabled') rows.push(line(smallAction('Start it', () => operate(id, 'start')), commandLine('start', id)));
+    if (state === 'unhealthy')
+        rows.push(line(smallAction('Dismiss the failed check', () => operate(id, 'cleanup')), commandLine('cleanup', id)));
     if (state === 'failed' || state === 'down' || (state === 'unknown' && host && cluster.hosts.get(host)?.state !== 'lost'))
         rows.push(line(smallAction('Clear its failures, and retry', () => operate(id, 'cleanup')), commandLine('cleanup', id)));
     rows.push(line(html`<span class="dim">Read this on a terminal</span>`, commandLine('why', id)));

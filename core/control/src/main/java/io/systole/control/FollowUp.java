@@ -18,13 +18,15 @@ public final class FollowUp {
                 || !Restart.resources(document).isEmpty()
                 || MaintenanceRun.isOpen(document)
                 || ForcedMigrations.exist(document)
+                || FailedChecks.exist(document)
                 || CibDocument.hosts(document).keySet().stream()
                         .anyMatch(host -> Drain.isReturning(document, host));
     }
 
     /// The changed document, if something is due.
     public static Optional<Element> due(ClusterView view) {
-        return Restart.due(view)
+        return FailedChecks.due(view.snapshot())
+                .or(() -> Restart.due(view))
                 .or(() -> fulfilledRule(view).map(it -> ForcedMigrations.withoutEnded(view, it)))
                 .or(() -> refilledHost(view))
                 .or(() -> ForcedMigrations.due(view))

@@ -241,7 +241,7 @@ public final class MaintenanceRun {
     }
 
     public static Element resumed(Element document) {
-        return replacing(document, State.PAUSED, State.WAITING);
+        return replacing(RunTerms.tolerating(document), State.PAUSED, State.WAITING);
     }
 
     /// Skips all hosts that have not begun.
@@ -279,6 +279,13 @@ public final class MaintenanceRun {
     /// The next step of the run, if it is due.
     static Optional<Element> due(ClusterView view) {
         Element document = view.document();
+        List<String> unhealthy =
+                remaining(document).isEmpty()
+                        ? List.of()
+                        : RunTerms.newlyUnhealthy(view.snapshot());
+        if (!unhealthy.isEmpty())
+            return Optional.of(RunTerms.pausingFor(paused(document), unhealthy))
+                    .filter(_ -> view.allowsChange());
         Optional<NodeName> current = current(document);
         if (current.isPresent()) return due(view, current.get());
 
@@ -343,6 +350,15 @@ public final class MaintenanceRun {
             case DRAINING ->
                     view.host(host) instanceof HostState.Empty
                                     && !(view.shutdown(host) instanceof Shutdown.CostsQuorum)
+                                    && RunTerms.pausedFor(document).isEmpty()
+                                    && !FailedChecks.isAnyAwaited(
+                                            view,
+                                            Drain.ran(document, host).stream()
+                                                    .flatMap(it ->
+                                                            ResourceSettings.primitives(
+                                                                    document, it)
+                                                                    .stream())
+                                                    .toList())
                                     && view.allowsChange()
                             ? Optional.of(emptied(view.snapshot(), host))
                             : Optional.empty();

@@ -58,6 +58,8 @@ public record OperatorWords(Element document, List<PastFencing> fencings) {
                 why.causes().stream()
                         .filter(it ->
                                 !(it.reason() instanceof Reason.Note
+                                        || (it.reason() instanceof Reason.Unhealthy
+                                                && why.outcome().well())
                                         || it.reason() instanceof Reason.FewFailures
                                         || it.reason() instanceof Reason.WaitsForOperation
                                         || it.reason() instanceof Reason.WaitsForFencing))

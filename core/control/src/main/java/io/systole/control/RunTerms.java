@@ -1,6 +1,7 @@
 package io.systole.control;
 
 import io.systole.cib.document.Element;
+import io.systole.cib.status.FailedCheck;
 import io.systole.model.InstanceName;
 import io.systole.model.NodeName;
 import io.systole.scheduler.outage.ResourceImpact.Outage;
@@ -25,7 +26,13 @@ public record RunTerms(boolean reboots, boolean hasWork, boolean hasCommand) {
 
     private static final String FORCED = "forced";
 
-    static final List<String> WORDS = List.of(REBOOT, WORK, COMMAND, ACCEPTED, FORCED);
+    /// The unhealthy VMs for which the run has paused, and those with which it was resumed.
+    private static final String UNHEALTHY = "unhealthy";
+
+    private static final String TOLERATED = "tolerated";
+
+    static final List<String> WORDS =
+            List.of(REBOOT, WORK, COMMAND, ACCEPTED, FORCED, UNHEALTHY, TOLERATED);
 
     public static RunTerms of(Element document) {
         return new RunTerms(has(document, REBOOT), has(document, WORK), has(document, COMMAND));
@@ -73,6 +80,58 @@ public record RunTerms(boolean reboots, boolean hasWork, boolean hasCommand) {
                 .or(() -> RunNote.of(cluster.document(), host).flatMap(it -> it.value(REBOOT)))
                 .filter(it -> it.isEmpty() || !MaintenanceRun.hasRebooted(cluster, host, it))
                 .isPresent();
+    }
+
+    // ---- Unhealthy VMs.
+
+    /// The VMs for which the run has paused.
+    public static List<String> pausedFor(Element document) {
+        return list(document, UNHEALTHY);
+    }
+
+    private static List<String> list(Element document, String word) {
+        return MaintenanceRun.remaining(document).stream()
+                .flatMap(host -> RunNote.of(document, host).flatMap(it -> it.list(word)).stream())
+                .flatMap(List::stream)
+                .distinct()
+                .toList();
+    }
+
+    /// The unhealthy VMs that the operator has not seen in this run.
+    static List<String> newlyUnhealthy(Snapshot cluster) {
+        List<String> known =
+                Stream.of(UNHEALTHY, TOLERATED)
+                        .flatMap(it -> list(cluster.document(), it).stream())
+                        .toList();
+        return cluster.observe().failedChecks().stream()
+                .map(FailedCheck::resource)
+                .filter(it -> !known.contains(it))
+                .toList();
+    }
+
+    static Element pausingFor(Element document, List<String> vms) {
+        return adding(document, UNHEALTHY, vms);
+    }
+
+    /// The run continues although these VMs are unhealthy.
+    static Element tolerating(Element document) {
+        Element changed = adding(document, TOLERATED, pausedFor(document));
+        for (NodeName host : MaintenanceRun.remaining(document))
+            changed =
+                    MaintenanceRun.noting(
+                            changed, host, it -> it.keeping(word -> !word.equals(UNHEALTHY)));
+        return changed;
+    }
+
+    private static Element adding(Element document, String word, List<String> vms) {
+        if (vms.isEmpty()) return document;
+        String all =
+                String.join(
+                        ",", Stream.concat(list(document, word).stream(), vms.stream()).toList());
+        Element changed = document;
+        for (NodeName host : MaintenanceRun.remaining(document))
+            changed = MaintenanceRun.noting(changed, host, it -> it.with(word, all));
+        return changed;
     }
 
     // ---- Consent.

@@ -1,5 +1,6 @@
 package io.systole.rehearsal;
 
+import io.systole.control.ServiceCheck;
 import io.systole.model.AgentName;
 import io.systole.model.LenientParser;
 import io.systole.model.NodeName;
@@ -18,6 +19,7 @@ import java.util.stream.Stream;
 /// @param level    the check level of a monitor
 /// @param options  the `migrate_options` of a VM
 /// @param partner  the target of `migrate_to`, the source of `migrate_from`
+/// @param hasScript whether the agent runs the packaged script for checks. That of Xen doesn't in `migrate_from`
 public record AgentCall(
         String resource,
         String guest,
@@ -27,7 +29,8 @@ public record AgentCall(
         int level,
         Optional<NodeName> partner,
         String options,
-        Duration timeout) {
+        Duration timeout,
+        boolean hasScript) {
     private static final int DEFAULT_TIMEOUT = 20_000;
 
     static AgentCall of(Step step) {
@@ -47,7 +50,10 @@ public record AgentCall(
                 Duration.ofMillis(
                         step.meta("timeout")
                                 .map(text -> LenientParser.atLeast(text, 1))
-                                .orElse(DEFAULT_TIMEOUT)));
+                                .orElse(DEFAULT_TIMEOUT)),
+                ServiceCheck.scripts(step.attributes()).contains(ServiceCheck.SCRIPT)
+                        && !(agent.type().equals("Xen")
+                                && step.operation().equals(Task.MIGRATE_FROM)));
     }
 
     /// `VirtualDomain` takes no units in these.

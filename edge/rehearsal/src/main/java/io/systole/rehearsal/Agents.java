@@ -27,6 +27,7 @@ final class Agents {
     private final Predicate<NodeName> isUp;
     private final List<NodeName> remoteNodes;
     private final long seed;
+    private final SimulatedServices services;
 
     /// Resources whose monitors fail until they are started anew.
     private final Set<String> sick = new HashSet<>();
@@ -51,7 +52,9 @@ final class Agents {
             OrphanedMigrations orphans,
             Predicate<NodeName> isUp,
             List<NodeName> remoteNodes,
+            SimulatedServices services,
             long seed) {
+        this.services = services;
         this.remoteNodes = remoteNodes;
         this.orphans = orphans;
         this.running = running;
@@ -65,14 +68,17 @@ final class Agents {
                 && isPaused(call.resource(), host)
                 && call.timeout().compareTo(GRACE) > 0) return call.timeout().minus(GRACE);
         return Duration.ofMillis(
-                switch (call.action()) {
-                    case Task.MIGRATE_TO ->
-                            missingDisk(call).isPresent() ? 300 : migrationMillis(call.resource());
-                    case Task.START -> 3_000;
-                    case Task.STOP -> running.isThere(call.resource(), host) ? 2_000 : 500;
-                    case Task.MIGRATE_FROM, Task.PROMOTE, Task.DEMOTE -> 1_000;
-                    default -> 300;
-                });
+                        switch (call.action()) {
+                            case Task.MIGRATE_TO ->
+                                    missingDisk(call).isPresent()
+                                            ? 300
+                                            : migrationMillis(call.resource());
+                            case Task.START -> 3_000;
+                            case Task.STOP -> running.isThere(call.resource(), host) ? 2_000 : 500;
+                            case Task.MIGRATE_FROM, Task.PROMOTE, Task.DEMOTE -> 1_000;
+                            default -> 300;
+                        })
+                .plus(services.delay(call));
     }
 
     /// Depends only on the VM's id and the seed.
@@ -186,7 +192,9 @@ final class Agents {
         return switch (call.action()) {
             case Task.START -> {
                 sick.remove(resource);
+                if (!running.runs(resource, host)) services.started(resource);
                 running.start(resource, call.guest(), host, now);
+                services.run(call, host);
                 yield ExitCode.OK;
             }
             case Task.STOP -> {
@@ -198,7 +206,10 @@ final class Agents {
             case Task.PROMOTE -> changeRole(resource, host, Role.PROMOTED);
             case Task.DEMOTE -> changeRole(resource, host, Role.STARTED);
             case Task.MIGRATE_TO -> migrate(call, host);
-            case Task.MIGRATE_FROM -> running.runs(resource, host) ? ExitCode.OK : ExitCode.ERROR;
+            case Task.MIGRATE_FROM ->
+                    running.runs(resource, host) && services.run(call, host)
+                            ? ExitCode.OK
+                            : ExitCode.ERROR;
             default -> ExitCode.OK;
         };
     }
@@ -262,7 +273,8 @@ final class Agents {
         String resource = call.resource();
         if (!running.isThere(resource, host)) return ExitCode.NOT_RUNNING;
         if (!running.runs(resource, host)) return call.level() > 0 ? ExitCode.ERROR : ExitCode.OK;
-        if (call.recurs() && sick.contains(resource)) return ExitCode.ERROR;
+        if ((call.recurs() && sick.contains(resource)) || !services.run(call, host))
+            return ExitCode.ERROR;
         return running.role(resource, host) == Role.PROMOTED ? ExitCode.PROMOTED : ExitCode.OK;
     }
 
@@ -280,6 +292,7 @@ final class Agents {
                 && missingDisk(call).isEmpty()
                 && running.isThere(resource, target)) {
             running.migrate(resource, host, target);
+            services.migrated(resource);
             return ExitCode.OK;
         }
         undo(call);

@@ -87,6 +87,7 @@ public final class RehearsedCluster implements Cluster {
     private volatile RunCommand runCommand = RunCommand.GONE;
     private Optional<SimulatedDaemons> daemons = Optional.empty();
     private final SimulatedLoad load = new SimulatedLoad(this);
+    private final SimulatedServices services;
     private boolean isFencingBroken;
     private int boots;
 
@@ -108,7 +109,15 @@ public final class RehearsedCluster implements Cluster {
                         running,
                         time,
                         (resource, host) -> noticeSoon(host, resource, Optional.empty()));
-        agents = new Agents(running, orphans, host -> host(host).isUp(), remoteNodes, setup.seed());
+        services = new SimulatedServices(this, time);
+        agents =
+                new Agents(
+                        running,
+                        orphans,
+                        host -> host(host).isUp(),
+                        remoteNodes,
+                        services,
+                        setup.seed());
         for (NodeName name : CibDocument.hosts(document.now()).keySet())
             hosts.put(name, new Host(name, time, agents, setup.faults()));
         var operations = new HostOperations(this::host, document, time, resources, attributes);
@@ -164,6 +173,7 @@ public final class RehearsedCluster implements Cluster {
         });
         started.wake();
         facts.start(Duration.ofSeconds(1));
+        services.keepNotes();
     }
 
     void report(NodeName host, String attribute, String value) {
@@ -188,6 +198,10 @@ public final class RehearsedCluster implements Cluster {
 
     public RunningResources running() {
         return running;
+    }
+
+    public SimulatedServices services() {
+        return services;
     }
 
     public SimulatedLoad load() {

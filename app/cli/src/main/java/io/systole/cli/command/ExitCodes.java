@@ -14,6 +14,7 @@ public final class ExitCodes {
     public static final int OUTAGE = 11;
     public static final int BLOCKED = 12;
     public static final int MUST_STAY_ON = 13;
+    public static final int UNHEALTHY = 14;
 
     /// For commands that change nothing.
     public static final List<String> QUESTION =
@@ -56,7 +57,8 @@ public final class ExitCodes {
                                 " 1:failed, or refused by the cluster",
                                 "10:with --plan: something would change, without an outage",
                                 "11:something would be interrupted or leave its pin, and --yes is missing",
-                                "12:a host can't be emptied, or a VM can't leave"));
+                                "12:a host can't be emptied, or a VM can't leave",
+                                "14:the check of a VM's service has not passed"));
         codes.addAll(QUESTION.subList(1, QUESTION.size()));
         codes.add(codes.size() - 1, "75:timed out while still in progress");
         return List.copyOf(codes);

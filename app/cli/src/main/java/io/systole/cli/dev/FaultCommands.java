@@ -42,6 +42,9 @@ final class FaultCommands {
                     "false-alarm VM       its next monitor says \"not running\", though it runs",
                     "stall-monitor VM [TIMES]  its next monitors time out, though it runs",
                     "sicken VM            it runs, but each monitor fails until it is restarted",
+                    "lose-service VM      its service does not survive its next migration",
+                    "break-service VM     its service is down, also after a restart",
+                    "repair-service VM    its service is up again",
                     "lie-migration VM     its next migration reports a failure, though the VM has arrived");
 
     private final RehearsedCluster cluster;
@@ -101,6 +104,15 @@ final class FaultCommands {
                     case "stall-monitor" ->
                             monitor(it -> cluster.hangMonitor(it, times(2)), "time out");
                     case "sicken" -> monitor(cluster::sicken, "fail until it is restarted");
+                    case "lose-service" ->
+                            service(
+                                    cluster.services()::killInMigration,
+                                    "will not survive its next migration");
+                    case "break-service" ->
+                            service(
+                                    cluster.services()::breakDown,
+                                    "is down. Only a check will notice");
+                    case "repair-service" -> service(cluster.services()::repair, "is up");
                     default -> null;
                 });
     }
@@ -197,6 +209,12 @@ final class FaultCommands {
             return resource() + " does not run anywhere.";
         fault.accept(resource());
         return "The monitor of %s will %s.".formatted(resource(), what);
+    }
+
+    private String service(Consumer<String> change, String what) {
+        String vm = name(1, "VM", cluster.resources().machines());
+        change.accept(vm);
+        return "The service in %s %s.".formatted(vm, what);
     }
 
     private String slow(int seconds) {

@@ -75,7 +75,8 @@ public final class HistoryCommand extends ClusterCommand {
         boolean isEmpty =
                 history.decisions().isEmpty()
                         && history.hosts().isEmpty()
-                        && history.alarms().isEmpty();
+                        && history.alarms().isEmpty()
+                        && history.failedChecks().isEmpty();
         if (isEmpty) name.given().ifPresent(it -> requireKnown(it, past.document()));
         var text = new HistoryText(zone);
         out().print(

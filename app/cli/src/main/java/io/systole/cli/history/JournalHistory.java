@@ -71,7 +71,12 @@ final class JournalHistory implements PastDecisions {
             var movements = decision.movements().stream().filter(isMeant).toList();
             if (!movements.isEmpty()) explained.add(explain(decision.with(movements)));
         }
-        return new ExplainedHistory(explained, history.hosts(), history.alarms(), history.gaps());
+        return new ExplainedHistory(
+                explained,
+                history.hosts(),
+                history.alarms(),
+                history.failedChecks(),
+                history.gaps());
     }
 
     @Override

@@ -10,6 +10,7 @@ import io.systole.cli.history.ConfigCommand;
 import io.systole.cli.history.HistoryCommand;
 import io.systole.cli.maintenance.MaintenanceCommand;
 import io.systole.cli.request.BalanceCommand;
+import io.systole.cli.request.CheckCommand;
 import io.systole.cli.request.CleanupCommand;
 import io.systole.cli.request.DrainCommand;
 import io.systole.cli.request.MigrateCommand;
@@ -111,6 +112,7 @@ public final class ClusterCommands {
                                         "  systole unpin web")
                                 .command());
         commands.putAll(VmCommands.all(access));
+        commands.put("check", () -> new CheckCommand(access).command());
         commands.putAll(DependencyCommands.all(access));
         commands.put("maintenance", () -> new MaintenanceCommand(access).command());
         commands.put("history", () -> new HistoryCommand(access).command());

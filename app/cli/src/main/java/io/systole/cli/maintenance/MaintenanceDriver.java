@@ -70,7 +70,7 @@ final class MaintenanceDriver {
                     .scope()
                     .add(List.copyOf(MaintenanceRun.of(cluster.document()).keySet()));
             accepted.turns().forEach(it -> teller.follower().scope().add(it.drain()));
-            return follow(latest);
+            return teller.withFailedChecks(follow(latest), true);
         }
     }
 
@@ -97,6 +97,11 @@ final class MaintenanceDriver {
                                         .ifPresent(host -> remark(host, Remark.INTERRUPTED)))) {
             while (true) {
                 Progress progress = follower.until(this::untilWork, latest);
+                Optional<String> paused = MaintenanceText.unhealthy(cluster.document());
+                if (paused.isPresent()) {
+                    teller.tell(paused.get());
+                    return ExitCodes.UNHEALTHY;
+                }
                 if (progress instanceof Progress.Blocked(var sentence)) {
                     teller.tell(sentence);
                     return ExitCodes.BLOCKED;
@@ -168,6 +173,7 @@ final class MaintenanceDriver {
     }
 
     private Progress untilWork(ClusterView view) {
+        if (!RunTerms.pausedFor(view.document()).isEmpty()) return new Progress.Done("");
         var run = MaintenanceRun.of(view.document());
         Optional<NodeName> current = MaintenanceRun.current(view.document());
         Optional<NodeName> needed =

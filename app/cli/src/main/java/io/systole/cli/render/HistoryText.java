@@ -1,5 +1,6 @@
 package io.systole.cli.render;
 
+import io.systole.cib.status.FailedCheck;
 import io.systole.control.history.ClusterHistory.Gap;
 import io.systole.control.history.ExplainedDecision;
 import io.systole.control.history.ExplainedDecision.ExplainedMovement;
@@ -53,6 +54,13 @@ public final class HistoryText {
                                     .formatted(alarm.resource(), alarm.host()),
                             "its monitor failed (%s), but not when it was repeated"
                                     .formatted(alarm.failure())));
+        for (FailedCheck check : history.failedChecks())
+            rows.add(
+                    new Row(
+                            "-",
+                            check.at(),
+                            check.resource() + " became unhealthy",
+                            check.because()));
         for (HostEvent event : history.hosts())
             rows.add(new Row(event.number().orElse("-"), event.at(), sentence(event), ""));
         for (ExplainedDecision decision : history.decisions())
@@ -191,6 +199,7 @@ public final class HistoryText {
         json.put("decisions", history.decisions().stream().map(HistoryText::json).toList());
         json.put("hosts", history.hosts());
         json.put("alarms", history.alarms());
+        json.put("failedChecks", history.failedChecks());
         json.put("gaps", history.gaps());
         return json;
     }

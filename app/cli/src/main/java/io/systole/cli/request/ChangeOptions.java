@@ -7,6 +7,7 @@ import io.systole.cli.command.Options;
 import io.systole.cli.command.Options.Flag;
 import io.systole.cli.command.Options.Value;
 import io.systole.model.Interval;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -18,19 +19,27 @@ public final class ChangeOptions {
     public final Flag noWait;
     public final Layout.Choice layout;
     public final DisplayOptions display;
-    private final Value<String> timeout;
+    private final Optional<Value<String>> timeout;
     private Optional<Flag> force = Optional.empty();
 
     public ChangeOptions(Options options) {
+        this(options, true);
+    }
+
+    /// @param hasTimeout false for a command that gives `--timeout` another meaning
+    ChangeOptions(Options options, boolean hasTimeout) {
         plan = options.named("--plan").flag("Show what would happen, and change nothing.");
         yes = options.named("-y", "--yes").flag("Accept the interruptions that the plan shows.");
         reason = reason(options);
         noWait = options.named("--no-wait").flag("Return as soon as the cluster has the request.");
         timeout =
-                options.named("--timeout")
-                        .text(
-                                "TIME",
-                                "How long to wait, as 90s, 10m or 2h (default: as long as it takes).");
+                hasTimeout
+                        ? Optional.of(
+                                options.named("--timeout")
+                                        .text(
+                                                "TIME",
+                                                "How long to wait, as 90s, 10m or 2h (default: as long as it takes)."))
+                        : Optional.empty();
         layout = Layout.option(options);
         display = DisplayOptions.of(options);
     }
@@ -56,15 +65,19 @@ public final class ChangeOptions {
 
     /// When to stop waiting.
     public Instant latest(Instant now) {
-        return timeout.given()
-                .map(text ->
-                        Interval.parse(text)
-                                .orElseThrow(() ->
-                                        new Failure(
-                                                Failure.USAGE,
-                                                "--timeout needs a time such as 90s, 10m or 2h, not '%s'"
-                                                        .formatted(text))))
-                .map(time -> now.plus(time.toDuration()))
+        return timeout.flatMap(Value::given)
+                .map(text -> now.plus(duration(text)))
                 .orElse(Instant.MAX);
+    }
+
+    /// The value of `--timeout`.
+    static Duration duration(String text) {
+        return Interval.parse(text)
+                .orElseThrow(() ->
+                        new Failure(
+                                Failure.USAGE,
+                                "--timeout needs a time such as 90s, 10m or 2h, not '%s'"
+                                        .formatted(text)))
+                .toDuration();
     }
 }

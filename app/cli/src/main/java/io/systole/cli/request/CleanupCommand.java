@@ -74,6 +74,7 @@ public final class CleanupCommand extends ClusterCommand {
                                 ? port.cleanUpDespiteRisk(name, where)
                                 : where.map(it -> port.cleanUp(name, it))
                                         .orElseGet(() -> port.cleanUp(name)))
+                .or(() -> cluster.dismissFailedChecks(name))
                 .ifPresent(refusal -> {
                     throw new Failure(ExitCodes.FAILED, "The cluster refused it: " + refusal);
                 });

@@ -182,25 +182,38 @@ public final class RequestExecution implements Submission.Requester {
     int follow(Request request, Instant latest) throws InterruptedException {
         follower.scope().add(request, cluster.document());
         try (var _ = new InterruptMessage(request.meanwhile())) {
-            return switch (follower.until(request::progress, latest)) {
-                case Progress.Done(var sentence) -> {
-                    tell(sentence);
-                    yield CommandLine.ExitCode.OK;
-                }
-                case Progress.Blocked(var sentence) -> {
-                    tell(sentence);
-                    yield ExitCodes.BLOCKED;
-                }
-                case Progress.MustStayOn(var sentence) -> {
-                    tell(sentence);
-                    yield ExitCodes.MUST_STAY_ON;
-                }
-                case Progress.UnderWay _ -> {
-                    tell("Timed out. " + request.meanwhile());
-                    yield Failure.TIMEOUT;
-                }
-            };
+            int exitCode =
+                    switch (follower.untilChecked(request::progress, latest)) {
+                        case Progress.Done(var sentence) -> {
+                            tell(sentence);
+                            yield CommandLine.ExitCode.OK;
+                        }
+                        case Progress.Blocked(var sentence) -> {
+                            tell(sentence);
+                            yield ExitCodes.BLOCKED;
+                        }
+                        case Progress.MustStayOn(var sentence) -> {
+                            tell(sentence);
+                            yield ExitCodes.MUST_STAY_ON;
+                        }
+                        case Progress.UnderWay _ -> {
+                            tell("Timed out. " + request.meanwhile());
+                            yield Failure.TIMEOUT;
+                        }
+                    };
+            return withFailedChecks(exitCode, request.isChecked());
         }
+    }
+
+    /// Tells of the VMs that are unhealthy, and returns the exit code that follows.
+    ///
+    /// @param withEarlier also of those of the request that were unhealthy before
+    public int withFailedChecks(int exitCode, boolean withEarlier) {
+        List<String> failed = follower.failedChecks(withEarlier);
+        failed.forEach(this::tell);
+        return exitCode == CommandLine.ExitCode.OK && !failed.isEmpty()
+                ? ExitCodes.UNHEALTHY
+                : exitCode;
     }
 
     public ProgressWatcher follower() {

@@ -1,5 +1,6 @@
 package io.systole.cli.simulate;
 
+import io.systole.cib.status.FailedCheck;
 import io.systole.control.OperatorWords;
 import io.systole.control.text.Answers;
 import io.systole.model.NodeName;
@@ -40,9 +41,12 @@ final class SimulateAnswers {
         }
         if (!options.isClassical()) whyNots.addAll(failedMoves(schedule));
         var suspected =
-                explanation.observation().alarms().stream()
-                        .filter(AlarmState.Open.class::isInstance)
-                        .map(AlarmState::resource);
+                Stream.concat(
+                        explanation.observation().alarms().stream()
+                                .filter(AlarmState.Open.class::isInstance)
+                                .map(AlarmState::resource),
+                        explanation.observation().failedChecks().stream()
+                                .map(FailedCheck::resource));
         var whys =
                 (options.asks() || options.isClassical() ? options.why.given().stream() : suspected)
                         .flatMap(resource -> Advisor.of(schedule).why(resource).stream())

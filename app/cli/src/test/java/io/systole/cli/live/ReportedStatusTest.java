@@ -8,15 +8,21 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.systole.cib.xml.CibReader;
 import io.systole.cib.xml.ReadResult;
 import io.systole.control.ClusterView;
+import io.systole.control.FailedChecks;
+import io.systole.control.FollowUp;
 import io.systole.control.HostState;
 import io.systole.control.request.ChangePlan;
 import io.systole.control.request.Progress;
 import io.systole.control.request.Request;
+import io.systole.control.request.WhyReport;
 import io.systole.control.status.ClusterStatus;
 import io.systole.control.status.HostStatus;
 import io.systole.control.status.PlacedResource;
 import io.systole.model.NodeName;
 import io.systole.model.Policy;
+import io.systole.model.Task;
+import io.systole.scheduler.LiveScheduler;
+import io.systole.transition.Step;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,6 +31,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// CIBs of a real cluster in which pg has migrated from kvm1 to kvm4, which lacks its XML.
 class ReportedStatusTest {
@@ -74,6 +82,39 @@ class ReportedStatusTest {
 
     private static ClusterStatus status(ClusterView view) {
         return ClusterStatus.of(view.snapshot(), view, Map.of());
+    }
+
+    /// Here the check of pg has failed after a migration, once with `on-change=keep` and once without.
+    @ParameterizedTest
+    @ValueSource(strings = {"failed-check-kept", "failed-check-shown"})
+    void aFailedCheckIsShownAndNotCleared(String name) throws IOException {
+        ClusterView view = view(name);
+        var cluster = view.snapshot();
+        var graph =
+                LiveScheduler.decide(cluster.cib(), cluster.now(), Policy.CONTINUITY, 1, "3.16.1")
+                        .graph();
+
+        assertTrue(
+                status(view)
+                        .protection()
+                        .sentence()
+                        .startsWith(
+                                "At risk: pg is unhealthy: its check has failed after its migration to kvm"));
+        assertTrue(
+                WhyReport.of(cluster, "pg")
+                        .getFirst()
+                        .because()
+                        .getFirst()
+                        .startsWith("pg is unhealthy"));
+        assertEquals(
+                List.of(),
+                graph.steps().stream()
+                        .filter(it -> it.resource().filter(vm -> vm.id().equals("pg")).isPresent())
+                        .map(Step::operation)
+                        .filter(it -> !it.equals(Task.MONITOR))
+                        .toList());
+        assertEquals(
+                status(view).unhealthy(), FailedChecks.noted(FollowUp.due(view).orElseThrow()));
     }
 
     private static ClusterView view(String name) throws IOException {

@@ -64,6 +64,8 @@ final class ResourceChecks {
                     "migration-backoff-max",
                     "migration-max-pause",
                     "migration-check",
+                    "service-check",
+                    "service-check-timeout",
                     "on-migration-check-fail");
     private static final AllowedValues MULTIPLE_ACTIVE =
             AllowedValues.of("stop_start", "stop_only", "stop_unexpected", "block");

@@ -49,6 +49,7 @@ final class BalancePlanner {
     private final LoadLimits limits;
     private final Set<String> moved;
 
+    private final Set<String> unhealthy = new HashSet<>();
     private final Movables movables;
     private final Map<String, PrimitiveState> states = new HashMap<>();
 
@@ -113,6 +114,7 @@ final class BalancePlanner {
                                 view.host(it) instanceof HostState.Active
                                         && !view.snapshot().observe().isInMaintenance(it));
         cluster.observe().primitives().forEach(it -> states.put(it.id(), it));
+        cluster.observe().failedChecks().forEach(it -> unhealthy.add(it.resource()));
         this.movables = new Movables(view.document());
     }
 
@@ -204,6 +206,7 @@ final class BalancePlanner {
                 .metaAttribute(vm, "balance")
                 .filter(it -> !LenientParser.isTrue(it))
                 .isPresent()) return Optional.of(Obstacle.EXCLUDED);
+        if (unhealthy.contains(vm)) return Optional.of(Obstacle.UNHEALTHY);
         if (state.failedMigrations().stream()
                 .anyMatch(it ->
                         it.at().orElse(it.nextTry()).plus(Duration.ofDays(1)).isAfter(now.now())))

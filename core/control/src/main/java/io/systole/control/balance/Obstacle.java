@@ -8,6 +8,7 @@ enum Obstacle {
     EXCLUDED("has balance=false"),
     PINNED("is pinned"),
     NOT_LIVE("can't migrate live"),
+    UNHEALTHY("is unhealthy"),
     RESTING("was moved in the last two hours"),
     FAILED_BEFORE("failed to migrate in the last day"),
     NOT_ALLOWED("may not run on the other hosts, or is held where it is"),

@@ -1,12 +1,13 @@
 package io.systole.control.checkup;
 
+import io.systole.cib.status.FailedCheck;
 import io.systole.control.Autostart;
 import io.systole.control.DomainTrouble;
 import io.systole.scheduler.migrationhistory.StrayGuest;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/// What only the hypervisors know: guests outside the cluster's control, and what failed migrations have left.
+/// What the agents don't report: guests outside the cluster's control, failed checks, and what failed migrations have left.
 final class DomainCheck {
     private DomainCheck() {}
 
@@ -16,6 +17,13 @@ final class DomainCheck {
                     new Finding(
                             Finding.Severity.DANGER,
                             it.resource() + " " + it.finding() + ".",
+                            it.advice(),
+                            Optional.empty()));
+        for (FailedCheck it : cluster.status().unhealthy())
+            found.accept(
+                    new Finding(
+                            Finding.Severity.DANGER,
+                            it.describe() + ".",
                             it.advice(),
                             Optional.empty()));
         for (Autostart it : cluster.snapshot().reports().checks().autostarts())

@@ -8,13 +8,16 @@ import io.systole.cib.config.ResourceDefinition.GroupDefinition;
 import io.systole.cib.config.ResourceDefinition.PrimitiveDefinition;
 import io.systole.cib.status.OperationHistories;
 import io.systole.control.ResourceSettings;
+import io.systole.control.ServiceCheck;
 import io.systole.control.Snapshot;
 import io.systole.model.Commands;
 import io.systole.model.Interval;
 import io.systole.model.LenientParser;
 import io.systole.model.NameList;
+import io.systole.model.NodeName;
 import io.systole.model.PacemakerVersion;
 import io.systole.model.Policy;
+import io.systole.scheduler.migrationhistory.Health;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -62,6 +65,7 @@ final class MachineCheck {
         check.changes(found);
         check.migrationChecks(found);
         check.emptyMigrationChecks(found);
+        check.serviceChecks(found);
         for (PrimitiveDefinition machine : check.machines) check.timeLimit(machine, found);
     }
 
@@ -215,7 +219,32 @@ final class MachineCheck {
                             Finding.Severity.WARNING,
                             "migration-check checks nothing for %s (monitor_scripts is not set)."
                                     .formatted(NameList.and(empty)),
-                            "The agent passes even a paused guest. Set on-change=keep, then monitor_scripts to a script of your own or, with the QEMU guest agent and migration-check=20, to /usr/lib/systole/check-guest.",
+                            "The agent passes even a paused guest. `systole check` sets up a check of its service.",
+                            Optional.empty()));
+    }
+
+    private void serviceChecks(Consumer<Finding> found) {
+        List<String> checked = those(machine -> setting(machine, Health.CHECK).isPresent());
+        for (String vm : checked)
+            ServiceCheck.of(cluster.document(), vm)
+                    .flatMap(it -> it.obstacle(cluster.snapshot(), vm))
+                    .ifPresent(it ->
+                            found.accept(
+                                    new Finding(
+                                            Finding.Severity.WARNING,
+                                            "The check of %s does not work.".formatted(vm),
+                                            it,
+                                            Optional.empty())));
+        List<NodeName> silent =
+                checked.isEmpty() ? List.of() : ServiceCheck.hostsInDoubt(cluster.snapshot());
+        if (!silent.isEmpty())
+            found.accept(
+                    new Finding(
+                            Finding.Severity.WARNING,
+                            "The script that checks %s may be missing on %s, where systoled has not reported."
+                                    .formatted(NameList.and(checked), NameList.and(silent)),
+                            "Without %s the VM's monitor fails there. Install Systole's package."
+                                    .formatted(ServiceCheck.SCRIPT),
                             Optional.empty()));
     }
 

@@ -16,16 +16,19 @@ final class ClusterChanges {
             List<HostEvent> hosts,
             List<PastOperation> operations,
             List<FalseAlarm> alarms,
-            List<PastOperation> removedCopies) {}
+            List<PastOperation> removedCopies,
+            CheckChanges.News checks) {}
 
     private final NewOperations operations = new NewOperations();
     private final FalseAlarms alarms = new FalseAlarms();
     private final MigrationEnds ends = new MigrationEnds();
     private final Membership membership = new Membership(ends);
+    private final CheckChanges checks;
     private Element last;
 
     ClusterChanges(Element first, Instant at) {
         last = first;
+        checks = new CheckChanges(first);
         List<PastOperation> earlier = operations.inFirst(first, at);
         for (PastOperation operation : earlier)
             ends.follow(
@@ -49,7 +52,7 @@ final class ClusterChanges {
         var refuted = new ArrayList<FalseAlarm>();
         for (PastOperation operation : found)
             alarms.follow(operation, document).ifPresent(refuted::add);
-        return new News(hosts, found, refuted, removed);
+        return new News(hosts, found, refuted, removed, checks.in(document, found));
     }
 
     /// If an arrival and a stop are new in the same document, none shows the state between them.

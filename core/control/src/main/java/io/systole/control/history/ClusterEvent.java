@@ -1,5 +1,6 @@
 package io.systole.control.history;
 
+import io.systole.cib.status.FailedCheck;
 import io.systole.model.NodeName;
 import io.systole.model.Task;
 import java.util.List;
@@ -26,7 +27,8 @@ public sealed interface ClusterEvent {
                 case OperationFailed it -> List.of(it.host());
                 case MonitorFailed it -> List.of(it.host());
                 case AlarmRefuted it -> List.of(it.host());
-                case MigrationExplained _ -> List.of();
+                case CheckFailed it -> List.of(it.check().host());
+                case MigrationExplained _, ReportEnded _ -> List.of();
             };
         }
     }
@@ -75,6 +77,16 @@ public sealed interface ClusterEvent {
 
     record AlarmRefuted(String resource, NodeName host) implements OfResource {}
 
+    record CheckFailed(FailedCheck check) implements OfResource {
+        @Override
+        public String resource() {
+            return check.resource();
+        }
+    }
+
+    /// Its check has passed, it starts anew, or an operator has dismissed the failure.
+    record ReportEnded(String resource) implements OfResource {}
+
     default String message() {
         return switch (this) {
             case DrainBegan(var host) -> host + " is being drained.";
@@ -113,6 +125,8 @@ public sealed interface ClusterEvent {
                     "%s could not %s on %s%s.".formatted(resource, task, host, cause(reason));
             case MonitorFailed(var resource, var host, var reason) ->
                     "%s is reported as failed on %s%s.".formatted(resource, host, cause(reason));
+            case CheckFailed(var check) -> check.describe() + ".";
+            case ReportEnded(var resource) -> resource + " is no longer reported as unhealthy.";
             case AlarmRefuted(var resource, var host) ->
                     "%s runs on %s after all: it was a false alarm.".formatted(resource, host);
         };

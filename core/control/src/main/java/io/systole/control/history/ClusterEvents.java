@@ -2,6 +2,7 @@ package io.systole.control.history;
 
 import io.systole.cib.document.Element;
 import io.systole.cib.secret.Secrets;
+import io.systole.cib.status.FailedCheck;
 import io.systole.cib.status.MigrationReport;
 import io.systole.cib.xml.CibReader;
 import io.systole.control.CibDocument;
@@ -59,6 +60,9 @@ public final class ClusterEvents {
         events.addAll(lateErrors(news.operations(), reports));
         for (PastOperation stop : news.removedCopies())
             events.add(new ClusterEvent.CopyRemoved(stop.resource(), stop.host()));
+        news.checks().ended().forEach(it -> events.add(new ClusterEvent.ReportEnded(it)));
+        for (FailedCheck check : news.checks().failed())
+            if (!check.at().isBefore(beginning)) events.add(new ClusterEvent.CheckFailed(check));
         for (FalseAlarm alarm : news.alarms())
             events.add(new ClusterEvent.AlarmRefuted(alarm.resource(), alarm.host()));
         return events;

@@ -1,5 +1,6 @@
 package io.systole.control.history;
 
+import io.systole.cib.status.FailedCheck;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
@@ -13,6 +14,7 @@ public record ClusterHistory(
         List<PastDecision> decisions,
         List<HostEvent> hosts,
         List<FalseAlarm> alarms,
+        List<FailedCheck> failedChecks,
         List<Gap> gaps) {
     public record Gap(Instant from, Instant until) {}
 
@@ -20,6 +22,7 @@ public record ClusterHistory(
         decisions = List.copyOf(decisions);
         hosts = List.copyOf(hosts);
         alarms = List.copyOf(alarms);
+        failedChecks = List.copyOf(failedChecks);
         gaps = List.copyOf(gaps);
     }
 

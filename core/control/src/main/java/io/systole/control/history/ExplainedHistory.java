@@ -1,5 +1,6 @@
 package io.systole.control.history;
 
+import io.systole.cib.status.FailedCheck;
 import io.systole.control.history.ClusterHistory.Gap;
 import java.util.List;
 
@@ -12,11 +13,13 @@ public record ExplainedHistory(
         List<ExplainedDecision> decisions,
         List<HostEvent> hosts,
         List<FalseAlarm> alarms,
+        List<FailedCheck> failedChecks,
         List<Gap> gaps) {
     public ExplainedHistory {
         decisions = List.copyOf(decisions);
         hosts = List.copyOf(hosts);
         alarms = List.copyOf(alarms);
+        failedChecks = List.copyOf(failedChecks);
         gaps = List.copyOf(gaps);
     }
 }

@@ -1,6 +1,7 @@
 package io.systole.control.history;
 
 import io.systole.cib.document.Element;
+import io.systole.cib.status.FailedCheck;
 import io.systole.cib.status.MigrationReport;
 import io.systole.model.NodeName;
 import io.systole.model.Task;
@@ -23,6 +24,7 @@ public final class HistoryPass implements Consumer<Entry> {
     private final Map<String, DecisionDraft> drafts = new LinkedHashMap<>();
     private final List<HostEvent> hosts = new ArrayList<>();
     private final List<FalseAlarm> alarms = new ArrayList<>();
+    private final List<FailedCheck> failedChecks = new ArrayList<>();
     private final List<ClusterHistory.Gap> gaps = new ArrayList<>();
 
     /// The latest live migration of each resource. Another transition may end what one has begun.
@@ -59,6 +61,7 @@ public final class HistoryPass implements Consumer<Entry> {
             gaps.add(new ClusterHistory.Gap(before.at(), entry.at()));
         var news = changes.in(document, entry.at());
         alarms.addAll(news.alarms());
+        failedChecks.addAll(news.checks().failed());
         news.hosts().forEach(event -> follow(backdated(event)));
         for (PastOperation operation : news.operations()) follow(operation, before, entry);
     }
@@ -68,6 +71,7 @@ public final class HistoryPass implements Consumer<Entry> {
                 drafts.values().stream().map(it -> it.decision(reports)).toList(),
                 hosts,
                 alarms,
+                failedChecks,
                 gaps);
     }
 

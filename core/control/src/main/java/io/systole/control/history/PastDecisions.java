@@ -51,7 +51,11 @@ public interface PastDecisions {
                 history.alarms().stream()
                         .filter(it -> names.isEmpty() || names.stream().anyMatch(it::concerns))
                         .toList();
-        return new ExplainedHistory(history.decisions(), hosts, alarms, history.gaps());
+        var checks =
+                history.failedChecks().stream()
+                        .filter(it -> names.isEmpty() || names.stream().anyMatch(it::concerns))
+                        .toList();
+        return new ExplainedHistory(history.decisions(), hosts, alarms, checks, history.gaps());
     }
 
     /// The events of hosts that have this number, or that have led to these decisions: each from the loss of a host to its return.

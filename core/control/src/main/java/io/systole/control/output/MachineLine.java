@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /// What `StatusTable` shows of a virtual machine.
 ///
@@ -56,7 +57,11 @@ public record MachineLine(
                         .map(it ->
                                 status.protection()
                                                 .sentence()
-                                                .contains(machine.id() + " is in doubt: " + it)
+                                                .matches(
+                                                        "(?s).*%s is (in doubt|unhealthy): %s.*"
+                                                                .formatted(
+                                                                        Pattern.quote(machine.id()),
+                                                                        Pattern.quote(it)))
                                         ? "see above"
                                         : it),
                 machine.migration()

@@ -196,6 +196,7 @@ public final class StatusTable {
                             + machine.details().stream()
                                     .map(", "::concat)
                                     .collect(Collectors.joining());
+            case UNHEALTHY -> ink.bad("unhealthy");
             case STARTING -> ink.busy("starting");
             case STOPPING -> ink.bad("stopping");
             case FAILED -> ink.bad("failed");

@@ -3,6 +3,7 @@ package io.systole.control.request;
 import io.systole.cib.document.Element;
 import io.systole.control.Cluster;
 import io.systole.control.ClusterView;
+import io.systole.control.FailedChecks;
 import io.systole.control.FollowUp;
 import io.systole.control.Snapshot;
 import io.systole.control.history.ClusterEvent;
@@ -143,6 +144,13 @@ public final class OperatedCluster {
     public Optional<String> change(Element basis, Element changed) {
         return user.map(it -> cluster.change(basis, changed, it))
                 .orElseGet(() -> cluster.change(basis, changed));
+    }
+
+    /// Ends the report of a failed check. To be called after a clean-up, because a history would bring the note back.
+    ///
+    /// @return why it was refused, if it was
+    public Optional<String> dismissFailedChecks(String resource) {
+        return change(document -> FailedChecks.without(document, resource));
     }
 
     /// Makes the next change that is due after a request.

@@ -1,13 +1,20 @@
 package io.systole.control.request;
 
+import io.systole.cib.status.FailedCheck;
 import io.systole.control.CibDocument;
 import io.systole.control.ClusterView;
 import io.systole.control.DomainTrouble;
+import io.systole.control.FailedChecks;
+import io.systole.control.history.ClusterEvent;
 import io.systole.control.request.OperatedCluster.Event;
 import io.systole.control.text.WaitingText;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
@@ -19,6 +26,8 @@ public final class ProgressWatcher {
     private final OperatedCluster cluster;
     private final Consumer<Event> news;
     private final RequestScope scope = new RequestScope();
+    private final Map<String, FailedCheck> failedChecks = new LinkedHashMap<>();
+    private final Set<String> restarted = new HashSet<>();
     private int told;
     private Instant lastNews;
     private String awaited = "";
@@ -67,6 +76,47 @@ public final class ProgressWatcher {
         }
     }
 
+    /// The same, and until the VMs that have moved are checked. A Xen guest is checked only by its first monitor.
+    public Progress untilChecked(Function<ClusterView, Progress> goal, Instant latest)
+            throws InterruptedException {
+        return until(
+                view -> {
+                    Progress progress = goal.apply(view);
+                    boolean isReached =
+                            progress instanceof Progress.Done
+                                    || progress instanceof Progress.MustStayOn;
+                    return isReached && FailedChecks.isAnyAwaited(view, scope.resources())
+                            ? new Progress.UnderWay("")
+                            : progress;
+                },
+                latest);
+    }
+
+    /// A sentence for each VM whose check has failed meanwhile, unless it has passed since without a restart.
+    ///
+    /// @param withEarlier also for the VMs of the request that were unhealthy before
+    public List<String> failedChecks(boolean withEarlier) {
+        var sentences = new LinkedHashMap<String, String>();
+        for (FailedCheck it : failedChecks.values())
+            if (restarted.contains(it.resource()))
+                sentences.put(
+                        it.resource(),
+                        "%s was restarted: %s.".formatted(it.resource(), it.because()));
+        for (FailedCheck it : cluster.view().snapshot().observe().failedChecks())
+            if (failedChecks.containsKey(it.resource())
+                    || (withEarlier && scope.resources().contains(it.resource())))
+                sentences.put(it.resource(), it.describe() + ". " + it.advice());
+        return List.copyOf(sentences.values());
+    }
+
+    private void follow(ClusterEvent event) {
+        if (event instanceof ClusterEvent.CheckFailed(var check))
+            failedChecks.put(check.resource(), check);
+        if (event instanceof ClusterEvent.Started(var vm, _)
+                && failedChecks.containsKey(vm)
+                && failedChecks.get(vm).occasion() != FailedCheck.Occasion.START) restarted.add(vm);
+    }
+
     private void tellTroubles() {
         List<DomainTrouble> known = troubles;
         troubles = cluster.cluster().domainTroubles();
@@ -79,6 +129,7 @@ public final class ProgressWatcher {
         for (Event event : events)
             if (event.source().map(scope::follow).orElse(true)) {
                 lastNews = cluster.now();
+                event.source().ifPresent(this::follow);
                 news.accept(event);
             }
     }

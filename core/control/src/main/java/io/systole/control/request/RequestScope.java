@@ -1,11 +1,13 @@
 package io.systole.control.request;
 
 import io.systole.cib.document.Element;
+import io.systole.control.Drain;
 import io.systole.control.history.ClusterEvent;
 import io.systole.model.InstanceName;
 import io.systole.model.NodeName;
 import io.systole.scheduler.Schedule;
 import io.systole.scheduler.explain.ResourceChange;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -21,13 +23,24 @@ public final class RequestScope {
 
     public void add(Request request, Element document) {
         switch (request) {
-            case Request.DrainHosts it -> add(it.hosts());
-            case Request.UndrainHosts it -> add(it.hosts());
+            case Request.DrainHosts it -> add(it.hosts(), document);
+            case Request.UndrainHosts it -> add(it.hosts(), document);
             case ResourceRequest it -> resources.addAll(Names.parts(document, it.resource()));
             case DependencyRequest it -> resources.addAll(it.resources());
             case VmRequest it -> resources.addAll(it.resources());
             case RestoreConfiguration _ -> {}
         }
+    }
+
+    /// With what has left them in a drain that is under way.
+    private void add(List<NodeName> more, Element document) {
+        add(more);
+        for (NodeName host : more)
+            Drain.ran(document, host).forEach(it -> resources.addAll(Names.parts(document, it)));
+    }
+
+    Set<String> resources() {
+        return Collections.unmodifiableSet(resources);
     }
 
     public void add(List<NodeName> more) {

@@ -14,7 +14,8 @@ public sealed interface ResourceRequest extends Request
                 PinResource,
                 AvoidResource,
                 UnpinResource,
-                ManageResource {
+                ManageResource,
+                CheckService {
     String resource();
 
     @Override

@@ -2,6 +2,7 @@ package io.systole.control.status;
 
 import io.systole.cib.document.Element;
 import io.systole.cib.patch.Version;
+import io.systole.cib.status.FailedCheck;
 import io.systole.control.CibDocument;
 import io.systole.control.ClusterView;
 import io.systole.control.DomainTrouble;
@@ -31,6 +32,7 @@ import java.util.stream.Stream;
 /// @param loads   of the hosts that report theirs
 /// @param troubles what failed migrations have left in the hypervisors
 /// @param strays  VMs that a hypervisor runs outside the cluster's control
+/// @param unhealthy the running VMs whose checks have not passed
 /// @param failures what Systole itself can't do at present
 public record ClusterStatus(
         String index,
@@ -45,6 +47,7 @@ public record ClusterStatus(
         List<PlacedResource> resources,
         List<DomainTrouble> troubles,
         List<StrayGuest> strays,
+        List<FailedCheck> unhealthy,
         List<HostLoad> loads,
         List<TaskFailure> failures) {
     public static ClusterStatus of(
@@ -72,6 +75,7 @@ public record ClusterStatus(
                 resources,
                 List.of(),
                 observed.strays(),
+                observed.failedChecks(),
                 Loads.of(snapshot).loads(),
                 SilentDaemons.withReportedFailures(snapshot));
     }
@@ -91,6 +95,7 @@ public record ClusterStatus(
                 resources,
                 troubles,
                 strays,
+                unhealthy,
                 loads,
                 failures);
     }
@@ -112,6 +117,7 @@ public record ClusterStatus(
                 resources,
                 told,
                 strays,
+                unhealthy,
                 loads,
                 failures);
     }
@@ -131,6 +137,7 @@ public record ClusterStatus(
                 resources,
                 troubles,
                 strays,
+                unhealthy,
                 loads,
                 Stream.concat(Stream.of(failure), failures.stream()).toList());
     }

@@ -1,5 +1,6 @@
 package io.systole.control.status;
 
+import io.systole.cib.status.FailedCheck;
 import io.systole.control.DomainTrouble;
 import io.systole.control.status.Protection.Level;
 import java.util.List;
@@ -33,9 +34,11 @@ public final class DomainRisk {
 
     /// Whether nothing else puts the cluster at risk.
     public static boolean isTheOnlyOne(ClusterStatus status) {
-        return Stream.concat(
+        return Stream.of(
                         status.troubles().stream().map(DomainRisk::reason),
-                        status.strays().stream().map(it -> it.resource() + " " + it.finding()))
+                        status.strays().stream().map(it -> it.resource() + " " + it.finding()),
+                        status.unhealthy().stream().map(FailedCheck::describe))
+                .flatMap(it -> it)
                 .anyMatch(status.protection().reason()::equals);
     }
 

@@ -46,6 +46,8 @@ public record PlacedResource(
 
     public enum State {
         RUNNING,
+        /// It runs, but the check of its service has not passed.
+        UNHEALTHY,
         MIGRATING,
         STARTING,
         STOPPING,

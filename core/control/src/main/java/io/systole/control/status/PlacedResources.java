@@ -7,6 +7,7 @@ import io.systole.cib.config.ResourceDefinition.CloneDefinition;
 import io.systole.cib.config.ResourceDefinition.GroupDefinition;
 import io.systole.cib.config.ResourceDefinition.PrimitiveDefinition;
 import io.systole.cib.document.Element;
+import io.systole.cib.status.FailedCheck;
 import io.systole.cib.status.OperationHistories;
 import io.systole.control.ClusterView;
 import io.systole.control.ConfiguredResources;
@@ -47,6 +48,7 @@ final class PlacedResources {
     private final Configuration configuration;
     private final Map<String, List<PrimitiveState>> observed = new HashMap<>();
     private final Map<String, AlarmState.Open> alarms = new HashMap<>();
+    private final Map<String, FailedCheck> failedChecks = new HashMap<>();
     private final ClusterView view;
     private final Map<String, NodeName> homes = new HashMap<>();
     private final PastOperations past;
@@ -71,6 +73,7 @@ final class PlacedResources {
         this.past = new PastOperations(new OperationHistories(cib.status()));
         for (AlarmState alarm : observation.alarms())
             if (alarm instanceof AlarmState.Open open) alarms.put(open.resource(), open);
+        observation.failedChecks().forEach(it -> failedChecks.put(it.resource(), it));
         for (PrimitiveState state : observation.primitives())
             observed.computeIfAbsent(state.id(), _ -> new ArrayList<>()).add(state);
         for (NodeName host : snapshot.hosts())
@@ -127,7 +130,11 @@ final class PlacedResources {
                 status.blockedMigration()
                         .map(BlockedMigration::likely)
                         .or(() -> hosts.stream().findFirst());
-        State state = state(status, hosts);
+        State plain = state(status, hosts);
+        var failedCheck =
+                Optional.ofNullable(failedChecks.get(id))
+                        .filter(_ -> plain == State.RUNNING || plain == State.FAILED);
+        State state = plain == State.RUNNING && failedCheck.isPresent() ? State.UNHEALTHY : plain;
         Optional<Migration> migration =
                 state == State.MIGRATING ? migration(status) : Optional.empty();
         Optional<NodeName> home =
@@ -145,7 +152,9 @@ final class PlacedResources {
                         group,
                         migration,
                         wishes.getOrDefault(group.orElse(id), List.of()),
-                        note(status, state)
+                        failedCheck
+                                .map(FailedCheck::because)
+                                .or(() -> note(status, state))
                                 .or(() -> preference(id).filter(_ -> state == State.RUNNING))
                                 .or(() -> changeNote(states)),
                         status.keptAfterChange()));

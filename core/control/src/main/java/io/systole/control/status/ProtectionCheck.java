@@ -1,5 +1,6 @@
 package io.systole.control.status;
 
+import io.systole.cib.status.FailedCheck;
 import io.systole.control.CibDocument;
 import io.systole.control.ClusterView;
 import io.systole.control.Drain;
@@ -64,6 +65,7 @@ final class ProtectionCheck {
                 .or(this::noRecovery)
                 .or(() -> DelayedRecovery.of(snapshot))
                 .or(this::lostHost)
+                .or(this::unhealthy)
                 .or(this::schedulerNotice)
                 .or(() -> stray(_ -> true))
                 .or(this::notRunning)
@@ -83,6 +85,22 @@ final class ProtectionCheck {
                 .filter(which)
                 .findFirst()
                 .map(it -> atRisk(it.resource() + " " + it.finding(), it.advice()));
+    }
+
+    private Optional<Protection> unhealthy() {
+        List<FailedCheck> all = observed.failedChecks();
+        List<String> others = all.stream().skip(1).map(FailedCheck::resource).toList();
+        return all.stream()
+                .findFirst()
+                .map(it ->
+                        atRisk(
+                                it.describe()
+                                        + (others.isEmpty()
+                                                ? ""
+                                                : "; "
+                                                        + subject(others, "is", "are")
+                                                        + " unhealthy, too"),
+                                it.advice()));
     }
 
     private Optional<Protection> noRecovery() {

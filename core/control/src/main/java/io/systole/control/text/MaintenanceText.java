@@ -64,6 +64,7 @@ public final class MaintenanceText {
     /// What to do about a run that may not go on by itself.
     public static Optional<String> next(Snapshot cluster) {
         Element document = cluster.document();
+        if (unhealthy(document).isPresent()) return unhealthy(document);
         RunTerms terms = RunTerms.of(document);
         Optional<NodeName> current = MaintenanceRun.current(document);
         Optional<String> away =
@@ -101,7 +102,16 @@ public final class MaintenanceText {
                 + " To continue without it: systole maintenance skip. To skip the remaining hosts: systole maintenance abort";
     }
 
-    /// Why the run has paused by itself.
+    /// Present if the run has paused for a failed check.
+    public static Optional<String> unhealthy(Element document) {
+        return Optional.of(RunTerms.pausedFor(document))
+                .filter(it -> !it.isEmpty())
+                .map(it ->
+                        "The run is paused, because %s became unhealthy. To continue, also without a repair: %s"
+                                .formatted(NameList.and(it), RunTerms.of(document).resumption()));
+    }
+
+    /// Present if the run has paused for lack of consent.
     public static Optional<String> unaccepted(Element document) {
         for (NodeName host : MaintenanceRun.remaining(document)) {
             List<String> names = MaintenanceRun.unaccepted(document, host);

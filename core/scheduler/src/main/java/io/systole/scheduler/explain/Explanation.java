@@ -172,6 +172,15 @@ public final class Explanation {
                     && AlarmState.of(alarm) instanceof AlarmState.Open open)
                 causes.addFirst(
                         new Reason.AskedAgain(open.resource(), open.node(), open.words()).end());
+        var activity = situation.of(primitive);
+        activity.health()
+                .failure()
+                .filter(_ -> activity.isActive())
+                .map(it -> new Reason.Unhealthy(name, it.host(), it.because()).end())
+                .ifPresent(
+                        decided().outcome(primitive).change().isEmpty() || activity.failed()
+                                ? causes::addFirst
+                                : causes::add);
         if (Cause.reasons(causes).stream().noneMatch(Reason.Requested.class::isInstance))
             primitive
                     .meta(LocationOrigins.NOTE)

@@ -134,6 +134,9 @@ public sealed interface Reason {
     /// @param detail the agent's words
     record AskedAgain(String resource, NodeName node, String detail) implements Reason {}
 
+    /// @param detail which check has failed, and its words
+    record Unhealthy(String resource, NodeName node, String detail) implements Reason {}
+
     record ActiveTwice(String resource, List<NodeName> nodes) implements Reason {}
 
     record DefinitionChanged(String resource) implements Reason {}

@@ -89,6 +89,7 @@ final class ReasonText {
                     name + " is blocked: " + new BlockedMigration(node, other).because();
             case Reason.AskedAgain(var name, var node, var detail) ->
                     new AlarmState.Open(name, node, detail).tell();
+            case Reason.Unhealthy it -> it.resource() + " is unhealthy: " + it.detail();
             case Reason.InDoubt(var name) ->
                     "%s is still being probed after a failed migration, an election or a join"
                             .formatted(name);

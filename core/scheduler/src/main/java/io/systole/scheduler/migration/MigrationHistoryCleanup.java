@@ -57,6 +57,7 @@ public final class MigrationHistoryCleanup {
         boolean isSettled =
                 activity.managed()
                         && activity.change().doubt().isEmpty()
+                        && !activity.health().isNoteStale()
                         && activity.pending().isEmpty()
                         && activity.requiredNode().isEmpty()
                         && activity.migrations().avoided().isEmpty();

@@ -141,7 +141,11 @@ final class NodeReport {
         if (entry.task().equals(Task.STOP))
             return entry.succeeded() ? ProbeAnswer.ABSENT : ProbeAnswer.FAILED;
         // Whatever it answers, what was started with the former parameters still runs.
-        return ChangeCheck.isResult(entry) ? ProbeAnswer.RUNS : ofExitCode(entry);
+        if (ChangeCheck.isResult(entry)) return ProbeAnswer.RUNS;
+        // A failed check has replaced the probe that found it, and tells only of its service.
+        return ArrivalCheck.isResult(entry) && entry.exitCode() != ExitCode.NOT_RUNNING
+                ? ProbeAnswer.RUNS
+                : ofExitCode(entry);
     }
 
     static ProbeAnswer ofExitCode(HistoryEntry entry) {

@@ -1,21 +1,27 @@
 package io.systole.scheduler.observe;
 
+import io.systole.cib.status.FailedCheck;
 import io.systole.cib.status.HostFact;
 import io.systole.model.AgentName;
+import io.systole.model.Interval;
 import io.systole.model.NaturalOrder;
 import io.systole.model.NodeName;
 import io.systole.model.Role;
+import io.systole.model.Task;
 import io.systole.scheduler.inventory.Bundle;
 import io.systole.scheduler.inventory.Clone;
 import io.systole.scheduler.inventory.Group;
 import io.systole.scheduler.inventory.Node;
+import io.systole.scheduler.inventory.OperationOptions;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.inventory.Resource;
+import io.systole.scheduler.migrationhistory.Health;
 import io.systole.scheduler.migrationhistory.StrayGuest;
 import io.systole.scheduler.migrationhistory.UnfitHosts;
 import io.systole.scheduler.observe.ResourceObserver.Pending;
 import io.systole.scheduler.situation.Doubts;
 import io.systole.scheduler.situation.Situation;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -170,6 +176,41 @@ public final class Observation {
                 .ifPresent(it ->
                         it.defects().forEach((node, defects) -> targets.put(node.name(), defects)));
         return targets;
+    }
+
+    /// Of the VMs that run.
+    public List<FailedCheck> failedChecks() {
+        return situation.inventory().all().stream()
+                .map(situation::of)
+                .filter(it -> it.isActive() && !it.startPending())
+                .flatMap(it -> it.health().failure().stream())
+                .toList();
+    }
+
+    /// The VMs whose note of a failed check is missing or outdated, with what it should say.
+    public Map<String, Optional<FailedCheck>> staleNotes() {
+        var notes = new LinkedHashMap<String, Optional<FailedCheck>>();
+        for (Resource resource : situation.inventory().all()) {
+            Health health = situation.of(resource).health();
+            if (health.isNoteStale()) notes.put(resource.id(), health.failure());
+        }
+        return notes;
+    }
+
+    /// Of an operation that does not recur, also by default; zero for an unknown primitive.
+    public synchronized Duration timeout(String resourceName, Task task) {
+        return situation.inventory().resource(resourceName).orElse(null) instanceof Primitive it
+                ? OperationOptions.of(
+                                situation.inventory(), it, task, Interval.ONCE, Optional.empty())
+                        .timeout()
+                : Duration.ZERO;
+    }
+
+    /// Whether the primitive has a recurring monitor.
+    public boolean isMonitored(String resourceName) {
+        return situation.inventory().resource(resourceName).orElse(null) instanceof Primitive it
+                && it.operations().stream()
+                        .anyMatch(op -> op.isEnabled() && op.interval().isRecurring());
     }
 
     public List<AlarmState> alarms() {

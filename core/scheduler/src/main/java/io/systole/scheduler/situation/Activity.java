@@ -5,6 +5,7 @@ import io.systole.model.Task;
 import io.systole.model.TaskName;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.migrationhistory.ChangeDoubt;
+import io.systole.scheduler.migrationhistory.Health;
 import io.systole.scheduler.migrationhistory.MigrationState;
 import io.systole.scheduler.migrationhistory.MigrationStatus;
 import io.systole.scheduler.migrationhistory.UnfitHosts;
@@ -51,7 +52,8 @@ public record Activity(
         Optional<Pending> pending,
         Optional<String> historyId,
         Optional<Lock> lock,
-        Change change) {
+        Change change,
+        Health health) {
 
     /// What has come of a change of its parameters.
     ///

@@ -8,6 +8,7 @@ import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.inventory.Resource;
 import io.systole.scheduler.migrationhistory.ChangeDoubt;
+import io.systole.scheduler.migrationhistory.Health;
 import io.systole.scheduler.migrationhistory.MigrationAttempt;
 import io.systole.scheduler.migrationhistory.MigrationStatus;
 import io.systole.scheduler.migrationhistory.UnfitHosts;
@@ -21,6 +22,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /// The state of a resource while the status is being read.
 final class ActivityBuilder {
@@ -28,6 +30,7 @@ final class ActivityBuilder {
     final List<Node> active = new ArrayList<>(0);
     final List<Node> danglingSources = new ArrayList<>(0);
     final Set<Node> knownOn = new LinkedHashSet<>(2);
+    private @Nullable HealthBuilder health;
     Role role = Role.STOPPED;
     Role requestedRole = Role.UNKNOWN;
     boolean managed;
@@ -79,6 +82,11 @@ final class ActivityBuilder {
             if (at.get().options().unmanaged()) managed = false;
     }
 
+    HealthBuilder health(Primitive self) {
+        if (health == null) health = new HealthBuilder(self);
+        return health;
+    }
+
     void failToStop() {
         failed = true;
         stopToRecover = true;
@@ -118,7 +126,8 @@ final class ActivityBuilder {
                 pending,
                 historyId,
                 lock,
-                new Activity.Change(keptAfterChange, missedAfterChange, changeDoubt));
+                new Activity.Change(keptAfterChange, missedAfterChange, changeDoubt),
+                health == null ? Health.WELL : health.build());
     }
 
     /// A group or clone has the highest role of its children, a bundle has none.

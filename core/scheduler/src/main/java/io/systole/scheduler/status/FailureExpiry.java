@@ -6,6 +6,7 @@ import io.systole.model.ExitCode;
 import io.systole.model.Task;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
+import io.systole.scheduler.migrationhistory.ArrivalCheck;
 import io.systole.scheduler.situation.BundleAddress;
 import io.systole.scheduler.situation.DeferredFailureCheck;
 import io.systole.scheduler.situation.OperationDigests;
@@ -67,7 +68,8 @@ final class FailureExpiry {
     }
 
     private boolean isCauseChanged(Primitive resource, Node node, HistoryEntry entry) {
-        if (!entry.isLastFailure()) return false;
+        // The digest of a check has its level, so it never matches.
+        if (!entry.isLastFailure() || isReportedCheck(resource, entry)) return false;
         if (!entry.task().equals(Task.START) && !entry.task().equals(Task.MONITOR)) return false;
         if (BundleAddress.dependsOnHost(
                 resource, () -> builder.inventoryBuilder.parameters(resource, Optional.of(node)))) {
@@ -78,6 +80,11 @@ final class FailureExpiry {
             case DIFFERS, RESTART -> true;
             case SAME, UNKNOWN -> false;
         };
+    }
+
+    private static boolean isReportedCheck(Primitive resource, HistoryEntry entry) {
+        return ArrivalCheck.isResult(entry)
+                && ArrivalCheck.answerOf(resource) == ArrivalCheck.Answer.ALERT;
     }
 
     private void clear(Primitive resource, Node node, String reason) {

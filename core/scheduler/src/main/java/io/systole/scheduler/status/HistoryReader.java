@@ -83,6 +83,8 @@ final class HistoryReader {
         if (alarm.isPresent()) replay.raiseToActive();
 
         if (ArrivalCheck.isDue(entries)) activity.uncheckedOn = Optional.of(node.node);
+        activity.health(resource)
+                .read(node.node.name(), history.entries(), builder.inventoryBuilder.cib().root());
         entries = ArrivalCheck.withoutResults(entries);
         var recorded = OperationHistory.of(resource, node.node, history, entries, rescheduled);
         node.histories.add(recorded);

@@ -76,6 +76,8 @@ final class HistoryReplay {
         }
         if (ArrivalCheck.isResult(entry) && isOnlyReported(entry)) {
             if (!expired) noteWithoutEvaluation(entry);
+            // It may have replaced the only entry that showed the resource here.
+            raiseToActive();
             return;
         }
         boolean masked = OperationResult.isMaskedProbe(entry) && !resource.isBundled();

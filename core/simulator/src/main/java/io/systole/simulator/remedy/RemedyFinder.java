@@ -262,6 +262,7 @@ final class RemedyFinder {
                     Reason.Stray _,
                     Reason.HostUnfit _,
                     Reason.AskedAgain _,
+                    Reason.Unhealthy _,
                     Reason.ActiveTwice _,
                     Reason.ChangeKept _,
                     Reason.ChangeNotKept _,

@@ -1,6 +1,7 @@
 package io.systole.http.api;
 
 import io.systole.cib.document.Element;
+import io.systole.cib.status.FailedCheck;
 import io.systole.control.ActiveOnHost;
 import io.systole.control.CibDocument;
 import io.systole.control.ConfiguredResources;
@@ -53,6 +54,7 @@ final class HistoryRoutes {
             List<Decision> decisions,
             List<HostEvent> hosts,
             List<FalseAlarm> alarms,
+            List<FailedCheck> failedChecks,
             List<Gap> gaps) {}
 
     /// @param configuration what had changed since the decision before, line by line
@@ -162,6 +164,7 @@ final class HistoryRoutes {
                         .toList(),
                 history.hosts(),
                 history.alarms(),
+                history.failedChecks(),
                 history.gaps());
     }
 
@@ -197,7 +200,7 @@ final class HistoryRoutes {
 
     /// Looks back further and further, until enough is found.
     private ClusterHistory search(Instant until, Predicate<ClusterHistory> isEnough) {
-        var history = new ClusterHistory(List.of(), List.of(), List.of(), List.of());
+        var history = new ClusterHistory(List.of(), List.of(), List.of(), List.of(), List.of());
         for (Duration reach : REACHES) {
             history = read(until.minus(reach), until);
             if (isEnough.test(history) || at(until.minus(reach)).isEmpty()) break;

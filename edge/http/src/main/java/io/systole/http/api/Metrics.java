@@ -47,6 +47,7 @@ final class Metrics {
                 "vms_stray",
                 "Other VMs that run outside the cluster's control",
                 status.strays().size() - twice);
+        metrics.add("vms_unhealthy", "VMs whose check has not passed", status.unhealthy().size());
         metrics.add(
                 "host_cpu_ratio",
                 "Measured CPU demand as a share of the host's cores",

@@ -1,6 +1,7 @@
 package io.systole.http.client;
 
 import io.systole.cib.document.Element;
+import io.systole.cib.status.FailedCheck;
 import io.systole.control.PastFencing;
 import io.systole.control.history.ClusterHistory.Gap;
 import io.systole.control.history.ExplainedDecision;
@@ -55,6 +56,7 @@ record RemoteHistory(RemoteCluster cluster, RemoteServer server, Disclosure disc
         var numbers = new ArrayList<String>();
         Set<HostEvent> hosts = new LinkedHashSet<>();
         Set<FalseAlarm> alarms = new LinkedHashSet<>();
+        Set<FailedCheck> checks = new LinkedHashSet<>();
         Set<Gap> gaps = new LinkedHashSet<>();
         Instant before = now().plusSeconds(1);
         while (true) {
@@ -64,6 +66,7 @@ record RemoteHistory(RemoteCluster cluster, RemoteServer server, Disclosure disc
             gaps.addAll(page.gaps());
             hosts.addAll(page.hosts());
             alarms.addAll(page.alarms());
+            checks.addAll(page.failedChecks());
             for (Listed decision : page.decisions()) {
                 before = decision.at();
                 if (before.isBefore(from)) break;
@@ -87,6 +90,10 @@ record RemoteHistory(RemoteCluster cluster, RemoteServer server, Disclosure disc
                 alarms.stream()
                         .filter(it -> !it.at().isBefore(from))
                         .sorted(Comparator.comparing(FalseAlarm::at))
+                        .toList(),
+                checks.stream()
+                        .filter(it -> !it.at().isBefore(from))
+                        .sorted(Comparator.comparing(FailedCheck::at))
                         .toList(),
                 gaps.stream().filter(gap -> gap.until().isAfter(from)).toList());
     }
@@ -119,6 +126,7 @@ record RemoteHistory(RemoteCluster cluster, RemoteServer server, Disclosure disc
             List<Listed> decisions,
             List<HostEvent> hosts,
             List<FalseAlarm> alarms,
+            List<FailedCheck> failedChecks,
             List<Gap> gaps) {}
 
     private record Listed(String number, Instant at, List<Move> moves) {}

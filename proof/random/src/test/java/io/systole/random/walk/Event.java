@@ -55,6 +55,10 @@ record Event(Kind kind, List<String> arguments) {
         DESTROY,
         /// `VM`: it runs once, and the cluster knows where.
         EXPECT_CONTROL,
+        /// `VM SCRIPT`: `packaged` gives it a check of its service; `guest` and `own` a `migration-check` with the packaged script or another.
+        CHECK,
+        /// `VM`: its service does not survive its next migration.
+        LOSE_SERVICE,
         /// `RESOURCE`: it runs, but its monitors fail until it is restarted.
         SICKEN,
         /// `RESOURCE TIMEOUTS`: so many monitors of the healthy resource time out; with 0, one says "not running".

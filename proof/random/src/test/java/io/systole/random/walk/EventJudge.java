@@ -1,6 +1,7 @@
 package io.systole.random.walk;
 
 import io.systole.cib.document.Element;
+import io.systole.control.FailedChecks;
 import io.systole.control.history.ClusterEvent;
 import io.systole.control.history.ClusterEvents;
 import io.systole.control.history.HostEvent;
@@ -100,6 +101,12 @@ final class EventJudge {
                             || health.faulty.contains(resource)
                             || health.everFailed.contains(resource)
                             || health.alarms.containsKey(resource);
+            case ClusterEvent.CheckFailed(var check) ->
+                    !cluster.services().isUp(check.resource())
+                            || health.everFailed.contains(check.resource());
+            case ClusterEvent.ReportEnded(var resource) ->
+                    FailedChecks.noted(cluster.document()).stream()
+                            .noneMatch(it -> it.resource().equals(resource));
             case ClusterEvent.AlarmRefuted(var resource, var host) ->
                     runs(resource, host) || hasDied(resource, host);
         };

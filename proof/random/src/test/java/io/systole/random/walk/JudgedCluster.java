@@ -5,10 +5,12 @@ import io.systole.cib.document.Element;
 import io.systole.cib.xml.CibWriter;
 import io.systole.control.ClusterView;
 import io.systole.control.Drain;
+import io.systole.control.FailedChecks;
 import io.systole.control.FollowUp;
 import io.systole.control.ForcedMigrations;
 import io.systole.control.Migration;
 import io.systole.control.ResourceSettings;
+import io.systole.control.ServiceCheck;
 import io.systole.control.Snapshot;
 import io.systole.control.Wish;
 import io.systole.control.facts.PublishedFacts;
@@ -61,6 +63,7 @@ final class JudgedCluster {
     private final OperationJudge operations;
     private final EventJudge events;
     private final StatusJudge status;
+    private final CheckJudge checks;
     private final ScriptRecorder recorder;
     private final EventLog log = new EventLog();
 
@@ -84,6 +87,7 @@ final class JudgedCluster {
         operations = new OperationJudge(layout, cluster.running(), health, this::broken);
         events = new EventJudge(cluster, health, this::broken);
         status = new StatusJudge(cluster, layout, health, this::broken);
+        checks = new CheckJudge(cluster, this::broken);
         recorder = new ScriptRecorder(cluster.now());
         cluster.powerOn();
     }
@@ -154,6 +158,7 @@ final class JudgedCluster {
             recorder.add(Event.of(Event.Kind.FOLLOW_UP), cluster.now());
             return Progress.FOLLOWED_UP;
         }
+        checks.atRest();
         transitionsAtRest = cluster.transitions();
         recorder.add(Event.of(Event.Kind.SETTLE), cluster.now());
         return Progress.AT_REST;
@@ -246,6 +251,8 @@ final class JudgedCluster {
             case CLEAN_UP -> {
                 forgetHistory(event.text(0));
                 cluster.cleanUp(event.text(0));
+                change(it -> FailedChecks.without(it, event.text(0)));
+                checks.dismissed(event.text(0));
             }
             case SET_PARAMETER -> {
                 if (event.text(1).equals("config")) health.faulty.add(event.text(0));
@@ -290,6 +297,8 @@ final class JudgedCluster {
             case DESTROY -> cluster.crash(event.text(0), event.host(1));
             case EXPECT_CONTROL -> status.expectControl(event.text(0));
             case EXPECT_SERVICE -> status.expectService();
+            case CHECK -> addCheck(event.text(0), event.text(1));
+            case LOSE_SERVICE -> cluster.services().killInMigration(event.text(0));
             case SICKEN -> {
                 health.faulty.add(event.text(0));
                 health.everFailed.add(event.text(0));
@@ -320,6 +329,20 @@ final class JudgedCluster {
         if (!cluster.migrations().containsKey(vm)) return Optional.empty();
         var now = new Snapshot(cluster.document(), cluster.now(), _ -> Policy.CONTINUITY);
         return now.observe().runningMigration(vm).filter(it -> Abort.obstacle(it, now).isEmpty());
+    }
+
+    private void addCheck(String vm, String script) {
+        checks.watch();
+        change(it ->
+                script.equals("packaged")
+                        ? ResourceSettings.with(it, vm, "service-check", "tcp://db:3306")
+                        : ResourceSettings.with(it, vm, "migration-check", "20"));
+        change(it ->
+                ResourceSettings.withParameter(
+                        it,
+                        vm,
+                        "monitor_scripts",
+                        script.equals("own") ? "/bin/own" : ServiceCheck.SCRIPT));
     }
 
     private void drain(NodeName host) {

@@ -48,7 +48,7 @@ final class StatusJudge {
         boolean isFaulty = health.faulty.contains(resource);
         boolean isTrue =
                 switch (state) {
-                    case RUNNING ->
+                    case UNHEALTHY, RUNNING ->
                             really.containsAll(hosts)
                                     || (isFaulty && health.hasStaleFacts)
                                     || (isFaulty && !isWatched(resource))

@@ -61,6 +61,9 @@ final class Walk {
     /// Present if the hosts report their facts.
     private final Optional<Random> defects;
 
+    /// Present if the VMs have checks.
+    private final Optional<Random> services;
+
     private final Map<String, NodeName> missingDefinitions = new TreeMap<>();
     private final JudgedCluster judged;
     private final RehearsedCluster cluster;
@@ -84,6 +87,14 @@ final class Walk {
         layout = judged.layout();
         defects = Optional.of(new Random(seed + 1)).filter(_ -> seed % 3 == 0);
         if (defects.isPresent()) judged.apply(Kind.REPORT_FACTS, 0);
+        services = Optional.of(new Random(seed + 2)).filter(_ -> seed % 5 < 2);
+        services.ifPresent(choices -> {
+            for (String vm : layout.machines())
+                judged.apply(
+                        Kind.CHECK,
+                        vm,
+                        List.of("packaged", "guest", "own").get(choices.nextInt(3)));
+        });
     }
 
     /// Runs until so many transitions have been carried out.
@@ -95,6 +106,10 @@ final class Walk {
                 case AT_REST -> {
                     if (samples.nextInt(SAMPLE) == 0) judged.judgeAtRest();
                     defects.ifPresent(this::changeDefinition);
+                    services.ifPresent(it ->
+                            judged.apply(
+                                    Kind.LOSE_SERVICE,
+                                    layout.machines().get(it.nextInt(layout.machines().size()))));
                     event();
                 }
                 case BUSY -> {

@@ -1,0 +1,93 @@
+package io.systole.cli.request;
+
+import io.systole.cli.access.ClusterAccess;
+import io.systole.cli.access.ClusterCommand;
+import io.systole.cli.command.ExitCodes;
+import io.systole.cli.command.Failure;
+import io.systole.cli.command.Options;
+import io.systole.cli.command.Options.Flag;
+import io.systole.cli.command.Options.Value;
+import io.systole.control.ConfiguredResources;
+import io.systole.control.ServiceCheck;
+import io.systole.control.request.CheckService;
+import io.systole.control.request.OperatedCluster;
+import java.time.Duration;
+import java.util.Optional;
+
+/// `systole check`: sets, runs or removes the check of a VM's service.
+public final class CheckCommand extends ClusterCommand {
+
+    private final Value<String> vm;
+    private final Value<String> spec;
+    private final Value<String> timeout;
+    private final Flag remove;
+    private final ChangeOptions change;
+
+    public CheckCommand(ClusterAccess access) {
+        super(access);
+        var options = new Options();
+        vm = options.unnamed("1", String.class, "VM", "The VM.");
+        spec =
+                options.unnamed(
+                        "0..1",
+                        String.class,
+                        "SPEC",
+                        ServiceCheck.FORMS + ". Without it, the VM's check runs now.");
+        timeout =
+                options.named("--timeout")
+                        .text("TIME", "How long a start waits for the service (default: 2m).");
+        remove = options.named("--remove").flag("Remove the check.");
+        change = new ChangeOptions(options, false);
+        describe(
+                options,
+                "check",
+                "Say when the service in a VM is up, or check it now.",
+                ExitCodes.CHANGE,
+                "  systole check db tcp://db.example:3306",
+                "  systole check web https://web.example/health --timeout 5m",
+                "  systole check db agent:/usr/local/bin/db-is-up",
+                "  systole check db");
+    }
+
+    @Override
+    public Integer call() throws InterruptedException {
+        if (remove.isGiven() && (spec.given().isPresent() || timeout.given().isPresent()))
+            throw new Failure(Failure.USAGE, "--remove takes neither a SPEC nor --timeout.");
+        spec.given()
+                .flatMap(ServiceCheck::mistake)
+                .ifPresent(it -> {
+                    throw new Failure(Failure.USAGE, it);
+                });
+        Optional<Duration> wait = timeout.given().map(CheckCommand::startTimeout);
+        OperatedCluster cluster = connect();
+        String name =
+                known(
+                        "VM",
+                        vm.given().orElseThrow(),
+                        ConfiguredResources.of(cluster.document()).machines());
+        var execution = new RequestExecution(cluster, change, this);
+        if (remove.isGiven()) return execution.run(new CheckService(name, Optional.empty()));
+        Optional<ServiceCheck> present = ServiceCheck.of(cluster.document(), name);
+        var check =
+                new ServiceCheck(
+                        spec.given()
+                                .or(() -> present.map(ServiceCheck::spec))
+                                .orElseThrow(() ->
+                                        new Failure(
+                                                Failure.USAGE,
+                                                "%s has no check. To set one: systole check %1$s tcp://HOST:PORT"
+                                                        .formatted(name))),
+                        wait.or(() -> present.map(ServiceCheck::timeout))
+                                .orElse(ServiceCheck.USUAL_TIMEOUT));
+        return execution.run(new CheckService(name, Optional.of(check)));
+    }
+
+    private static Duration startTimeout(String text) {
+        Duration time = ChangeOptions.duration(text);
+        if (time.toSeconds() < 1 || time.compareTo(Duration.ofHours(1)) > 0)
+            throw new Failure(
+                    Failure.USAGE,
+                    "--timeout must be from 1s to 1h: the cluster decides nothing else while a start waits.");
+        return time;
+    }
+}

@@ -1,0 +1,128 @@
+package io.systole.cib.status;
+
+import io.systole.model.ExecutionStatus;
+import io.systole.model.ExitCode;
+import io.systole.model.NodeName;
+import io.systole.model.StepNumber;
+import java.time.Instant;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
+/// The check of a VM's service has not passed, so the VM is unhealthy. Histories are overwritten and deleted, so this is noted in
+/// a meta-attribute of the VM: `TIME HOST OCCASION failed|not-checked OUTPUT`.
+///
+/// @param at     by the host's clock
+/// @param hasRun false if the check could not run
+/// @param output the check's own words
+public record FailedCheck(
+        String resource,
+        NodeName host,
+        Instant at,
+        Occasion occasion,
+        boolean hasRun,
+        String output) {
+
+    public static final String ATTRIBUTE = "systole-unhealthy";
+
+    private static final String FAILED = "failed";
+    private static final String NOT_CHECKED = "not checked: ";
+
+    public enum Occasion {
+        START,
+        MIGRATION,
+        OTHER;
+
+        private String word() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
+
+    /// A guest may have written the output.
+    public FailedCheck {
+        output = output.replaceAll("\\p{Cc}", " ").strip();
+    }
+
+    /// Empty for a value that neither Systole nor its script has written.
+    public static Optional<FailedCheck> parse(String resource, String value) {
+        String[] words = value.split(" ", 5);
+        if (words.length < 4 || !words[0].matches("\\d{1,12}")) return Optional.empty();
+        return Optional.of(
+                new FailedCheck(
+                        resource,
+                        new NodeName(words[1]),
+                        Instant.ofEpochSecond(Long.parseLong(words[0])),
+                        Stream.of(Occasion.values())
+                                .filter(it -> it.word().equals(words[2]))
+                                .findFirst()
+                                .orElse(Occasion.OTHER),
+                        words[3].equals(FAILED),
+                        words.length > 4 ? words[4] : ""));
+    }
+
+    /// Present if the entry is a `migration-check` that has failed although the VM runs.
+    ///
+    /// @param mask hides the secrets that an agent may quote
+    public static Optional<FailedCheck> of(
+            String resource, NodeName host, HistoryEntry entry, UnaryOperator<String> mask) {
+        if (!(entry.note() instanceof StepNumber.Note.ArrivalCheck)
+                || !entry.hasFailed()
+                || entry.exitCode() == ExitCode.NOT_RUNNING) return Optional.empty();
+        String output =
+                entry.attribute("exit-reason", "")
+                        .replaceFirst("^Monitor command .*? with output: ", "");
+        if (entry.status() == ExecutionStatus.TIMED_OUT.code()) output = "it has timed out";
+        boolean hasRun = !output.startsWith(NOT_CHECKED);
+        return Optional.of(
+                new FailedCheck(
+                        resource,
+                        host,
+                        entry.began(),
+                        Occasion.MIGRATION,
+                        hasRun,
+                        mask.apply(hasRun ? output : output.substring(NOT_CHECKED.length()))));
+    }
+
+    /// The value of the meta-attribute.
+    public String format() {
+        return "%d %s %s %s %s"
+                .formatted(
+                        at.getEpochSecond(),
+                        host,
+                        occasion.word(),
+                        hasRun ? FAILED : "not-checked",
+                        output)
+                .strip();
+    }
+
+    /// `its check has failed after its migration to kvm2 (Connection refused)`
+    public String because() {
+        String when =
+                switch (occasion) {
+                    case START -> "after its start on ";
+                    case MIGRATION -> "after its migration to ";
+                    case OTHER -> "on ";
+                };
+        return (hasRun ? "its check has failed " : "its check could not run ")
+                + when
+                + host
+                + (output.isEmpty() ? "" : " (" + output + ")");
+    }
+
+    /// Without a full stop.
+    public String describe() {
+        return resource + " is unhealthy: " + because();
+    }
+
+    public String advice() {
+        return "%s To dismiss the report: systole cleanup %s"
+                .formatted(
+                        hasRun ? "Repair the service in the guest." : "Repair the check.",
+                        resource);
+    }
+
+    public boolean concerns(String resourceOrHost) {
+        return resource.equals(resourceOrHost) || host.isSame(resourceOrHost);
+    }
+}

@@ -1,0 +1,98 @@
+package io.systole.control.request;
+
+import io.systole.cib.document.Element;
+import io.systole.control.ClusterView;
+import io.systole.control.ResourceSettings;
+import io.systole.control.ServiceCheck;
+import io.systole.control.Snapshot;
+import io.systole.model.NameList;
+import io.systole.model.NodeName;
+import io.systole.model.Policy;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/// Sets or removes the check of a VM's service.
+public record CheckService(String resource, Optional<ServiceCheck> check)
+        implements ResourceRequest {
+
+    @Override
+    public Element in(Element document, Instant now) {
+        return in(new Snapshot(document, now, named -> named.orElse(Policy.PACEMAKER)));
+    }
+
+    @Override
+    public Element in(Snapshot cluster) {
+        Element changed =
+                check.map(it -> it.in(cluster, resource))
+                        .orElseGet(() -> ServiceCheck.removed(cluster, resource));
+        return ResourceSettings.withoutReason(changed, resource);
+    }
+
+    @Override
+    public Optional<String> objection(Element document) {
+        return check.isEmpty() && ServiceCheck.of(document, resource).isEmpty()
+                ? Optional.of(resource + " has no check.")
+                : Optional.empty();
+    }
+
+    @Override
+    public Optional<String> refusal(ChangePlan plan) {
+        return check.flatMap(
+                it -> it.obstacle(plan.after(), resource).or(() -> withoutScript(plan.before())));
+    }
+
+    /// On a host without the script each monitor would fail.
+    private static Optional<String> withoutScript(Snapshot cluster) {
+        List<NodeName> silent = ServiceCheck.hostsInDoubt(cluster);
+        return silent.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        "systoled has not reported on %s. Without Systole's package there, the VM's monitor would fail. Install it, or check `systemctl status systoled` there."
+                                .formatted(NameList.and(silent)));
+    }
+
+    @Override
+    public List<String> notes(ChangePlan plan) {
+        if (check.isEmpty())
+            return List.of(
+                    "What depends on %s no longer waits for its service.".formatted(resource));
+        var notes = new ArrayList<String>();
+        notes.add(
+                "A start of %s lasts until %s passes, for at most %d s. The check is repeated after each migration."
+                        .formatted(
+                                resource, check.get().spec(), check.get().timeout().toSeconds()));
+        var before = plan.before().observe();
+        if (!before.metaAttribute(resource, "on-change")
+                .equals(plan.after().observe().metaAttribute(resource, "on-change")))
+            notes.add(
+                    "%s gets on-change=keep, so that the new parameter monitor_scripts needs no restart under the policy continuity."
+                            .formatted(resource));
+        return notes;
+    }
+
+    @Override
+    public Progress progress(ClusterView view) {
+        if (!view.isSettled(resource)) return new Progress.UnderWay("");
+        return new Progress.Done(
+                check.map(it -> "%s is checked by %s.".formatted(resource, it.spec()))
+                        .orElse(resource + " is no longer checked."));
+    }
+
+    @Override
+    public String command() {
+        return "systole check %s %s"
+                .formatted(
+                        resource,
+                        check.map(it ->
+                                        "'%s' --timeout %ds"
+                                                .formatted(it.spec(), it.timeout().toSeconds()))
+                                .orElse("--remove"));
+    }
+
+    @Override
+    public String meanwhile() {
+        return "The cluster has the change. `systole status` shows a VM whose check fails.";
+    }
+}

@@ -1,0 +1,16 @@
+package io.systole.scheduler.migrationhistory;
+
+import io.systole.cib.status.FailedCheck;
+import java.util.Optional;
+
+/// What the checks of a VM's service have found.
+///
+/// @param failure     present until a check passes, the VM is started anew, or an operator dismisses it
+/// @param isNoteStale the meta-attribute does not say that yet. Until it does, the histories must stay
+public record Health(Optional<FailedCheck> failure, boolean isNoteStale) {
+
+    /// The meta-attribute with the check that the packaged script runs. The script then keeps the note by itself.
+    public static final String CHECK = "service-check";
+
+    public static final Health WELL = new Health(Optional.empty(), false);
+}

@@ -1,0 +1,60 @@
+package io.systole.scheduler.status;
+
+import io.systole.cib.document.Element;
+import io.systole.cib.secret.Secrets;
+import io.systole.cib.status.FailedCheck;
+import io.systole.cib.status.HistoryEntry;
+import io.systole.model.NodeName;
+import io.systole.model.Task;
+import io.systole.scheduler.inventory.Primitive;
+import io.systole.scheduler.migrationhistory.ArrivalCheck;
+import io.systole.scheduler.migrationhistory.Health;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/// Compares the note of a failed check with the histories, which have the results of `migration-check`.
+final class HealthBuilder {
+
+    private final Primitive resource;
+    private Optional<FailedCheck> recorded = Optional.empty();
+
+    /// When the latest start or passed check began, in epoch seconds.
+    private long lastGood = -1;
+
+    HealthBuilder(Primitive resource) {
+        this.resource = resource;
+    }
+
+    /// A failure counts only as the host's latest operation: a later probe may have replaced a start.
+    void read(NodeName host, List<HistoryEntry> entries, Element document) {
+        @Nullable HistoryEntry latest = null;
+        for (HistoryEntry entry : entries) {
+            if (entry.interval().isRecurring()) continue;
+            if (latest == null || entry.callId() > latest.callId()) latest = entry;
+            if (entry.task().equals(Task.START)
+                    || (entry.succeeded() && ArrivalCheck.isResult(entry)))
+                lastGood = Math.max(lastGood, entry.lastChange());
+        }
+        if (latest == null || !ArrivalCheck.isResult(latest)) return;
+        FailedCheck.of(resource.id(), host, latest, it -> Secrets.of(document).maskedIn(it))
+                .filter(it -> recorded.filter(other -> other.at().isAfter(it.at())).isEmpty())
+                .ifPresent(it -> recorded = Optional.of(it));
+    }
+
+    Health build() {
+        Optional<FailedCheck> noted =
+                resource.meta(FailedCheck.ATTRIBUTE)
+                        .flatMap(it -> FailedCheck.parse(resource.id(), it));
+        if (noted.isEmpty() && recorded.isEmpty()) return Health.WELL;
+        Optional<FailedCheck> failure =
+                recorded.filter(it -> noted.filter(note -> !note.at().isBefore(it.at())).isEmpty())
+                        .or(() -> noted)
+                        .filter(it ->
+                                resource.meta(Health.CHECK).isPresent()
+                                        || it.at().getEpochSecond() >= lastGood);
+        // The instances of a clone share their meta-attributes.
+        return new Health(
+                failure, resource.id().equals(resource.baseId()) && !failure.equals(noted));
+    }
+}

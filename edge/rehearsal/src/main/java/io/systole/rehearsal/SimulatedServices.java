@@ -1,0 +1,170 @@
+package io.systole.rehearsal;
+
+import io.systole.cib.document.Element;
+import io.systole.cib.status.FailedCheck;
+import io.systole.cib.status.FailedCheck.Occasion;
+import io.systole.control.FailedChecks;
+import io.systole.control.ServiceCheck;
+import io.systole.control.Snapshot;
+import io.systole.model.NodeName;
+import io.systole.model.Policy;
+import io.systole.model.Task;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.Optional;
+import java.util.Set;
+
+/// The services in the guests, and the packaged script that checks them.
+public final class SimulatedServices {
+
+    /// From the start of a guest until its service answers.
+    private static final Duration BOOT = Duration.ofSeconds(15);
+
+    /// For how long a check is repeated after a migration.
+    private static final Duration REPETITION = Duration.ofSeconds(15);
+
+    private static final String REFUSED = "Connection refused";
+
+    private final RehearsedCluster cluster;
+    private final Set<String> fragile = new HashSet<>();
+    private final Set<String> dead = new HashSet<>();
+
+    /// They don't come up at a start either.
+    private final Set<String> broken = new HashSet<>();
+
+    /// They have migrated since their last check.
+    private final Set<String> arrived = new HashSet<>();
+
+    /// Their monitors repeat the check while they are reported as unhealthy.
+    private final Set<String> checked = new HashSet<>();
+
+    private final SimulatedTime time;
+    private boolean isNoting;
+
+    SimulatedServices(RehearsedCluster cluster, SimulatedTime time) {
+        this.time = time;
+        this.cluster = cluster;
+    }
+
+    /// The service does not survive the VM's next migration. A restart brings it back.
+    public void killInMigration(String vm) {
+        fragile.add(vm);
+    }
+
+    /// The service is down until it is repaired.
+    public void breakDown(String vm) {
+        broken.add(vm);
+    }
+
+    public void repair(String vm) {
+        broken.remove(vm);
+        dead.remove(vm);
+        cluster.running()
+                .host(vm)
+                .ifPresent(it -> cluster.host(it).reportSoon(vm, Optional.empty()));
+    }
+
+    public boolean isUp(String vm) {
+        return !dead.contains(vm) && !broken.contains(vm);
+    }
+
+    /// From now on what only a history shows is noted within a second, as by `systoled`.
+    public void keepNotes() {
+        cluster.watch(document -> {
+            if (isNoting || !FailedChecks.exist(document)) return;
+            isNoting = true;
+            time.after(
+                    Duration.ofSeconds(1),
+                    () -> {
+                        isNoting = false;
+                        FailedChecks.due(snapshot()).ifPresent(this::change);
+                    });
+        });
+    }
+
+    private Snapshot snapshot() {
+        return new Snapshot(cluster.document(), cluster.now(), _ -> Policy.CONTINUITY);
+    }
+
+    void started(String vm) {
+        dead.remove(vm);
+    }
+
+    void migrated(String vm) {
+        if (fragile.remove(vm)) dead.add(vm);
+        arrived.add(vm);
+    }
+
+    /// How long the script makes the agent wait.
+    Duration delay(AgentCall call) {
+        Optional<ServiceCheck> check = check(call);
+        if (check.isEmpty()) return Duration.ZERO;
+        Duration wanted = Duration.ZERO;
+        if (call.is(Task.START))
+            wanted = broken.contains(call.resource()) ? check.get().timeout() : BOOT;
+        else if ((call.is(Task.MIGRATE_FROM) || call.recurs())
+                && arrived.contains(call.resource())
+                && !isUp(call.resource())) wanted = REPETITION;
+        return Duration.ofMillis(
+                Math.min(
+                        wanted.toMillis(),
+                        call.timeout().toMillis()
+                                - Math.min(call.timeout().toMillis() / 3, 30_000)));
+    }
+
+    private Optional<ServiceCheck> check(AgentCall call) {
+        return call.hasScript()
+                ? ServiceCheck.of(cluster.document(), call.resource())
+                : Optional.empty();
+    }
+
+    /// Runs the script for an agent that has found its guest.
+    ///
+    /// @return false if it fails the operation
+    boolean run(AgentCall call, NodeName host) {
+        String vm = call.resource();
+        if (call.level() > 0 && !isUp(vm)) {
+            if (call.hasScript()) note(vm, host, Occasion.MIGRATION, "the service is down");
+            return false;
+        }
+        if (check(call).isEmpty() || (call.is(Task.MONITOR) && !call.recurs())) return true;
+        if (call.is(Task.START)) check(vm, host, Occasion.START);
+        else if (arrived.contains(vm)) check(vm, host, Occasion.MIGRATION);
+        else if (!checked.contains(vm) || isUp(vm)) check(vm, host, Occasion.OTHER);
+        return !call.recurs() || isUp(vm) || !asksForRestart(vm);
+    }
+
+    private boolean asksForRestart(String vm) {
+        var observed = snapshot().observe();
+        return observed.failedChecks().stream()
+                        .anyMatch(it ->
+                                it.resource().equals(vm) && it.occasion() == Occasion.MIGRATION)
+                && observed.metaAttribute(vm, "on-migration-check-fail")
+                        .equals(Optional.of("restart"));
+    }
+
+    /// @return the output of a check that has failed
+    Optional<String> check(String vm, NodeName host, Occasion occasion) {
+        checked.add(vm);
+        arrived.remove(vm);
+        if (isUp(vm)) {
+            change(FailedChecks.without(cluster.document(), vm));
+            return Optional.empty();
+        }
+        String output =
+                ServiceCheck.of(cluster.document(), vm).orElseThrow().spec() + ": " + REFUSED;
+        note(vm, host, occasion, output);
+        return Optional.of(output);
+    }
+
+    private void note(String vm, NodeName host, Occasion occasion, String output) {
+        change(
+                FailedChecks.with(
+                        cluster.document(),
+                        new FailedCheck(vm, host, cluster.now(), occasion, true, output)));
+    }
+
+    private void change(Element changed) {
+        cluster.change(cluster.document(), changed);
+    }
+}
