@@ -34,36 +34,63 @@ class ServiceCheckTest {
             Host source = cluster.host("xen1");
             Host target = cluster.host("xen2");
             for (Host host : cluster.hosts()) {
-                host.receive(Path.of(System.getProperty("systole.home"), "app/packages/src/main/systole/check-guest"), "/opt/check-guest");
+                host.receive(
+                        Path.of(
+                                System.getProperty("systole.home"),
+                                "app/packages/src/main/systole/check-guest"),
+                        "/opt/check-guest");
                 host.run("start-libvirt; install -D /opt/check-guest " + SCRIPT);
             }
             serve(source);
             try (Systoled daemon = Systoled.on(source);
                     Systoled _ = Systoled.on(target)) {
-                source.run("crm_attribute --type op_defaults --name timeout --update 60s; crm_standby --node xen2 --update on");
-                cluster.add(domain("db").withMeta("resource-stickiness", "100"), guest("dom").withMeta("resource-stickiness", "100"));
+                source.run(
+                        "crm_attribute --type op_defaults --name timeout --update 60s; crm_standby --node xen2 --update on");
+                cluster.add(
+                        domain("db").withMeta("resource-stickiness", "100"),
+                        guest("dom").withMeta("resource-stickiness", "100"));
                 cluster.endStandby(target);
                 ServiceWatch watch = cluster.watch();
                 for (String vm : List.of("db", "dom"))
-                    until(vm + " has a check", Duration.ofSeconds(2), () -> daemon.attempt("check %s tcp://127.0.0.1:3306".formatted(vm)).succeeded());
+                    until(
+                            vm + " has a check",
+                            Duration.ofSeconds(2),
+                            () ->
+                                    daemon.attempt("check %s tcp://127.0.0.1:3306".formatted(vm))
+                                            .succeeded());
 
                 Command drain = daemon.attempt("drain xen1");
 
                 String text = drain.output().replaceAll("\\s+", " ");
                 assertEquals(14, drain.exitCode(), text);
                 for (String vm : List.of("db", "dom"))
-                    assertTrue(text.contains(vm + " is unhealthy: its check has failed after its migration to xen2 (tcp://127.0.0.1:3306: Connection refused). Repair"), text);
+                    assertTrue(
+                            text.contains(
+                                    vm
+                                            + " is unhealthy: its check has failed after its migration to xen2 (tcp://127.0.0.1:3306: Connection refused). Repair"),
+                            text);
                 assertEquals(List.of(), cluster.failures());
                 assertEquals(List.of(), cluster.stockActions());
 
                 serve(target);
-                until("the monitors have ended the reports", Duration.ofSeconds(2), () -> !target.run("cibadmin --query").contains("systole-unhealthy"));
+                until(
+                        "the monitors have ended the reports",
+                        Duration.ofSeconds(2),
+                        () -> !target.run("cibadmin --query").contains("systole-unhealthy"));
                 assertEquals(List.of(), watch.interruptionsOfGuests());
             }
         }
     }
 
     private static void serve(Host host) {
-        host.start("python3", "-m", "http.server", "--bind", "127.0.0.1", "--directory", "/var/empty", "3306");
+        host.start(
+                "python3",
+                "-m",
+                "http.server",
+                "--bind",
+                "127.0.0.1",
+                "--directory",
+                "/var/empty",
+                "3306");
     }
 }
