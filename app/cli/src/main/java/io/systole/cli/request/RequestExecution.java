@@ -37,6 +37,7 @@ public final class RequestExecution implements Submission.Requester {
     private final PrintWriter answer;
     private final PrintWriter story;
     private final ProgressWatcher follower;
+    private Steps steps = new Steps() {};
     private String shown = "";
     private List<String> agreed = List.of();
     private List<ChangePlan.OverriddenPin> overridden = List.of();
@@ -52,6 +53,20 @@ public final class RequestExecution implements Submission.Requester {
         this.follower = new ProgressWatcher(cluster, this::tell);
     }
 
+    /// What a command does outside the CIB. Nothing of it happens with `--plan`, or without consent.
+    public interface Steps {
+        /// Is repeated if the configuration has changed meanwhile.
+        default void beforeChange() throws InterruptedException {}
+
+        /// Also if an earlier command has made the change.
+        default void afterChange() throws InterruptedException {}
+    }
+
+    public int run(Request request, Steps own) throws InterruptedException {
+        steps = own;
+        return run(request);
+    }
+
     public int run(Request request) throws InterruptedException {
         if (options.plan.isGiven()) return showPlan(request);
         Instant latest = options.latest(cluster.now());
@@ -64,6 +79,7 @@ public final class RequestExecution implements Submission.Requester {
             Submission.submit(cluster, request, options.reason.given(), this)
                     .ifPresent(RequestExecution::fail);
         }
+        steps.afterChange();
         if (options.noWait.isGiven()) {
             if (objection.isEmpty()
                     || request.progress(cluster.view()) instanceof Progress.UnderWay)
@@ -120,8 +136,11 @@ public final class RequestExecution implements Submission.Requester {
     }
 
     @Override
-    public boolean getConsent(ChangePlan plan, List<String> interrupted) {
-        return agree(interrupted) || agreeToOverride(plan.overriddenPins());
+    public boolean getConsent(ChangePlan plan, List<String> interrupted)
+            throws InterruptedException {
+        if (agree(interrupted) || agreeToOverride(plan.overriddenPins())) return true;
+        steps.beforeChange();
+        return false;
     }
 
     @Override

@@ -25,7 +25,7 @@ public final class Submission {
         /// Throws unless the operator accepts these interruptions and the overridden pins.
         ///
         /// @return whether the operator was asked. The cluster may have changed meanwhile.
-        boolean getConsent(ChangePlan plan, List<String> interrupted);
+        boolean getConsent(ChangePlan plan, List<String> interrupted) throws InterruptedException;
 
         /// Whether the operator overrides the pre-flight checks.
         boolean isForced();
