@@ -8,6 +8,7 @@ import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -118,7 +119,11 @@ public final class Drain {
 
     /// The resources that ran there when the drain began.
     public static List<String> ran(Element document, NodeName host) {
-        return parseRan(CibDocument.attribute(document, host, ATTRIBUTE).orElse(""));
+        List<String> noted = parseRan(CibDocument.attribute(document, host, ATTRIBUTE).orElse(""));
+        if (noted.isEmpty()) return noted;
+        // A rule for a resource that has been removed since would be invalid.
+        var configured = new HashSet<>(ResourceSettings.ids(document));
+        return noted.stream().filter(configured::contains).toList();
     }
 
     /// The resources as text, for the end of an attribute's value.
