@@ -1,6 +1,7 @@
 package io.systole.control;
 
 import io.systole.cib.document.Element;
+import io.systole.control.definition.DomainHosts;
 import io.systole.control.quorum.Votes;
 import io.systole.model.NodeName;
 import java.time.Duration;
@@ -90,6 +91,11 @@ public interface Cluster {
     /// @return why it could not be done. A host that is going down already may not answer
     default Optional<String> reboot(NodeName host) {
         return Optional.of("hosts can't be rebooted from here, so --work must do it");
+    }
+
+    /// The hypervisors and files of the hosts. Empty unless this program runs on a real host.
+    default Optional<DomainHosts> domainHosts() {
+        return Optional.empty();
     }
 
     /// The fence devices that can reach a host. A live cluster leaves out those that the asking host may not use.

@@ -106,7 +106,8 @@ final class Tables {
                             """
                             secret  |
                             quorum  |
-                            .       | quorum secret
+                            definition |
+                            .       | quorum secret definition
                             access  | .
                             text    | . quorum
                             xen     | .
@@ -115,7 +116,7 @@ final class Tables {
                             history | . secret
                             load    | .
                             status  | . load migration quorum text
-                            request | . migration history quorum text status
+                            request | . definition migration history quorum text status
                             comparison |
                             review  | . history
                             checkup | . load migration quorum text status
@@ -135,7 +136,8 @@ final class Tables {
                             xen      | tools
                             facts    | tools xen
                             migration | tools xen facts
-                            live     | libqb wire tools watch migration xen
+                            definition |
+                            live     | libqb wire tools watch migration xen definition
                             journal  | watch
                             """),
                     Table.of(

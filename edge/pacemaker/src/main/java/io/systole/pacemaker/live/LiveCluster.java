@@ -14,9 +14,11 @@ import io.systole.control.PastFencing;
 import io.systole.control.Reported;
 import io.systole.control.RunCommand;
 import io.systole.control.TaskFailure;
+import io.systole.control.definition.DomainHosts;
 import io.systole.control.history.CibUpdate;
 import io.systole.control.quorum.Votes;
 import io.systole.model.NodeName;
+import io.systole.pacemaker.definition.SshHosts;
 import io.systole.pacemaker.migration.ReportedChecks;
 import io.systole.pacemaker.migration.ReportedMigrations;
 import io.systole.pacemaker.tools.CorosyncVotes;
@@ -294,6 +296,11 @@ public final class LiveCluster implements Cluster, AutoCloseable {
     @Override
     public Optional<String> reboot(NodeName host) {
         return refusal(() -> tools.reboot(host.value()));
+    }
+
+    @Override
+    public Optional<DomainHosts> domainHosts() {
+        return Optional.of(SshHosts.from(thisHost().orElse(Optional.empty())));
     }
 
     @Override

@@ -1,0 +1,126 @@
+# shellcheck shell=sh
+# The verbs of DomainHosts. SshHosts sends this text to sh on a host, followed by a call of serve with its input.
+# Each verb has its subject as $1 and its text on the standard input. The exit code 3 means "absent".
+export LC_ALL=C PATH="$PATH:/usr/local/sbin:/usr/sbin:/sbin"
+xen=${XEN_CONFIG_DIR:-/etc/xen}
+
+libvirt() {
+    virsh --quiet --connect qemu:///system "$@" </dev/null
+}
+
+list_libvirt() { # FACT OPTION..
+    fact=$1
+    shift
+    names=$(libvirt list --name "$@") || return 1
+    printf '%s\n' "$names" | awk -v fact="$fact" 'NF { sub(/ +$/, ""); print fact "\t" $0 }'
+}
+
+list_xen() {
+    names=$(xl list </dev/null) || return 1
+    printf '%s\n' "$names" | awk 'NR > 1 && $2 != 0 { print "XEN_RUNNING\t" $1 }'
+}
+
+list_files() { # FACT; reads paths
+    awk -v fact="$1" '{
+        name = ""
+        while (name == "" && (getline line <$0) > 0)
+            if (line ~ /<name>.*<\/name>/) { name = line; sub(/<\/name>.*/, "", name); sub(/.*<name>/, "", name) }
+            else if (line ~ /^[ \t]*name[ \t]*=[ \t]*["\047]/) { split(line, quoted, /["\047]/); name = quoted[2] }
+        close($0)
+        if (name != "") print fact "\t" name "\t" $0
+    }'
+}
+
+files() { # PATH..
+    for file; do [ ! -f "$file" ] || printf '%s\n' "$file"; done
+}
+
+# A host may have the tools of both hypervisors, and run one of them.
+LIST() {
+    installed='' answered=''
+    if command -v virsh >/dev/null; then
+        installed=yes
+        list_libvirt DEFINED --all && list_libvirt RUNNING && list_libvirt SAVED --all --with-managed-save &&
+            list_libvirt SNAPSHOTS --all --with-snapshot && list_libvirt AUTOSTART --all --autostart && answered=yes
+    fi
+    if command -v xl >/dev/null; then
+        installed=yes
+        list_xen && answered=yes
+    fi
+    [ "$installed" = "$answered" ] || return 1
+    files "$xen"/*.cfg "$xen"/vm/* "$xen"/auto/* | list_files XEN_FILE
+    files "$xen"/auto/* | list_files AUTOSTART
+    while IFS= read -r file; do files "$file"; done | list_files NAMED
+}
+
+DUMP() {
+    libvirt dumpxml --inactive --security-info --domain "$1"
+}
+
+DUMP_LIVE() {
+    libvirt dumpxml --domain "$1"
+}
+
+READ() {
+    [ -e "$1" ] || return 3
+    cat -- "$1"
+}
+
+LOCATE() {
+    path=$1
+    case $path in /*) ;; *) path=$(libvirt vol-path --pool "${1%%/*}" --vol "${1#*/}") || return 3 ;; esac
+    case $path in /*) ;; *) echo "network $1" && return ;; esac
+    if [ -b "$path" ]; then printf 'block %s\n' "$path" && return; fi
+    path=$(realpath -m -- "$path") || return 1
+    parent=$path
+    until [ -e "$parent" ]; do parent=$(dirname -- "$parent"); done
+    printf '%s %s\n' "$(findmnt --noheadings --output FSTYPE --target "$parent" | tail -n 1)" "$path"
+    [ -e "$path" ] || return 3
+}
+
+# virt-xml-validate names lines, but needs xmllint, which is optional. The test driver of virsh has the same schema and defines
+# nothing that lasts. Its other errors are about what only that driver lacks.
+VALIDATE() {
+    cd "$work" && cat >domain.xml || return 1
+    if command -v virt-xml-validate >/dev/null && command -v xmllint >/dev/null; then
+        virt-xml-validate domain.xml domain || return 1
+    elif virsh --quiet --connect test:///default define --validate domain.xml 2>errors; then
+        return
+    elif grep -q 'failed to validate against schema' errors; then
+        { echo "domain.xml does not match libvirt's schema:" && sed '1,/failed to validate against schema/d' errors; } >&2
+        return 1
+    fi
+}
+
+# A new file is for root alone, because it may hold passwords. An existing one keeps its owner and mode.
+WRITE() {
+    file=$(realpath -m -- "$1") && mkdir -p -- "${file%/*}" && new=$(mktemp "${file%/*}/.systole.XXXXXX") || return 1
+    trap 'rm -f -- "$new"' EXIT
+    if [ -e "$file" ]; then cp -p -- "$file" "$new" || return 1; fi
+    cat >"$new" && sync -- "$new" || return 1
+    if cmp -s -- "$new" "$file"; then return; fi
+    if [ -e "$file" ]; then cp -p -- "$file" "$file.previous" || return 1; fi
+    mv -f -- "$new" "$file"
+}
+
+# The subject is a libvirt domain, or a file in /etc/xen/auto.
+DISABLE_AUTOSTART() {
+    case $1 in
+        /*) if [ -L "$1" ]; then rm -- "$1"; else mv --backup=numbered -- "$1" "$xen/${1##*/}.was-auto"; fi ;;
+        *) libvirt autostart --disable --domain "$1" ;;
+    esac
+}
+
+# Reads lines of VERB:SUBJECT:TEXT, and prints lines of reply:CODE:TEXT. Subjects and texts are in Base64.
+serve() {
+    work=$(mktemp -d) || exit 1
+    trap 'rm -rf -- "$work"' EXIT
+    trap 'exit 1' HUP INT PIPE TERM
+    while IFS=: read -r verb subject text; do
+        subject=$(printf %s "$subject" | base64 -d) && printf %s "$text" | base64 -d >"$work/in" || exit 1
+        ("$verb" "$subject") <"$work/in" >"$work/out" 2>"$work/error"
+        code=$?
+        case $code in 0 | 3) output=out ;; *) output=error ;; esac
+        printf '\nreply:%s:%s\n' "$code" "$(base64 -w 0 "$work/$output")"
+    done
+}

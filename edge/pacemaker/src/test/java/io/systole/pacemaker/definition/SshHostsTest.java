@@ -1,0 +1,118 @@
+package io.systole.pacemaker.definition;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.systole.control.definition.DomainHosts.Call;
+import io.systole.control.definition.DomainHosts.Outcome;
+import io.systole.control.definition.DomainHosts.Reply;
+import io.systole.control.definition.DomainHosts.Verb;
+import io.systole.model.NodeName;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// With a real shell in place of ssh.
+class SshHostsTest {
+    @TempDir Path directory;
+
+    private List<Reply> ask(String shell, Call... calls) {
+        return new SshHosts(_ -> List.of("sh", "-c", "cd \"$0\" && " + shell, directory.toString()))
+                .ask(new NodeName("kvm1"), List.of(calls));
+    }
+
+    private static String mode(Path file) throws IOException {
+        return PosixFilePermissions.toString(Files.getPosixFilePermissions(file));
+    }
+
+    private void program(String name, String script) throws IOException {
+        Files.setPosixFilePermissions(
+                Files.writeString(directory.resolve(name), "#!/bin/sh\n" + script),
+                PosixFilePermissions.fromString("rwx------"));
+    }
+
+    @Test
+    void namesAndTextsAreNeverCode() throws IOException {
+        String odd = "a b'\"$(touch hit);`touch hit`*";
+        String text = odd + "\nEND\n}\nü\n\n";
+        String file = directory + "/new/" + odd;
+        var replies =
+                ask(
+                        "echo banner; sh",
+                        new Call(Verb.READ, file),
+                        new Call(Verb.WRITE, file, text),
+                        new Call(Verb.READ, file));
+        assertEquals(
+                List.of(
+                        new Reply(Outcome.ABSENT, ""),
+                        new Reply(Outcome.OK, ""),
+                        new Reply(Outcome.OK, text)),
+                replies);
+        assertFalse(Files.exists(directory.resolve("hit")));
+        assertEquals("rw-------", mode(Path.of(file)));
+    }
+
+    @Test
+    void aReplacedFileKeepsItsModeItsLinkAndItsFormerContent() throws IOException {
+        Path file = Files.writeString(directory.resolve("db.xml"), "old");
+        Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-r-----"));
+        Path link = Files.createSymbolicLink(directory.resolve("link"), file);
+        var write = new Call(Verb.WRITE, link.toString(), "new");
+        ask("sh", write, write);
+        assertEquals("new", Files.readString(file));
+        assertEquals("rw-r-----", mode(file));
+        assertEquals("old", Files.readString(directory.resolve("db.xml.previous")));
+        try (var files = Files.list(directory)) {
+            assertEquals(3, files.count());
+        }
+    }
+
+    @Test
+    void anInputThatIsCutOffWritesNothing() throws IOException {
+        var write = new Call(Verb.WRITE, directory + "/db.xml", "x".repeat(300));
+        int length = SshHosts.input(List.of(write)).length();
+        for (int missing : new int[] {2, 6, 47, 207})
+            assertEquals(
+                    Outcome.UNREACHABLE,
+                    ask("head -c %d | sh".formatted(length - missing), write).getFirst().outcome());
+        assertFalse(Files.exists(directory.resolve("db.xml")));
+    }
+
+    @Test
+    void theErrorOfSshIsReported() {
+        assertEquals(
+                List.of(new Reply(Outcome.UNREACHABLE, "Permission denied")),
+                ask("echo Permission denied >&2; exit 255", new Call(Verb.READ, "/x")));
+    }
+
+    @Test
+    void aHypervisorThatFailsIsNotOneWithoutGuests() throws IOException {
+        String shell = "PATH=$0:$PATH XEN_CONFIG_DIR=$0 sh";
+        program("virsh", "echo failed to connect >&2; exit 1");
+        program("xl", "exit 1");
+        assertEquals(Outcome.FAILED, ask(shell, new Call(Verb.LIST, "")).getFirst().outcome());
+        program("xl", "printf 'Name ID\\nDomain-0 0\\nmail 7\\n'");
+        assertEquals(
+                new Reply(Outcome.OK, "XEN_RUNNING\tmail\n"),
+                ask(shell, new Call(Verb.LIST, "")).getFirst());
+    }
+
+    @Test
+    void aDefinitionInXensAutostartDirectoryIsMovedAndNotDeleted() throws IOException {
+        Path auto =
+                Files.writeString(
+                        Files.createDirectory(directory.resolve("auto")).resolve("mail"),
+                        "name = 'mail'");
+        assertTrue(
+                ask("XEN_CONFIG_DIR=$0 sh", new Call(Verb.DISABLE_AUTOSTART, auto.toString()))
+                        .getFirst()
+                        .isOk());
+        assertFalse(Files.exists(auto));
+        assertEquals("name = 'mail'", Files.readString(directory.resolve("mail.was-auto")));
+    }
+}
