@@ -52,8 +52,11 @@ public final class ResourceSettings {
 
     /// The value in the resource itself. Groups, templates and defaults may have one too.
     static Optional<String> value(Element document, String resource, String name) {
-        return find(document, resource).stream()
-                .flatMap(ResourceSettings::blocks)
+        return find(document, resource).flatMap(it -> value(it, name));
+    }
+
+    static Optional<String> value(Element resource, String name) {
+        return blocks(resource)
                 .flatMap(block -> block.children("nvpair"))
                 .filter(pair -> pair.attribute("name", "").equals(name))
                 .flatMap(pair -> pair.attribute("value").stream())
@@ -134,7 +137,7 @@ public final class ResourceSettings {
                 .toList();
     }
 
-    static Optional<Element> find(Element document, String resource) {
+    public static Optional<Element> find(Element document, String resource) {
         return all(document).filter(element -> element.id().equals(resource)).findFirst();
     }
 
@@ -153,7 +156,8 @@ public final class ResourceSettings {
                 .flatMap(resource -> Stream.concat(Stream.of(resource), below(resource)));
     }
 
-    static Element changing(Element document, String resource, UnaryOperator<Element> change) {
+    public static Element changing(
+            Element document, String resource, UnaryOperator<Element> change) {
         return CibDocument.changingSection(
                 document, "resources", section -> changingBelow(section, resource, change));
     }

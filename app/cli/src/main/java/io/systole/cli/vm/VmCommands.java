@@ -1,6 +1,7 @@
 package io.systole.cli.vm;
 
 import io.systole.cli.access.ClusterAccess;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.Supplier;
 import picocli.CommandLine.Model.CommandSpec;
@@ -10,6 +11,10 @@ public final class VmCommands {
     private VmCommands() {}
 
     public static Map<String, Supplier<CommandSpec>> all(ClusterAccess access) {
-        return Map.of();
+        var commands = new LinkedHashMap<String, Supplier<CommandSpec>>();
+        commands.put("add", () -> new AddCommand(access).command());
+        commands.put("edit", () -> new EditCommand(access, Editor.ofEnvironment()).command());
+        commands.put("remove", () -> new RemoveCommand(access).command());
+        return commands;
     }
 }

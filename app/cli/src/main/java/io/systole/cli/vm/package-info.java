@@ -1,6 +1,4 @@
-/// The commands for vm.
-/// The commands for vm.
-/// The commands for vm.
+/// The commands `add`, `edit` and `remove`.
 @NullMarked
 package io.systole.cli.vm;
 

@@ -2,8 +2,14 @@ package io.systole.control.request;
 
 import java.util.List;
 
-/// A request that adds VMs to the cluster or removes them.
-public non-sealed interface VmRequest extends Request {
+/// A request that adds VMs to the cluster, changes their definitions or removes them.
+public sealed interface VmRequest extends Request
+        permits AddVms, EditVm, SyncDefinitions, RemoveVm {
     /// The resources that the operator has named.
     List<String> resources();
+
+    @Override
+    default String meanwhile() {
+        return "`systole status` shows the result.";
+    }
 }

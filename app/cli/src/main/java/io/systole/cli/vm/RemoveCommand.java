@@ -1,0 +1,88 @@
+package io.systole.cli.vm;
+
+import io.systole.cib.document.Element;
+import io.systole.cli.access.ClusterAccess;
+import io.systole.cli.access.ClusterCommand;
+import io.systole.cli.command.ExitCodes;
+import io.systole.cli.command.Failure;
+import io.systole.cli.command.Options;
+import io.systole.cli.command.Options.Flag;
+import io.systole.cli.command.Options.Value;
+import io.systole.cli.request.ChangeOptions;
+import io.systole.cli.request.RequestExecution;
+import io.systole.control.ConfiguredResources;
+import io.systole.control.Release;
+import io.systole.control.request.OperatedCluster;
+import io.systole.control.request.Progress;
+import io.systole.control.request.RemoveVm;
+import java.util.ArrayList;
+
+/// `systole remove`. Even with `--no-wait` it returns only when the VM has left the cluster, because no daemon would continue.
+final class RemoveCommand extends ClusterCommand {
+    private final Value<String> vm;
+    private final Flag stop;
+    private final ChangeOptions change;
+
+    RemoveCommand(ClusterAccess access) {
+        super(access);
+        var options = new Options();
+        vm =
+                options.unnamed(
+                        "1", String.class, "VM", "The VM. Its disks and its definition are kept.");
+        stop = options.named("--stop").flag("Stop it first. What depends on it keeps running.");
+        change = new ChangeOptions(options);
+        describe(
+                options,
+                "remove",
+                "Take a VM out of the cluster, and leave it running.",
+                ExitCodes.CHANGE,
+                "  systole remove web --plan",
+                "  systole remove web --stop");
+    }
+
+    @Override
+    public Integer call() throws InterruptedException {
+        OperatedCluster cluster = connect();
+        var machines = new ArrayList<>(ConfiguredResources.of(cluster.document()).machines());
+        String name = vm.given().orElseThrow();
+        if (!machines.contains(name) && Release.resources(cluster.document()).contains(name)) {
+            if (stop.isGiven())
+                err().println(
+                                "Warning: %s has left the cluster already, so --stop has no effect."
+                                        .formatted(name));
+            machines.add(name);
+        }
+        var request = new RemoveVm(known("VM", name, machines), stop.isGiven());
+        var execution = new RequestExecution(cluster, change, this);
+        var histories = new Histories(cluster, request.remedy());
+        return execution.run(
+                request,
+                new RequestExecution.Steps() {
+                    @Override
+                    public void afterChange() throws InterruptedException {
+                        for (int attempt = 1;
+                                request.objection(cluster.document()).isEmpty();
+                                attempt++) {
+                            awaitStop(execution, request, cluster);
+                            Element document = cluster.document();
+                            histories.change(document, Release.begin(document, name), attempt);
+                        }
+                        histories.endRelease();
+                        if (change.noWait.isGiven()
+                                && request.progress(cluster.view())
+                                        instanceof Progress.Done(var sentence))
+                            execution.tell(sentence);
+                    }
+                });
+    }
+
+    private void awaitStop(RequestExecution execution, RemoveVm request, OperatedCluster cluster)
+            throws InterruptedException {
+        Progress progress =
+                execution.follower().until(request::progress, change.latest(cluster.now()));
+        if (progress instanceof Progress.Blocked(var sentence))
+            throw new Failure(ExitCodes.BLOCKED, sentence + "\n" + request.remedy());
+        if (progress instanceof Progress.UnderWay)
+            throw new Failure(Failure.TIMEOUT, "Timed out. " + request.remedy());
+    }
+}

@@ -1,0 +1,73 @@
+package io.systole.control.request;
+
+import io.systole.cib.document.Element;
+import io.systole.control.ActiveOnHost;
+import io.systole.control.ClusterView;
+import io.systole.control.EditedDefinitions;
+import io.systole.control.ResourceSettings;
+import io.systole.control.Snapshot;
+import io.systole.control.definition.Definition;
+import io.systole.model.NameList;
+import io.systole.model.Policy;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/// What a new definition means for the resource of a VM.
+///
+/// @param storage the resources that provide its new disks
+/// @param remarks what happens to the files, as sentences
+public record EditVm(String vm, Definition definition, List<String> storage, List<String> remarks)
+        implements VmRequest {
+    @Override
+    public List<String> resources() {
+        return List.of(vm);
+    }
+
+    @Override
+    public Element in(Element document, Instant now) {
+        return in(new Snapshot(document, now, named -> named.orElse(Policy.PACEMAKER)));
+    }
+
+    @Override
+    public Element in(Snapshot cluster) {
+        var writer = new VmResources(cluster);
+        Element noted =
+                EditedDefinitions.noted(
+                        ResourceSettings.withoutReason(cluster.document(), vm), vm, cluster.now());
+        return writer.withStorage(writer.resized(noted, vm, definition), vm, storage);
+    }
+
+    @Override
+    public List<String> notes(ChangePlan plan) {
+        var notes = new ArrayList<>(remarks);
+        if (!storage.isEmpty())
+            notes.add("%s starts after %s, on the same host.".formatted(vm, NameList.and(storage)));
+        return notes;
+    }
+
+    @Override
+    public Element because(Element document, String reason) {
+        return ResourceSettings.because(document, vm, reason);
+    }
+
+    @Override
+    public Optional<String> objection(Element document) {
+        return Optional.empty();
+    }
+
+    @Override
+    public Progress progress(ClusterView view) {
+        return new Progress.Done(
+                ActiveOnHost.hosts(view.document(), vm).isEmpty()
+                        ? "%s uses the new definition at its next start.".formatted(vm)
+                        : "%1$s still runs with the former definition. To apply the new one: systole restart %1$s"
+                                .formatted(vm));
+    }
+
+    @Override
+    public String command() {
+        return "systole edit " + vm;
+    }
+}

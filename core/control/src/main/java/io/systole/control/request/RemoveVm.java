@@ -1,0 +1,141 @@
+package io.systole.control.request;
+
+import io.systole.cib.document.Element;
+import io.systole.control.ActiveOnHost;
+import io.systole.control.CibDocument;
+import io.systole.control.ClusterView;
+import io.systole.control.Dependencies;
+import io.systole.control.References;
+import io.systole.control.Release;
+import io.systole.control.ResourceSettings;
+import io.systole.control.TargetRole;
+import io.systole.model.NameList;
+import io.systole.scheduler.explain.ResourceChange;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// The first step of taking a VM out of the cluster: its [Release] begins, or it is stopped without its dependants. It is stopped
+/// while it is still configured, because the stop of a removed resource has only the default timeout.
+public record RemoveVm(String vm, boolean isStopping) implements VmRequest {
+    @Override
+    public List<String> resources() {
+        return List.of(vm);
+    }
+
+    @Override
+    public Element in(Element document, Instant now) {
+        if (objection(document).isPresent()) return document;
+        return isStopping
+                ? TargetRole.stopped(References.detached(document, vm), vm)
+                : Release.begin(document, vm);
+    }
+
+    @Override
+    public List<String> notes(ChangePlan plan) {
+        Element before = plan.before().document();
+        Set<String> left =
+                ties(References.removed(before, vm)).map(Element::id).collect(Collectors.toSet());
+        List<String> gone = ties(before).map(Element::id).filter(it -> !left.contains(it)).toList();
+        var hosts = ActiveOnHost.hosts(before, vm);
+        var notes = new ArrayList<String>();
+        notes.add(
+                isStopping || hosts.isEmpty()
+                        ? "%s is removed from the cluster.".formatted(vm)
+                        : "%s is removed from the cluster, and keeps running on %s."
+                                .formatted(vm, Names.list(hosts)));
+        if (!gone.isEmpty()) notes.add("Removed with it: %s.".formatted(NameList.and(gone)));
+        List<String> needs = needs(plan);
+        if (!isStopping && !hosts.isEmpty() && !needs.isEmpty())
+            notes.add(
+                    "Warning: the cluster no longer waits for %s before it stops %s, for example in a drain."
+                            .formatted(vm, NameList.and(needs)));
+        return notes;
+    }
+
+    private List<String> needs(ChangePlan plan) {
+        return Dependencies.of(plan.before().cib()).colocations().stream()
+                .filter(it -> it.resource().equals(vm) && it.score().matches("\\+?INFINITY"))
+                .map(Dependencies.Colocation::with)
+                .toList();
+    }
+
+    private static Stream<Element> ties(Element document) {
+        return Stream.of("constraints", "tags").flatMap(it -> CibDocument.entries(document, it));
+    }
+
+    @Override
+    public Element because(Element document, String reason) {
+        return CibDocument.withOption(document, CibDocument.REASON, reason);
+    }
+
+    @Override
+    public Optional<String> objection(Element document) {
+        return ResourceSettings.find(document, vm).isEmpty()
+                ? Optional.of("Completing the removal of %s.".formatted(vm))
+                : Optional.empty();
+    }
+
+    /// The result of an operation that is under way would bring the history back.
+    @Override
+    public Progress ready(ClusterView view) {
+        return isStopping || view.isSettled(vm)
+                ? VmRequest.super.ready(view)
+                : new Progress.UnderWay("Waiting for the operations on %s to end.".formatted(vm));
+    }
+
+    @Override
+    public Optional<String> refusal(ChangePlan plan) {
+        var observed = plan.before().observe();
+        if (observed.metaAttribute(vm, "remote-node").isPresent())
+            return Optional.of(
+                    "%s is a guest node. First run: pcs cluster node remove-guest %s"
+                            .formatted(vm, vm));
+        var doubt =
+                observed.primitives().stream()
+                        .filter(it -> it.id().equals(vm))
+                        .flatMap(it -> it.doubt().stream())
+                        .findFirst();
+        if (doubt.isPresent()) return Optional.of(doubt.get().tell());
+        if (isStopping) return plan.whyNotStopped(vm);
+        return plan.schedule().explanation().summary().changes().stream()
+                .filter(it -> it.resource().equals(vm) && it.verb() == ResourceChange.Verb.STOP)
+                .findFirst()
+                .map(_ ->
+                        "The cluster would stop %s, although stop-orphan-resources would be switched off."
+                                .formatted(vm));
+    }
+
+    @Override
+    public Optional<String> stopped() {
+        return Optional.of(vm).filter(_ -> isStopping);
+    }
+
+    @Override
+    public boolean isConsent() {
+        return isStopping;
+    }
+
+    @Override
+    public Progress progress(ClusterView view) {
+        return ResourceSettings.find(view.document(), vm).isPresent()
+                ? new StopResource(vm).progress(view)
+                : new Progress.Done(
+                        "%s is no longer in the cluster. Its disks and its definition are kept."
+                                .formatted(vm));
+    }
+
+    @Override
+    public String command() {
+        return "systole remove " + vm + (isStopping ? " --stop" : "");
+    }
+
+    /// After an error.
+    public String remedy() {
+        return "The removal is not complete. To complete it: " + command();
+    }
+}
