@@ -17,6 +17,7 @@ public final class FollowUp {
         return !TemporaryRule.resources(document).isEmpty()
                 || !Restart.resources(document).isEmpty()
                 || MaintenanceRun.isOpen(document)
+                || EditedDefinitions.due(document).isPresent()
                 || ForcedMigrations.exist(document)
                 || CibDocument.hosts(document).keySet().stream()
                         .anyMatch(host -> Drain.isReturning(document, host));
@@ -28,7 +29,8 @@ public final class FollowUp {
                 .or(() -> fulfilledRule(view).map(it -> ForcedMigrations.withoutEnded(view, it)))
                 .or(() -> refilledHost(view))
                 .or(() -> ForcedMigrations.due(view))
-                .or(() -> MaintenanceRun.due(view));
+                .or(() -> MaintenanceRun.due(view))
+                .or(() -> EditedDefinitions.due(view.document()).filter(_ -> view.allowsChange()));
     }
 
     /// Removes a rule that has moved its resource, has failed to, can't, or has expired.
