@@ -69,6 +69,7 @@ class DevServerTest {
         assertEquals(0, Main.run("config", "diff", first, "--server", url.join()));
         assertEquals(66, Main.run("config", "diff", "0.999", "--server", url.join()));
         assertEquals(0, Main.run("config", "rollback", first, "--yes", "--server", url.join()));
+        assertEquals(0, Main.run("remove", "domU1", "--server", url.join()));
         keyboard.closed();
         session.join();
     }
