@@ -190,7 +190,7 @@ final class Tables {
                     transition | . xml
                     scheduler  | . migrationhistory observe check explain outage
                     simulator  | . remedy audit
-                    control    | . secret access quorum text xen migration facts history status request comparison review checkup load balance output
+                    control    | . secret definition access quorum text xen migration facts history status request comparison review checkup load balance output
                     http       | . json client
                     pacemaker  | libqb wire archive tools handover watch facts migration xen live journal
                     """);
