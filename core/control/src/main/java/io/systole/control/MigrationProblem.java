@@ -63,13 +63,14 @@ public record MigrationProblem(String resource, NodeName host, Kind kind, String
     public String advice() {
         return switch (kind) {
             case DEFINITION_MISSING, OTHER_NAME ->
-                    "The cluster would lose sight of the guest there. Copy the definition to %s."
-                            .formatted(host);
+                    "The cluster would lose sight of the guest there. Copy the definition to %s. `systole edit %s --sync` does that."
+                            .formatted(host, resource);
             case FILE_MISSING ->
                     "Make the file available on %s, or remove it from the VM.".formatted(host);
             case BRIDGE_MISSING -> "Create the bridge on %s.".formatted(host);
             case DEFINITION_DIFFERS ->
-                    "The next start there would use the other definition. Make the files equal.";
+                    "The next start there would use the other definition. Make the files equal. `systole edit %s --sync` does that."
+                            .formatted(resource);
             case BRIDGE_DOWN ->
                     "The guest would arrive without a network. Check `bridge link` on %s."
                             .formatted(host);
