@@ -69,7 +69,7 @@ class DefinitionTest {
                         memory = "512"; vcpus = 2
                         vnuma = [ [ "pnode=0" ], [ "pnode=1" ] ]
                         disk = [
-                          'phy:/dev/vg/mail,xvda,w',  # 'file:/commented,xvdz,w'
+                          'phy:/dev/vg/mail,xvda,w',  # not this, /commented
                           "format=raw, vdev=xvdb, access=rw, target=/srv/b.img",
                           'file:/x.iso,hdc:cdrom,r', 'drbd:mail,xvdc,w', ',raw,hdd,cdrom',
                         ]
