@@ -48,6 +48,13 @@ public final class ExitCodes {
         };
     }
 
+    /// For commands that change the cluster, and have their own reasons for a refusal.
+    ///
+    /// @param blocked as `12:it would be a cycle`
+    public static List<String> change(String blocked) {
+        return CHANGE.stream().map(it -> it.startsWith(BLOCKED + ":") ? blocked : it).toList();
+    }
+
     private static List<String> change() {
         var codes =
                 new ArrayList<>(

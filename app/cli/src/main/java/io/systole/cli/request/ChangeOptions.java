@@ -26,11 +26,7 @@ public final class ChangeOptions {
         yes = options.named("-y", "--yes").flag("Accept the interruptions that the plan shows.");
         reason = reason(options);
         noWait = options.named("--no-wait").flag("Return as soon as the cluster has the request.");
-        timeout =
-                options.named("--timeout")
-                        .text(
-                                "TIME",
-                                "How long to wait, as 90s, 10m or 2h (default: as long as it takes).");
+        timeout = timeout(options);
         layout = Layout.option(options);
         display = DisplayOptions.of(options);
     }
@@ -54,8 +50,19 @@ public final class ChangeOptions {
                 .text("TEXT", "The reason, shown by `systole why` and `systole history`.");
     }
 
+    static Value<String> timeout(Options options) {
+        return options.named("--timeout")
+                .text(
+                        "TIME",
+                        "How long to wait, as 90s, 10m or 2h (default: as long as it takes).");
+    }
+
     /// When to stop waiting.
     public Instant latest(Instant now) {
+        return latest(timeout, now);
+    }
+
+    static Instant latest(Value<String> timeout, Instant now) {
         return timeout.given()
                 .map(text ->
                         Interval.parse(text)
