@@ -6,6 +6,7 @@ import io.systole.cli.live.ClusterCommands;
 import io.systole.control.request.OperatedCluster;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -24,7 +25,9 @@ final class OperatorCommands {
     private final Map<String, Supplier<CommandSpec>> commands;
 
     OperatorCommands(OperatedCluster cluster) {
-        commands = ClusterCommands.all(() -> cluster);
+        commands = new LinkedHashMap<>(ClusterCommands.all(() -> cluster));
+        // The session has its own, which lets the simulated time pass.
+        commands.remove("wait");
     }
 
     record Result(int exitCode, String text) {}

@@ -1,0 +1,80 @@
+package io.systole.cli.request;
+
+import io.systole.cli.access.ClusterAccess;
+import io.systole.cli.access.ClusterCommand;
+import io.systole.cli.command.DisplayOptions;
+import io.systole.cli.command.ExitCodes;
+import io.systole.cli.command.Failure;
+import io.systole.cli.command.Layout;
+import io.systole.cli.command.Options;
+import io.systole.cli.command.Options.Value;
+import io.systole.control.request.Rest;
+import io.systole.control.status.Trouble;
+import io.systole.control.text.Display;
+import java.util.List;
+import java.util.stream.Collectors;
+import picocli.CommandLine;
+
+/// `systole wait`: returns when the cluster is at rest, and says what is wrong then.
+public final class WaitCommand extends ClusterCommand {
+    private final Value<String> timeout;
+    private final Layout.Choice layout;
+    private final DisplayOptions display;
+
+    public WaitCommand(ClusterAccess access) {
+        super(access);
+        var options = new Options();
+        timeout = ChangeOptions.timeout(options);
+        layout = Layout.option(options);
+        display = DisplayOptions.of(options);
+        describe(
+                options,
+                "wait",
+                "Wait until the cluster is at rest.",
+                List.of(
+                        " 0:at rest, and all is well",
+                        "12:at rest, but something is held, down or in doubt",
+                        "64:invalid usage",
+                        "69:no cluster answers on this host",
+                        "75:timed out while still in progress",
+                        "77:not allowed"),
+                "  systole wait --timeout 10m",
+                "  pcs resource enable web && systole wait     instead of pcs --wait");
+    }
+
+    @Override
+    public Integer call() throws InterruptedException {
+        var cluster = connect();
+        Display words = display.display();
+        Rest rest =
+                Rest.await(
+                        cluster,
+                        ChangeOptions.latest(timeout, cluster.now()),
+                        news -> {
+                            err().println(words.localized(news));
+                            err().flush();
+                        });
+        out().print(layout.tell(() -> rest, () -> words.localized(text(rest)) + "\n"));
+        out().flush();
+        if (!rest.atRest()) return Failure.TIMEOUT;
+        return rest.troubles().stream()
+                .mapToInt(WaitCommand::exitCode)
+                .max()
+                .orElse(CommandLine.ExitCode.OK);
+    }
+
+    private static String text(Rest rest) {
+        if (rest.waitingFor().isPresent()) return "Timed out. " + rest.waitingFor().get();
+        return rest.troubles().isEmpty()
+                ? "The cluster is at rest."
+                : rest.troubles().stream()
+                        .map(it -> it.sentence().replaceAll("\\s*\\R\\s*", " "))
+                        .collect(Collectors.joining("\n"));
+    }
+
+    private static int exitCode(Trouble trouble) {
+        return switch (trouble.kind()) {
+            case IN_DOUBT, DOWN, HELD -> ExitCodes.BLOCKED;
+        };
+    }
+}

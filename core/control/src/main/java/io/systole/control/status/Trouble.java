@@ -1,0 +1,127 @@
+package io.systole.control.status;
+
+import io.systole.control.ClusterView;
+import io.systole.control.HostState;
+import io.systole.control.text.HostStateText;
+import io.systole.model.NodeName;
+import io.systole.scheduler.observe.PrimitiveState;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.stream.Stream;
+
+/// What is wrong in a cluster at rest, and needs an operator.
+///
+/// @param name of the resource or the host
+public record Trouble(Kind kind, String name, String sentence) {
+    public enum Kind {
+        /// It is unclear where or whether it runs.
+        IN_DOUBT,
+        /// It should run, but does not.
+        DOWN,
+        /// It should leave its host, but stays.
+        HELD
+    }
+
+    /// All troubles, one for each resource or host: of several, the first in this list.
+    public static List<Trouble> of(ClusterView view, ClusterStatus status) {
+        var troubles = new LinkedHashMap<String, Trouble>();
+        Stream.of(
+                        lostHosts(view),
+                        doubts(view),
+                        notRunning(status),
+                        failedInstances(view, status),
+                        held(view))
+                .flatMap(some -> some)
+                .forEach(it -> troubles.putIfAbsent(it.name(), it));
+        return List.copyOf(troubles.values());
+    }
+
+    private static Stream<Trouble> lostHosts(ClusterView view) {
+        return view.snapshot().hosts().stream()
+                .filter(host -> view.host(host) instanceof HostState.Lost)
+                .map(host ->
+                        new Trouble(Kind.IN_DOUBT, host.value(), HostStateText.why(view, host)));
+    }
+
+    private static Stream<Trouble> doubts(ClusterView view) {
+        return view.snapshot().observe().primitives().stream()
+                .flatMap(state ->
+                        state
+                                .doubt()
+                                .map(it -> new Trouble(Kind.IN_DOUBT, state.id(), it.tell()))
+                                .or(() ->
+                                        state.blockedMigration()
+                                                .map(it ->
+                                                        inDoubt(state.id(), ": " + it.because())))
+                                .stream());
+    }
+
+    /// Without fence devices: one that is banned from the only active host is stopped, and still works.
+    private static Stream<Trouble> notRunning(ClusterStatus status) {
+        return status.resources().stream()
+                .filter(it -> it.kind() != PlacedResource.Kind.FENCE_DEVICE)
+                .flatMap(it -> {
+                    String note = it.note().map(": "::concat).orElse("");
+                    return switch (it.state()) {
+                        case RUNNING, DISABLED -> Stream.empty();
+                        case DOWN -> Stream.of(down(it.id(), "is down" + note));
+                        case FAILED -> Stream.of(down(it.id(), "has failed" + note));
+                        case UNKNOWN, MIGRATING, STARTING, STOPPING ->
+                                Stream.of(inDoubt(it.id(), note));
+                    };
+                });
+    }
+
+    /// Such as the storage of a host that has just been rebooted.
+    private static Stream<Trouble> failedInstances(ClusterView view, ClusterStatus status) {
+        return status.resources().stream()
+                .filter(it ->
+                        it.kind() == PlacedResource.Kind.CLONE
+                                && it.state() == PlacedResource.State.RUNNING)
+                .flatMap(clone ->
+                        view.parts(clone.id()).stream()
+                                .flatMap(it -> it.failures().stream())
+                                .map(PrimitiveState.Failure::node)
+                                .filter(host ->
+                                        !clone.hosts().contains(host) && isActive(view, host))
+                                .map(host ->
+                                        down(
+                                                clone.id(),
+                                                "is down on " + host + " after a failure")));
+    }
+
+    private static boolean isActive(ClusterView view, NodeName host) {
+        return view.host(host) instanceof HostState.Active;
+    }
+
+    private static Stream<Trouble> held(ClusterView view) {
+        return Stream.concat(
+                view.snapshot().hosts().stream()
+                        .flatMap(host ->
+                                view.host(host) instanceof HostState.Blocked(var remaining, _, _)
+                                        ? remaining.stream()
+                                                .map(it ->
+                                                        held(
+                                                                it.resource(),
+                                                                host,
+                                                                HostStateText.because(it)))
+                                        : Stream.empty()),
+                view.stays().stream().map(it -> held(it.resource(), it.node(), it.because())));
+    }
+
+    private static Trouble held(String resource, NodeName host, String because) {
+        return new Trouble(
+                Kind.HELD, resource, "%s is held on %s: %s.".formatted(resource, host, because));
+    }
+
+    private static Trouble down(String resource, String fact) {
+        return new Trouble(
+                Kind.DOWN,
+                resource,
+                "%s %s. `systole why %1$s` shows the reason.".formatted(resource, fact));
+    }
+
+    private static Trouble inDoubt(String resource, String note) {
+        return new Trouble(Kind.IN_DOUBT, resource, "%s is in doubt%s.".formatted(resource, note));
+    }
+}
