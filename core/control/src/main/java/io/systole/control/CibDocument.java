@@ -5,6 +5,7 @@ import io.systole.cib.document.Edit;
 import io.systole.cib.document.Element;
 import io.systole.model.LenientParser;
 import io.systole.model.NodeName;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -54,6 +55,21 @@ public final class CibDocument {
                                 block -> block.is("cluster_property_set"),
                                 Element.of("cluster_property_set", "id", "cib-bootstrap-options"),
                                 block -> Edit.pair(block, name, value)));
+    }
+
+    public static Element changingConstraints(Element document, UnaryOperator<Element> change) {
+        return changingSection(document, "constraints", change);
+    }
+
+    /// Turns texts into ids that neither the configuration nor an earlier result has.
+    public static UnaryOperator<String> unusedIds(Element document) {
+        var taken = new HashSet<String>();
+        document.child("configuration").ifPresent(all -> all.visit(it -> taken.add(it.id())));
+        return text -> {
+            String id = Edit.id(text);
+            for (int number = 2; !taken.add(id); number++) id = Edit.id(text) + "-" + number;
+            return id;
+        };
     }
 
     // ---- Hosts.

@@ -1,6 +1,4 @@
-/// The commands for dependency.
-/// The commands for dependency.
-/// The commands for dependency.
+/// `systole depend` and `systole separate`: the constraints between VMs.
 @NullMarked
 package io.systole.cli.dependency;
 

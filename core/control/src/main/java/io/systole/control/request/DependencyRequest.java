@@ -1,9 +1,43 @@
 package io.systole.control.request;
 
+import io.systole.cib.document.Element;
+import io.systole.cib.xml.CibReader;
+import io.systole.control.CibDocument;
+import io.systole.control.DependencyGraph;
 import java.util.List;
+import java.util.Optional;
 
-/// A request that changes the constraints between resources.
-public non-sealed interface DependencyRequest extends Request {
+/// A request that changes the constraints between resources. One that has an obstacle leaves the CIB as it is.
+public sealed interface DependencyRequest extends Request permits Depend, Separate {
     /// The resources that the operator has named.
     List<String> resources();
+
+    /// Why the constraints can't be changed as requested, as sentences.
+    Optional<String> obstacle(DependencyGraph graph);
+
+    static DependencyGraph graph(Element document) {
+        return new DependencyGraph(CibReader.understand(document));
+    }
+
+    /// The obstacle of a constraint with sets or tags.
+    static String shared(String constraint) {
+        return "The constraint %s also applies to other resources. Change it with pcs or crm."
+                .formatted(constraint);
+    }
+
+    @Override
+    default Optional<String> refusal(ChangePlan plan) {
+        return obstacle(new DependencyGraph(plan.before().cib()));
+    }
+
+    /// Not in a resource, where it would replace the reason for a pin or a stop.
+    @Override
+    default Element because(Element document, String reason) {
+        return CibDocument.withOption(document, CibDocument.REASON, reason);
+    }
+
+    @Override
+    default String meanwhile() {
+        return "The constraints have been changed. `systole status` shows what follows from it.";
+    }
 }

@@ -108,14 +108,16 @@ final class PlanMaker {
                                 it.because(),
                                 List.of(it.remedy()),
                                 it.fact()));
+        List<String> refusals = refusedConstraints();
         var view = ClusterView.atRest(cluster);
         return new PlanReport(
-                verdict(!blockers.isEmpty(), isChange),
+                verdict(!blockers.isEmpty() || !refusals.isEmpty(), isChange),
                 summary(first.impact().doubts().size()),
                 now.toSeconds(),
                 List.copyOf(steps),
                 outages.stream().map(this::complete).toList(),
                 List.copyOf(blockers),
+                refusals,
                 cancelled(),
                 first.overriddenPins().stream().map(ChangePlan.OverriddenPin::resource).toList(),
                 accepted.stream()
@@ -129,6 +131,19 @@ final class PlanMaker {
                                         .map(Request::command)
                                         .collect(Collectors.joining(" && "))),
                 ClusterStatus.of(cluster, view, Map.of()));
+    }
+
+    /// Why constraints can't be changed. Each request meets those of the earlier ones.
+    private List<String> refusedConstraints() {
+        var refusals = new ArrayList<String>();
+        Snapshot cluster = before;
+        for (Request request : accepted)
+            if (request instanceof DependencyRequest) {
+                var plan = ChangePlan.of(cluster, request);
+                request.refusal(plan).ifPresent(refusals::add);
+                cluster = plan.after();
+            }
+        return List.copyOf(refusals);
     }
 
     // ---- Transitions.

@@ -10,6 +10,7 @@ import java.util.Optional;
 /// What would follow from a supposition, with a timetable: the plan as the API tells it.
 ///
 /// @param takes     estimated seconds until all is done
+/// @param refusals  why dependencies or separations can't be changed as supposed, as sentences
 /// @param cancelled what a drain that ends has not moved yet, and no longer moves
 /// @param pinned    what leaves the host to which it is pinned
 /// @param notes     what else the operator should know, as sentences
@@ -22,6 +23,7 @@ public record PlanReport(
         List<PlannedStep> steps,
         List<PlannedOutage> outages,
         List<Blocker> blockers,
+        List<String> refusals,
         List<String> cancelled,
         List<String> pinned,
         List<String> notes,

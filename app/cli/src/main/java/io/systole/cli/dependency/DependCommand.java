@@ -1,0 +1,91 @@
+package io.systole.cli.dependency;
+
+import io.systole.cli.access.ClusterAccess;
+import io.systole.cli.access.ClusterCommand;
+import io.systole.cli.command.ExitCodes;
+import io.systole.cli.command.Failure;
+import io.systole.cli.command.Options;
+import io.systole.cli.command.Options.Flag;
+import io.systole.cli.command.Options.Value;
+import io.systole.cli.command.Options.Values;
+import io.systole.cli.request.ChangeOptions;
+import io.systole.cli.request.RequestExecution;
+import io.systole.control.Dependencies;
+import io.systole.control.DependencyGraph;
+import io.systole.control.request.Depend;
+import io.systole.control.request.Names;
+import io.systole.control.text.DependencyTree;
+import java.util.List;
+import java.util.Optional;
+import picocli.CommandLine;
+
+/// `systole depend`: adds, removes and lists dependencies.
+public final class DependCommand extends ClusterCommand {
+    private final Value<String> resource;
+    private final Values<String> on;
+    private final Flag startOnly;
+    private final Flag remove;
+    private final ChangeOptions change;
+
+    public DependCommand(ClusterAccess access) {
+        super(access);
+        var options = new Options();
+        resource = options.unnamed("0..1", String.class, "VM", "The VM that needs another.");
+        on =
+                options.named("--on")
+                        .texts(
+                                "OTHER",
+                                "What it needs. Without this, the dependencies are listed.");
+        startOnly =
+                options.named("--start-only")
+                        .flag(
+                                "Its start waits for OTHER, but it keeps running when OTHER fails or stops.");
+        remove = options.named("--remove").flag("Remove the dependency.");
+        change = new ChangeOptions(options);
+        describe(
+                options,
+                "depend",
+                "Make a VM depend on another, or list the dependencies.",
+                ExitCodes.change(
+                        "12:it would be a cycle, or the constraint also applies to others"),
+                "  systole depend app --on db                 app starts after db, and restarts with it",
+                "  systole depend app --on db --start-only    app keeps running when db fails",
+                "  systole depend app --on db --remove",
+                "  systole depend                             all dependencies, as a tree",
+                "  systole depend db                          what db needs, and what needs it");
+    }
+
+    @Override
+    public Integer call() throws InterruptedException {
+        boolean isChange = !on.given().isEmpty() || startOnly.isGiven() || remove.isGiven();
+        if (isChange && (resource.given().isEmpty() || on.given().size() != 1))
+            throw new Failure(
+                    Failure.USAGE,
+                    "Name one VM, and one that it needs: systole depend VM --on OTHER");
+        if (startOnly.isGiven() && remove.isGiven())
+            throw new Failure(Failure.USAGE, "Use either --start-only or --remove.");
+        var cluster = connect();
+        List<String> names = Names.startable(cluster.document());
+        Optional<String> vm = resource.given().map(it -> known("VM", it, names));
+        if (!isChange) return list(new DependencyGraph(cluster.snapshot().cib()), vm);
+        var variant = Depend.Variant.of(startOnly.isGiven(), remove.isGiven());
+        return new RequestExecution(cluster, change, this)
+                .run(
+                        new Depend(
+                                vm.orElseThrow(),
+                                known("VM", on.given().getFirst(), names),
+                                variant));
+    }
+
+    private int list(DependencyGraph graph, Optional<String> vm) {
+        Dependencies listed = vm.map(graph::around).orElseGet(graph::dependencies);
+        out().print(
+                        change.layout.tell(
+                                () -> listed,
+                                () ->
+                                        DependencyTree.tell(
+                                                graph, listed, change.display.display())));
+        out().flush();
+        return CommandLine.ExitCode.OK;
+    }
+}

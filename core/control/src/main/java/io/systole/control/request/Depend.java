@@ -1,0 +1,228 @@
+package io.systole.control.request;
+
+import io.systole.cib.document.Edit;
+import io.systole.cib.document.Element;
+import io.systole.control.ActiveOnHost;
+import io.systole.control.CibDocument;
+import io.systole.control.ClusterView;
+import io.systole.control.Dependencies.Ordering;
+import io.systole.control.DependencyGraph;
+import io.systole.control.DependencyGraph.Effect;
+import io.systole.control.DependencyGraph.Link;
+import io.systole.model.NameList;
+import io.systole.model.Policy;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/// Makes a resource depend on another, or ends that. Any ordering between the two counts, whichever tool has written it.
+public record Depend(String resource, String on, Variant variant) implements DependencyRequest {
+    public enum Variant {
+        /// A mandatory, symmetrical ordering.
+        FULL,
+        /// The same with `symmetrical="false"`.
+        START_ONLY,
+        NONE;
+
+        public static Variant of(boolean isStartOnly, boolean isRemoved) {
+            return isRemoved ? NONE : isStartOnly ? START_ONLY : FULL;
+        }
+    }
+
+    @Override
+    public List<String> resources() {
+        return List.of(resource, on);
+    }
+
+    @Override
+    public Element in(Element document, Instant now) {
+        var graph = DependencyRequest.graph(document);
+        if (isMet(graph) || obstacle(graph).isPresent()) return document;
+        List<String> own =
+                present(graph).stream()
+                        .map(Ordering::id)
+                        .filter(id -> !isShared(graph, id))
+                        .toList();
+        return CibDocument.changingConstraints(
+                document,
+                list -> {
+                    Element rest = Edit.without(list, it -> own.contains(it.id()));
+                    if (variant == Variant.NONE) return rest;
+                    // A plain ordering keeps its id, its actions and its `on-move`.
+                    var orderings = new ArrayList<>(list.children());
+                    orderings.removeIf(
+                            it -> !own.contains(it.id()) || !it.attribute("first", "").equals(on));
+                    if (orderings.isEmpty()) {
+                        String id =
+                                CibDocument.unusedIds(document)
+                                        .apply("order-%s-%s".formatted(on, resource));
+                        orderings.add(
+                                Element.of("rsc_order", "id", id, "first", on, "then", resource));
+                    }
+                    for (Element it : orderings)
+                        rest =
+                                rest.adding(
+                                        it.without("score")
+                                                .with("kind", "Mandatory")
+                                                .with(
+                                                        "symmetrical",
+                                                        String.valueOf(variant == Variant.FULL)));
+                    return rest;
+                });
+    }
+
+    private List<Ordering> present(DependencyGraph graph) {
+        return graph.dependencies().starts().stream().filter(this::isBetween).toList();
+    }
+
+    private boolean isBetween(Ordering ordering) {
+        return ordering.first().equals(on) && ordering.then().equals(resource);
+    }
+
+    private boolean isShared(DependencyGraph graph, String id) {
+        return graph.dependencies().orderings().stream()
+                .anyMatch(it ->
+                        it.id().equals(id) && it.ofStarts().filter(this::isBetween).isEmpty());
+    }
+
+    private boolean isMet(DependencyGraph graph) {
+        List<Ordering> binding = present(graph).stream().filter(graph::isBinding).toList();
+        return switch (variant) {
+            case FULL -> binding.stream().anyMatch(Ordering::symmetrical);
+            case START_ONLY ->
+                    !binding.isEmpty() && binding.stream().noneMatch(Ordering::symmetrical);
+            case NONE -> present(graph).isEmpty();
+        };
+    }
+
+    @Override
+    public Optional<String> objection(Element document) {
+        if (!isMet(DependencyRequest.graph(document))) return Optional.empty();
+        return Optional.of(
+                variant == Variant.NONE
+                        ? "There is no such dependency."
+                        : "This dependency exists already.");
+    }
+
+    @Override
+    public Optional<String> obstacle(DependencyGraph graph) {
+        if (isMet(graph)) return Optional.empty();
+        for (Ordering it : present(graph)) {
+            boolean isInTheWay =
+                    variant == Variant.NONE
+                            || (variant == Variant.START_ONLY
+                                    && graph.isBinding(it)
+                                    && it.symmetrical());
+            if (isInTheWay && isShared(graph, it.id()))
+                return Optional.of(DependencyRequest.shared(it.id()));
+        }
+        if (variant == Variant.NONE) return Optional.empty();
+        if (graph.overlap(resource, on))
+            return Optional.of(
+                    resource.equals(on)
+                            ? resource + " can't depend on itself."
+                            : "%s can't depend on %s: one is a part of the other."
+                                    .formatted(resource, on));
+        return cycle(graph, Effect.STARTS_AFTER, "starts after")
+                .or(() ->
+                        cycle(graph, Effect.STOPS_BEFORE, "stops before")
+                                .filter(_ -> variant == Variant.FULL));
+    }
+
+    private Optional<String> cycle(DependencyGraph graph, Effect effect, String verb) {
+        return graph.path(on, resource, effect)
+                .map(path ->
+                        "%s can't depend on %s: that would be a cycle.".formatted(resource, on)
+                                + path.stream()
+                                        .map(it ->
+                                                "\n  %s %s %s (%s)"
+                                                        .formatted(
+                                                                it.resource(),
+                                                                verb,
+                                                                it.on(),
+                                                                it.cause()))
+                                        .collect(Collectors.joining()));
+    }
+
+    @Override
+    public List<String> notes(ChangePlan plan) {
+        if (refusal(plan).isPresent()) return List.of();
+        var graph = DependencyRequest.graph(plan.changed());
+        var notes = new ArrayList<>(List.of(start(graph), failure(graph)));
+        if (variant != Variant.NONE && ActiveOnHost.hosts(plan.changed(), on).isEmpty())
+            notes.add(
+                    "%s is not running. Until it does, %s can't be started or recovered."
+                            .formatted(on, resource));
+        if (variant == Variant.START_ONLY && plan.before().policy() == Policy.PACEMAKER)
+            notes.add(
+                    "While %s is down, %s can't migrate under the policy pacemaker: a drain of its host stops it."
+                            .formatted(on, resource));
+        return notes;
+    }
+
+    private String start(DependencyGraph graph) {
+        return graph.path(resource, on, Effect.WAITS)
+                .map(path ->
+                        variant == Variant.NONE
+                                ? "%s still waits for %s to start%s."
+                                        .formatted(resource, on, through(path))
+                                : "%s starts only after %s has started.".formatted(resource, on))
+                .orElse("%s starts without waiting for %s.".formatted(resource, on));
+    }
+
+    private String failure(DependencyGraph graph) {
+        String effect =
+                graph.path(resource, on, Effect.RESTARTS)
+                        .map(path ->
+                                "is stopped, and starts again when %s has been recovered%s"
+                                        .formatted(on, through(path)))
+                        .or(() ->
+                                graph.path(resource, on, Effect.MAY_STOP)
+                                        .map(path -> "may be interrupted, too" + through(path)))
+                        .orElse("keeps running");
+        return "If %s%s fails, %s %s."
+                .formatted(graph.isCloned(on) ? "an instance of " : "", on, resource, effect);
+    }
+
+    /// Names the other constraints that cause what this request does not.
+    private String through(List<Link> path) {
+        return variant == Variant.FULL
+                ? ""
+                : ", because of "
+                        + NameList.and(path.stream().map(Link::cause).distinct().toList());
+    }
+
+    @Override
+    public Progress progress(ClusterView view) {
+        if (!resources().stream().allMatch(view::isSettled)) return new Progress.UnderWay("");
+        return new Progress.Done(
+                switch (variant) {
+                    case FULL -> "%s depends on %s.".formatted(resource, on);
+                    case START_ONLY ->
+                            "%s depends on %s, for its start only.".formatted(resource, on);
+                    case NONE ->
+                            "%s does not depend on %s%s."
+                                    .formatted(
+                                            resource,
+                                            on,
+                                            new DependencyGraph(view.snapshot().cib())
+                                                    .path(resource, on, Effect.WAITS)
+                                                    .map(path ->
+                                                            " directly, but still waits for it"
+                                                                    + through(path))
+                                                    .orElse(""));
+                });
+    }
+
+    @Override
+    public String command() {
+        return "systole depend %s --on %s".formatted(resource, on)
+                + switch (variant) {
+                    case FULL -> "";
+                    case START_ONLY -> " --start-only";
+                    case NONE -> " --remove";
+                };
+    }
+}

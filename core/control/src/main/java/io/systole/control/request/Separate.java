@@ -1,0 +1,248 @@
+package io.systole.control.request;
+
+import io.systole.cib.document.Edit;
+import io.systole.cib.document.Element;
+import io.systole.control.ActiveOnHost;
+import io.systole.control.CibDocument;
+import io.systole.control.ClusterView;
+import io.systole.control.Dependencies.Colocation;
+import io.systole.control.DependencyGraph;
+import io.systole.control.DependencyGraph.Effect;
+import io.systole.control.DependencyGraph.Link;
+import io.systole.control.Snapshot;
+import io.systole.model.NameList;
+import io.systole.model.NodeName;
+import io.systole.model.Score;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+
+/// Keeps resources on different hosts, or ends that. Each pair has a colocation with a negative score, in which the resource
+/// that is named later gives way. Any such colocation counts, whichever tool has written it.
+public record Separate(List<String> resources, Variant variant) implements DependencyRequest {
+    /// Outweighs usual stickiness and preferences, but no pin.
+    private static final Score PREFERENCE = new Score(-10_000);
+
+    /// The number of constraints grows with the square of this.
+    private static final int MOST = 32;
+
+    public enum Variant {
+        IF_POSSIBLE,
+        ALWAYS,
+        NONE;
+
+        public static Variant of(boolean isAlways, boolean isRemoved) {
+            return isRemoved ? NONE : isAlways ? ALWAYS : IF_POSSIBLE;
+        }
+    }
+
+    private record Pair(String earlier, String later) {
+        boolean isOf(Colocation it) {
+            return (it.resource().equals(later) && it.with().equals(earlier))
+                    || (it.resource().equals(earlier) && it.with().equals(later));
+        }
+    }
+
+    public Separate {
+        resources = resources.stream().distinct().toList();
+    }
+
+    /// What is wrong with the number of resources, as a sentence.
+    public Optional<String> misuse() {
+        return resources.size() < 2 || resources.size() > MOST
+                ? Optional.of("Name between 2 and %d different VMs.".formatted(MOST))
+                : Optional.empty();
+    }
+
+    private List<Pair> pairs() {
+        var pairs = new ArrayList<Pair>();
+        for (int i = 1; i < resources.size(); i++)
+            for (String earlier : resources.subList(0, i))
+                pairs.add(new Pair(earlier, resources.get(i)));
+        return pairs;
+    }
+
+    @Override
+    public Element in(Element document, Instant now) {
+        var graph = DependencyRequest.graph(document);
+        if (obstacle(graph).isPresent()) return document;
+        Set<String> shared = shared(graph);
+        Set<String> replaced =
+                present(graph).stream()
+                        .filter(it -> variant(it) != variant && !shared.contains(it.id()))
+                        .map(Colocation::id)
+                        .collect(Collectors.toSet());
+        var kept = present(graph).stream().filter(it -> !replaced.contains(it.id())).toList();
+        String score = (variant == Variant.ALWAYS ? Score.MINUS_INFINITY : PREFERENCE).toString();
+        Element without =
+                CibDocument.changingConstraints(
+                        document, list -> Edit.without(list, it -> replaced.contains(it.id())));
+        UnaryOperator<String> ids = CibDocument.unusedIds(without);
+        return CibDocument.changingConstraints(
+                without,
+                list -> {
+                    for (Pair pair : pairs())
+                        if (variant(pair, kept) != variant) {
+                            String id =
+                                    ids.apply(
+                                            "separate-%s-%s"
+                                                    .formatted(pair.earlier(), pair.later()));
+                            list =
+                                    list.adding(
+                                            Element.of(
+                                                    "rsc_colocation",
+                                                    "id",
+                                                    id,
+                                                    "rsc",
+                                                    pair.later(),
+                                                    "with-rsc",
+                                                    pair.earlier(),
+                                                    "score",
+                                                    score));
+                        }
+                    return list;
+                });
+    }
+
+    private boolean isAmong(Colocation it) {
+        return resources.contains(it.resource()) && resources.contains(it.with());
+    }
+
+    /// A rule about racks or sites can be removed, but is not replaced by one about hosts.
+    private List<Colocation> present(DependencyGraph graph) {
+        return graph.dependencies().separations().stream()
+                .filter(it -> isAmong(it) && (variant == Variant.NONE || graph.isOfHosts(it)))
+                .toList();
+    }
+
+    /// The ids of the colocations that apply to other pairs, too.
+    private Set<String> shared(DependencyGraph graph) {
+        return graph.dependencies().colocations().stream()
+                .filter(it -> !isAmong(it) || !it.points().isNegative())
+                .map(Colocation::id)
+                .collect(Collectors.toSet());
+    }
+
+    private static Variant variant(Colocation it) {
+        return it.points().isMinusInfinity() ? Variant.ALWAYS : Variant.IF_POSSIBLE;
+    }
+
+    /// The strictest of these colocations decides.
+    private static Variant variant(Pair pair, List<Colocation> colocations) {
+        var variants = colocations.stream().filter(pair::isOf).map(Separate::variant).toList();
+        return Variant.of(variants.contains(Variant.ALWAYS), variants.isEmpty());
+    }
+
+    @Override
+    public Optional<String> objection(Element document) {
+        List<Colocation> present = present(DependencyRequest.graph(document));
+        if (pairs().stream().anyMatch(pair -> variant(pair, present) != variant))
+            return Optional.empty();
+        return Optional.of(
+                variant == Variant.NONE ? "There is no such rule." : "This rule exists already.");
+    }
+
+    @Override
+    public Optional<String> obstacle(DependencyGraph graph) {
+        Set<String> shared = shared(graph);
+        for (Colocation it : present(graph))
+            if (variant != Variant.ALWAYS && variant(it) != variant && shared.contains(it.id()))
+                return Optional.of(DependencyRequest.shared(it.id()));
+        if (variant == Variant.NONE) return Optional.empty();
+        for (Pair pair : pairs()) {
+            Optional<List<Link>> tie = graph.path(pair.earlier(), pair.later(), Effect.SHARES_HOST);
+            if (tie.isPresent())
+                return Optional.of(
+                        "%s and %s must run on the same host, because of %s."
+                                .formatted(
+                                        pair.earlier(),
+                                        pair.later(),
+                                        NameList.and(
+                                                tie.get().stream()
+                                                        .map(Link::cause)
+                                                        .distinct()
+                                                        .toList())));
+        }
+        return Optional.empty();
+    }
+
+    /// A mandatory rule that is broken from the beginning would stop a VM as soon as nothing holds it any more.
+    @Override
+    public Optional<String> refusal(ChangePlan plan) {
+        Optional<String> obstacle = DependencyRequest.super.refusal(plan);
+        if (obstacle.isPresent() || variant != Variant.ALWAYS) return obstacle;
+        return together(plan.after().atRest())
+                .map(
+                        "The rule can't be met without an outage: %s. Leave out --always, or make another host available."
+                                ::formatted);
+    }
+
+    @Override
+    public List<String> notes(ChangePlan plan) {
+        if (refusal(plan).isPresent()) return List.of();
+        var notes = new ArrayList<>(List.of(rule()));
+        if (variant == Variant.NONE) return notes;
+        notes.add(
+                "With fewer than %d hosts available, %s."
+                        .formatted(
+                                resources.size(),
+                                variant == Variant.ALWAYS
+                                        ? "not all of them can run, and a drain needs an outage"
+                                        : "they share a host"));
+        if (variant == Variant.IF_POSSIBLE)
+            together(plan.after().atRest()).map("For now %s."::formatted).ifPresent(notes::add);
+        return notes;
+    }
+
+    private String rule() {
+        return NameList.and(resources)
+                + switch (variant) {
+                    case IF_POSSIBLE -> " are kept on different hosts if possible.";
+                    case ALWAYS -> " must run on different hosts.";
+                    case NONE -> " may run on the same host.";
+                };
+    }
+
+    /// Names some that are on one host although they should not be, as a clause.
+    private Optional<String> together(Snapshot cluster) {
+        var guests = new LinkedHashMap<NodeName, List<String>>();
+        for (String resource : resources)
+            for (NodeName host : ActiveOnHost.hosts(cluster.document(), resource))
+                guests.computeIfAbsent(host, _ -> new ArrayList<>()).add(resource);
+        return guests.entrySet().stream()
+                .filter(it -> variant != Variant.NONE && it.getValue().size() > 1)
+                .findFirst()
+                .map(it ->
+                        "%s stay together on %s"
+                                .formatted(NameList.and(it.getValue()), it.getKey()));
+    }
+
+    @Override
+    public Progress progress(ClusterView view) {
+        if (!resources.stream().allMatch(view::isSettled)) return new Progress.UnderWay("");
+        Optional<String> together = together(view.snapshot());
+        String text =
+                rule()
+                        + together.map(" For now %s. `systole why VM` shows the reason."::formatted)
+                                .orElse("");
+        return together.isPresent() && variant == Variant.ALWAYS
+                ? new Progress.Blocked(text)
+                : new Progress.Done(text);
+    }
+
+    @Override
+    public String command() {
+        return "systole separate "
+                + String.join(" ", resources)
+                + switch (variant) {
+                    case IF_POSSIBLE -> "";
+                    case ALWAYS -> " --always";
+                    case NONE -> " --remove";
+                };
+    }
+}
