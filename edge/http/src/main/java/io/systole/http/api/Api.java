@@ -37,6 +37,7 @@ public final class Api {
         routes.addAll(BalanceRoutes.of(feed, changes, questions));
         routes.addAll(MaintenanceRoutes.of(feed, changes, operated));
         routes.addAll(ResourceRoutes.of(cluster, feed, changes, questions));
+        routes.addAll(DependencyRoutes.of(feed, changes));
         routes.addAll(FencingRoutes.of(cluster, feed));
         routes.addAll(HistoryRoutes.of(feed, past, questions));
         var former = new PastConfigurationRoutes(feed, past, questions);

@@ -1,10 +1,12 @@
 package io.systole.http.api;
 
 import io.systole.cib.document.Element;
+import io.systole.control.request.Depend;
 import io.systole.control.request.Names;
 import io.systole.control.request.RelocateResource;
 import io.systole.control.request.Request;
 import io.systole.control.request.RestartResource;
+import io.systole.control.request.Separate;
 import io.systole.control.request.StartResource;
 import io.systole.control.request.StopResource;
 import io.systole.control.request.Supposition;
@@ -33,10 +35,31 @@ public record PlanQuestion(
         List<String> stop,
         List<String> restart,
         List<String> lose,
-        List<String> failMigrations) {
+        List<String> failMigrations,
+        List<DependencyChange> depend,
+        List<SeparationChange> separate) {
+
+    public record DependencyChange(String vm, String on, boolean startOnly, boolean remove) {}
+
+    public record SeparationChange(List<String> vms, boolean always, boolean remove) {}
 
     Supposition in(Element document) {
         var requests = new ArrayList<Request>();
+        for (DependencyChange it : depend)
+            requests.add(
+                    DependencyRoutes.dependency(
+                            422,
+                            document,
+                            it.vm(),
+                            it.on(),
+                            Depend.Variant.of(it.startOnly(), it.remove())));
+        for (SeparationChange it : separate)
+            requests.add(
+                    DependencyRoutes.separation(
+                            422,
+                            document,
+                            it.vms(),
+                            Separate.Variant.of(it.always(), it.remove())));
         List<NodeName> drained = Known.hosts(document, drain);
         if (!drained.isEmpty()) requests.add(new Request.DrainHosts(drained, Optional.empty()));
         List<NodeName> returning = Known.hosts(document, undrain);

@@ -1,0 +1,114 @@
+package io.systole.http.api;
+
+import io.systole.cib.document.Element;
+import io.systole.control.request.Depend;
+import io.systole.control.request.Names;
+import io.systole.control.request.Request;
+import io.systole.control.request.Separate;
+import io.systole.http.api.Answer.Accepted;
+import io.systole.http.api.Changes.Outages;
+import io.systole.http.api.Route.Verb;
+import io.systole.http.feed.ClusterFeed;
+import java.util.List;
+
+/// Changes of the constraints between resources.
+final class DependencyRoutes {
+    private static final String DEPENDENCIES = "/v1/dependencies";
+    private static final String SEPARATIONS = "/v1/separations";
+    private static final String ACCEPT = "acceptOutages";
+
+    /// @param startOnly `vm` keeps running when `on` fails or stops
+    public record NewDependency(String vm, String on, boolean startOnly, boolean acceptOutages) {}
+
+    /// @param always even if one of them then has no host
+    public record NewSeparation(List<String> vms, boolean always, boolean acceptOutages) {}
+
+    private final ClusterFeed feed;
+    private final Changes changes;
+
+    private DependencyRoutes(ClusterFeed feed, Changes changes) {
+        this.feed = feed;
+        this.changes = changes;
+    }
+
+    static List<Route> of(ClusterFeed feed, Changes changes) {
+        var routes = new DependencyRoutes(feed, changes);
+        return List.of(
+                Route.change(
+                        Verb.POST,
+                        DEPENDENCIES,
+                        NewDependency.class,
+                        "Make a VM depend on another",
+                        routes::add),
+                Route.change(
+                                Verb.DELETE,
+                                DEPENDENCIES + "/{vm}/{on}",
+                                "Remove a dependency",
+                                routes::removeDependency)
+                        .with(ACCEPT),
+                Route.change(
+                        Verb.POST,
+                        SEPARATIONS,
+                        NewSeparation.class,
+                        "Keep VMs on different hosts",
+                        routes::separate),
+                Route.change(
+                                Verb.DELETE,
+                                SEPARATIONS + "/{vms}",
+                                "Let VMs, with commas between them, share a host again",
+                                routes::removeSeparation)
+                        .with(ACCEPT));
+    }
+
+    /// @param status of the answer if a name is not known
+    static Depend dependency(
+            int status, Element document, String vm, String on, Depend.Variant variant) {
+        List<String> known = Names.startable(document);
+        return new Depend(
+                Known.name(status, "VM", vm, known), Known.name(status, "VM", on, known), variant);
+    }
+
+    static Separate separation(
+            int status, Element document, List<String> vms, Separate.Variant variant) {
+        List<String> known = Names.movable(document);
+        var request = new Separate(vms, variant);
+        if (request.misuse().isPresent())
+            throw Refusal.of(400, "Malformed request", request.misuse().get());
+        for (String vm : request.resources()) Known.name(status, "VM", vm, known);
+        return request;
+    }
+
+    private Answer add(Call call, NewDependency it) throws InterruptedException {
+        var variant = it.startOnly() ? Depend.Variant.START_ONLY : Depend.Variant.FULL;
+        return make(
+                call, dependency(422, document(), it.vm(), it.on(), variant), it.acceptOutages());
+    }
+
+    private Answer removeDependency(Call call) throws InterruptedException {
+        return make(
+                call,
+                dependency(404, document(), call.part("vm"), call.part("on"), Depend.Variant.NONE),
+                call.isSet(ACCEPT));
+    }
+
+    private Answer separate(Call call, NewSeparation it) throws InterruptedException {
+        var variant = it.always() ? Separate.Variant.ALWAYS : Separate.Variant.IF_POSSIBLE;
+        return make(call, separation(422, document(), it.vms(), variant), it.acceptOutages());
+    }
+
+    private Answer removeSeparation(Call call) throws InterruptedException {
+        List<String> vms = List.of(call.part("vms").split(",", -1));
+        return make(
+                call, separation(404, document(), vms, Separate.Variant.NONE), call.isSet(ACCEPT));
+    }
+
+    private Element document() {
+        return feed.latest().document();
+    }
+
+    private Answer make(Call call, Request request, boolean acceptsOutages)
+            throws InterruptedException {
+        changes.make(call, request, Outages.accepted(acceptsOutages));
+        return new Accepted(DEPENDENCIES);
+    }
+}
