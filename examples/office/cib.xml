@@ -379,19 +379,20 @@
         </resource_set>
       </rsc_colocation>
 
-      <!-- What the machines need of each other. -->
-      <rsc_order id="ldap-then-dns1" first="ldap" then="dns1" kind="Mandatory"/>
-      <rsc_order id="ldap-then-dns2" first="ldap" then="dns2" kind="Mandatory"/>
-      <rsc_order id="dns1-then-dhcp" first="dns1" then="dhcp" kind="Mandatory"/>
-      <rsc_order id="dns1-then-proxy" first="dns1" then="proxy" kind="Mandatory"/>
-      <rsc_order id="ldap-then-db" first="ldap" then="db" kind="Mandatory"/>
-      <rsc_order id="dns1-then-mail" first="dns1" then="mail" kind="Mandatory"/>
+      <!-- What the machines need of each other. Most need it only to start (symmetrical="false"), so a failed directory or
+           name server restarts nothing else. The applications don't reconnect to their databases, and restart with them. -->
+      <rsc_order id="ldap-then-dns1" first="ldap" then="dns1" kind="Mandatory" symmetrical="false"/>
+      <rsc_order id="ldap-then-dns2" first="ldap" then="dns2" kind="Mandatory" symmetrical="false"/>
+      <rsc_order id="dns1-then-dhcp" first="dns1" then="dhcp" kind="Mandatory" symmetrical="false"/>
+      <rsc_order id="dns1-then-proxy" first="dns1" then="proxy" kind="Mandatory" symmetrical="false"/>
+      <rsc_order id="ldap-then-db" first="ldap" then="db" kind="Mandatory" symmetrical="false"/>
+      <rsc_order id="dns1-then-mail" first="dns1" then="mail" kind="Mandatory" symmetrical="false"/>
       <rsc_order id="db-then-code" first="db" then="code" kind="Mandatory"/>
       <rsc_order id="db-then-tracker" first="db" then="tracker" kind="Mandatory"/>
       <rsc_order id="db-then-wiki" first="db" then="wiki" kind="Mandatory"/>
-      <rsc_order id="code-then-dev-anna" first="code" then="dev-anna" kind="Mandatory"/>
-      <rsc_order id="code-then-dev-boris" first="code" then="dev-boris" kind="Mandatory"/>
-      <rsc_order id="code-then-dev-chen" first="code" then="dev-chen" kind="Mandatory"/>
+      <rsc_order id="code-then-dev-anna" first="code" then="dev-anna" kind="Mandatory" symmetrical="false"/>
+      <rsc_order id="code-then-dev-boris" first="code" then="dev-boris" kind="Mandatory" symmetrical="false"/>
+      <rsc_order id="code-then-dev-chen" first="code" then="dev-chen" kind="Mandatory" symmetrical="false"/>
       <rsc_order id="test-db-then-test-web" first="test-db" then="test-web" kind="Mandatory"/>
       <rsc_order id="test-web-then-test-client" first="test-web" then="test-client" kind="Mandatory"/>
 
