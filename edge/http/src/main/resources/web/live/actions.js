@@ -1,3 +1,4 @@
+import {Constraint, isSeparation} from '../model/constraints.js';
 import {address} from '../model/route.js';
 import {list} from '../model/words.js';
 import {Supposition} from '../model/whatif.js';
@@ -112,6 +113,25 @@ export function wish(vm, kind, host, until) {
  */
 export function forgetWish(vm) {
     return change('DELETE', `wishes/${escaped(vm)}`);
+}
+
+/**
+ * Adds or removes a dependency or a separation.
+ *
+ * @param {!Constraint} constraint
+ * @param {boolean} acceptOutages
+ * @return {!Promise<boolean>}
+ */
+export function constrain(constraint, acceptOutages) {
+    const {kind, vms, remove} = constraint;
+    const insist = () => constrain(constraint, true);
+    const isApart = isSeparation(constraint);
+    const path = isApart ? 'separations' : 'dependencies';
+    if (remove)
+        return change('DELETE', `${path}/${vms.map(escaped).join(isApart ? ',' : '/')}?acceptOutages=${acceptOutages}`, undefined, insist);
+    const body = isApart ? {vms, always: kind === 'always-apart', acceptOutages}
+        : {vm: vms[0], on: vms[1], startOnly: kind === 'start-only', acceptOutages};
+    return change('POST', path, body, insist);
 }
 
 /**

@@ -158,6 +158,7 @@ export let Blocker;
  *   steps: !Array<!Step>,
  *   outages: !Array<!Outage>,
  *   blockers: !Array<!Blocker>,
+ *   refusals: !Array<string>,
  *   cancelled: !Array<string>,
  *   pinned: !Array<string>,
  *   notes: !Array<string>,
@@ -219,7 +220,17 @@ export let HostEvent;
 /** @typedef {{at: string, resource: string, host: string, failure: string}} */
 export let FalseAlarm;
 
-/** @typedef {{id: string, first: string, then: string, kind: string}} */
+/**
+ * @typedef {{
+ *   id: string,
+ *   first: string,
+ *   then: string,
+ *   kind: string,
+ *   symmetrical: boolean,
+ *   firstAction: string,
+ *   thenAction: string
+ * }}
+ */
 export let Ordering;
 
 /** @typedef {{id: string, resource: string, with: string, score: string}} */

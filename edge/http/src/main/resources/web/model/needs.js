@@ -13,6 +13,8 @@ export class Needs {
         this.below = new Map();
         /** @private {!Map<string, !Set<string>>} */
         this.above = new Map();
+        /** @private {!Map<string, !Set<string>>} the part of `above` that is stopped first */
+        this.stopped = new Map();
         /** @private {!Map<string, !Set<string>>} */
         this.apart = new Map();
         /** @private {!Map<string, !Set<string>>} answers of `allBy`, which is asked for every VM in every picture */
@@ -22,13 +24,15 @@ export class Needs {
         for (const {id, group} of resources) {
             this.below.set(id, new Set());
             this.above.set(id, new Set());
+            this.stopped.set(id, new Set());
             this.named.set(id, [id]);
             if (group) this.named.set(group, [...(this.named.get(group) ?? []), id]);
         }
-        for (const {first, then} of dependencies.orderings)
+        for (const {first, then, kind, symmetrical} of dependencies.orderings)
             this.connect(first, then, (one, other) => {
                 this.below.get(other).add(one);
                 this.above.get(one).add(other);
+                if (symmetrical && kind === 'mandatory') this.stopped.get(one).add(other);
             });
         for (const colocation of dependencies.colocations) {
             if (!colocation.score.startsWith('-')) continue;
@@ -91,6 +95,23 @@ export class Needs {
     allBy(id) {
         if (!this.dependants.has(id)) this.dependants.set(id, reachable(id, this.above));
         return this.dependants.get(id);
+    }
+
+    /**
+     * @param {string} id
+     * @return {!Set<string>} all that stops before it does
+     */
+    stoppedWith(id) {
+        return reachable(id, this.stopped);
+    }
+
+    /**
+     * @param {string} id
+     * @param {string} needed
+     * @return {boolean} whether it needs the other only to start
+     */
+    isStartOnly(id, needed) {
+        return !this.stopped.get(needed)?.has(id);
     }
 
     /**

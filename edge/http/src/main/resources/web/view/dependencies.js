@@ -9,6 +9,7 @@ import {Needs} from '../model/needs.js';
 import {address} from '../model/route.js';
 import {Change, changes} from '../model/whatif.js';
 import {clock, list, many} from '../model/words.js';
+import {constraintForm, constraintList} from './constraints.js';
 import {vars} from './vars.js';
 
 /** More VMs than this share boxes. */
@@ -43,13 +44,14 @@ export function dependencies(cluster, needs) {
     const all = groups(ids, needs, isLarge);
     const drawn = all.filter((group) => group.boxes.length > 1);
     const lone = all.filter((group) => group.boxes.length === 1).map((group) => group.boxes[0]);
-    return html`${head(cluster, needs, focus, isLarge)}
+    return html`${head(cluster, needs, focus, isLarge)}${constraintForm(cluster)}
         ${NARROW.matches && !isLarge ? tree(vms, light) : html`<div class="graph ${isLarge ? 'folded' : ''}">
             ${isLarge ? nothing : ground(cluster, needs, ids)}
             <div class="groups">${drawn.map((group) => groupPart(group, drawn, light))}</div>
             ${lone.length ? html`<section class="lone"><h2>${drawn.length
                 ? 'These need only the storage, and nothing needs them' : 'No VM needs another'}</h2>
-                <ul>${lone.map((box) => html`<li>${boxPart(box, light)}</li>`)}</ul></section>` : nothing}</div>`}`;
+                <ul>${lone.map((box) => html`<li>${boxPart(box, light)}</li>`)}</ul></section>` : nothing}</div>`}
+        ${constraintList(cluster, focus)}`;
 }
 
 /**
@@ -84,7 +86,7 @@ function head(cluster, needs, focus, isLarge) {
             : 'nothing needs it.'} <a class="link" href=${address('dependencies', 'vm', focus)}>More</a>`
         : isLarge ? `${many(tiles.size, 'VM')}. VMs with the same dependencies share a box, with their number.`
             : NARROW.matches ? 'A VM needs the one above it that is less indented. A live migration stops neither.'
-                : 'Start goes from left to right, stop from right to left. A live migration stops neither side.';
+                : 'Start goes from left to right. A VM stops with the one to its left, unless the line is dashed. A live migration stops neither side.';
     const tab = (/** string */ label, /** string */ host) => html`<a href=${address('dependencies', host && 'on', host)}
         aria-current=${(kind === 'on' ? id : '') === host && !focus}>${label}</a>`;
     return html`<header class="head"><h1>What needs what</h1><p>${said}</p>
@@ -130,7 +132,8 @@ function groupPart({boxes, columns, rows}, all, light) {
             const to = x(box);
             const middle = (from + to) / 2;
             const look = light.lit ? (isOn(below) && isOn(box) ? 'on' : 'off') : '';
-            return svg`<path class="${look} ${isMoving(below, light) || isMoving(box, light) ? 'moves' : ''}"
+            const isStartOnly = below.ids.every((id) => light.needs.isStartOnly(box.ids[0], id));
+            return svg`<path class="${look} ${isStartOnly ? 'start-only' : ''} ${isMoving(below, light) || isMoving(box, light) ? 'moves' : ''}"
                 d="M${from} ${y(below)}C${middle} ${y(below)} ${middle} ${y(box)} ${to} ${y(box)}"/>`;
         })}</svg>
         <ul>${repeat(boxes, (box) => box.ids[0], (box) => html`<li class=${box.needs.length ? '' : 'root'}
