@@ -86,7 +86,7 @@ function lead({id, state, host, hosts, migration, memory: size, since, home, kin
  */
 function connected(id, needs) {
     const direct = needs.by(id);
-    const all = [...needs.allBy(id)];
+    const all = [...needs.stoppedWith(id)];
     const below = needs.of(id);
     const apart = needs.apartFrom(id);
     const row = (/** string */ title, /** string */ text) =>
