@@ -32,14 +32,7 @@ public final class ChangeOptions {
         yes = options.named("-y", "--yes").flag("Accept the interruptions that the plan shows.");
         reason = reason(options);
         noWait = options.named("--no-wait").flag("Return as soon as the cluster has the request.");
-        timeout =
-                hasTimeout
-                        ? Optional.of(
-                                options.named("--timeout")
-                                        .text(
-                                                "TIME",
-                                                "How long to wait, as 90s, 10m or 2h (default: as long as it takes)."))
-                        : Optional.empty();
+        timeout = hasTimeout ? Optional.of(timeout(options)) : Optional.empty();
         layout = Layout.option(options);
         display = DisplayOptions.of(options);
     }
@@ -63,11 +56,20 @@ public final class ChangeOptions {
                 .text("TEXT", "The reason, shown by `systole why` and `systole history`.");
     }
 
+    static Value<String> timeout(Options options) {
+        return options.named("--timeout")
+                .text(
+                        "TIME",
+                        "How long to wait, as 90s, 10m or 2h (default: as long as it takes).");
+    }
+
     /// When to stop waiting.
     public Instant latest(Instant now) {
-        return timeout.flatMap(Value::given)
-                .map(text -> now.plus(duration(text)))
-                .orElse(Instant.MAX);
+        return timeout.map(it -> latest(it, now)).orElse(Instant.MAX);
+    }
+
+    static Instant latest(Value<String> timeout, Instant now) {
+        return timeout.given().map(text -> now.plus(duration(text))).orElse(Instant.MAX);
     }
 
     /// The value of `--timeout`.
