@@ -220,6 +220,9 @@ export let HostEvent;
 /** @typedef {{at: string, resource: string, host: string, failure: string}} */
 export let FalseAlarm;
 
+/** @typedef {{at: string, resource: string, host: string, hasRun: boolean, output: string}} */
+export let FailedCheck;
+
 /**
  * @typedef {{
  *   id: string,

@@ -20,14 +20,19 @@ const WORDS = new Map([
 /**
  * @param {!Array<!api.HostEvent>} hosts
  * @param {!Array<!api.FalseAlarm>} alarms
+ * @param {!Array<!api.FailedCheck>=} checks
  * @return {!Array<!Incident>}
  */
-export function incidents(hosts, alarms) {
+export function incidents(hosts, alarms, checks = []) {
     return [
         ...hosts.map((it) => ({
             at: it.at,
             text: `${it.host} ${WORDS.get(it.what) ?? it.what}${it.resources.length ? `; ${it.resources.join(', ')} went down with it` : ''}`,
         })),
         ...alarms.map((it) => ({at: it.at, text: `${it.resource} kept running on ${it.host} after a false alarm (${it.failure})`})),
+        ...checks.map((it) => ({
+            at: it.at,
+            text: `${it.resource} became unhealthy on ${it.host}: its check ${it.hasRun ? 'has failed' : 'could not run'}${it.output ? ` (${it.output})` : ''}`,
+        })),
     ];
 }

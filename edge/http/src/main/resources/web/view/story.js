@@ -32,10 +32,10 @@ let raw = [];
 /** @type {!Array<!api.Decision>} */
 let told = [];
 
-/** @return {!Array<!Incident>} lost hosts, fencing and false alarms of the same time */
+/** @return {!Array<!Incident>} lost hosts, fencing, false alarms and failed checks of the same time */
 export function pastIncidents() {
     const answer = ask('decisions?limit=50').value;
-    return incidents(answer?.hosts ?? [], answer?.alarms ?? []);
+    return incidents(answer?.hosts ?? [], answer?.alarms ?? [], answer?.failedChecks ?? []);
 }
 
 /** @return {!Array<!Episode>} the newest first */

@@ -1,5 +1,7 @@
 package io.systole.control;
 
+import io.systole.cib.status.FailedCheck;
+import java.time.Instant;
 import io.systole.cib.document.Element;
 import io.systole.control.definition.DomainHosts;
 import io.systole.control.quorum.Votes;
@@ -96,6 +98,17 @@ public interface Cluster {
     /// The hypervisors and files of the hosts. Empty unless this program runs on a real host.
     default Optional<DomainHosts> domainHosts() {
         return Optional.empty();
+    }
+
+    /// Runs the check of a VM's service on its host, which notes the result in the cluster.
+    ///
+    /// @return empty if it has passed
+    default Reported<Optional<FailedCheck>> runCheck(String vm, NodeName host, Instant now) {
+        return domainHosts()
+                .filter(DomainHosts::isAllowed)
+                .map(it -> it.ask(host, List.of(new DomainHosts.Call(DomainHosts.Verb.CHECK, vm))).getFirst().text())
+                .map(it -> ServiceCheck.result(vm, host, now, it))
+                .orElseGet(() -> new Reported.Unknown<>("only root on a host of the cluster can run it"));
     }
 
     /// The fence devices that can reach a host. A live cluster leaves out those that the asking host may not use.

@@ -1,5 +1,7 @@
 package io.systole.control;
 
+import io.systole.cib.status.FailedCheck;
+import java.time.Instant;
 import io.systole.cib.document.Edit;
 import io.systole.cib.document.Element;
 import io.systole.model.AgentName;
@@ -170,6 +172,17 @@ public record ServiceCheck(String spec, Duration timeout) {
                 : Optional.of(
                         "%s has no recurring monitor, which must repeat the check. To add one: pcs resource op add %1$s monitor interval=10s timeout=30s"
                                 .formatted(vm));
+    }
+
+    /// Reads what the script prints for `now`. That of an earlier version prints nothing.
+    static Reported<Optional<FailedCheck>> result(String vm, NodeName host, Instant now, String text) {
+        String[] lines = (text + "\n").split("\n", 2);
+        return switch (lines[0]) {
+            case "passed" -> new Reported.Known<>(Optional.empty());
+            case "failed", "not-checked" ->
+                    new Reported.Known<>(Optional.of(new FailedCheck(vm, host, now, FailedCheck.Occasion.OTHER, lines[0].equals("failed"), lines[1])));
+            default -> new Reported.Unknown<>(text.isBlank() ? "%s has an earlier version of Systole".formatted(host) : host + ": " + text.strip().replace('\n', ' '));
+        };
     }
 
     /// The hosts that are online and may lack the script.

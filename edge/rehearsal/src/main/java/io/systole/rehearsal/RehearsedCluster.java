@@ -1,5 +1,6 @@
 package io.systole.rehearsal;
 
+import io.systole.cib.status.FailedCheck;
 import io.systole.cib.config.RemoteNodes;
 import io.systole.cib.document.Element;
 import io.systole.cib.status.MigrationReport;
@@ -337,6 +338,11 @@ public final class RehearsedCluster implements Cluster {
     @Override
     public void repeatChecks() {
         facts.lookNow();
+    }
+
+    @Override
+    public Reported<Optional<FailedCheck>> runCheck(String vm, NodeName host, Instant now) {
+        return new Reported.Known<>(services.check(vm, host, FailedCheck.Occasion.OTHER));
     }
 
     @Override

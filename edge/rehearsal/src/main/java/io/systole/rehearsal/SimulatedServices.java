@@ -143,25 +143,22 @@ public final class SimulatedServices {
                         .equals(Optional.of("restart"));
     }
 
-    /// @return the output of a check that has failed
-    Optional<String> check(String vm, NodeName host, Occasion occasion) {
+    /// @return empty if it has passed
+    Optional<FailedCheck> check(String vm, NodeName host, Occasion occasion) {
         checked.add(vm);
         arrived.remove(vm);
         if (isUp(vm)) {
             change(FailedChecks.without(cluster.document(), vm));
             return Optional.empty();
         }
-        String output =
-                ServiceCheck.of(cluster.document(), vm).orElseThrow().spec() + ": " + REFUSED;
-        note(vm, host, occasion, output);
-        return Optional.of(output);
+        String spec = ServiceCheck.of(cluster.document(), vm).orElseThrow().spec();
+        return Optional.of(note(vm, host, occasion, spec + ": " + REFUSED));
     }
 
-    private void note(String vm, NodeName host, Occasion occasion, String output) {
-        change(
-                FailedChecks.with(
-                        cluster.document(),
-                        new FailedCheck(vm, host, cluster.now(), occasion, true, output)));
+    private FailedCheck note(String vm, NodeName host, Occasion occasion, String output) {
+        var failure = new FailedCheck(vm, host, cluster.now(), occasion, true, output);
+        change(FailedChecks.with(cluster.document(), failure));
+        return failure;
     }
 
     private void change(Element changed) {

@@ -1,10 +1,12 @@
 package io.systole.cli.live;
 
+import io.systole.cli.dependency.DependCommand;
+import io.systole.cli.dependency.SeparateCommand;
+import io.systole.cli.request.WaitCommand;
 import io.systole.cli.access.ClusterAccess;
 import io.systole.cli.access.LiveAccess;
 import io.systole.cli.access.NamesCommand;
 import io.systole.cli.access.RemoteAccess;
-import io.systole.cli.dependency.DependencyCommands;
 import io.systole.cli.fence.FenceCommand;
 import io.systole.cli.history.ConfigCommand;
 import io.systole.cli.history.HistoryCommand;
@@ -113,7 +115,9 @@ public final class ClusterCommands {
                                 .command());
         commands.putAll(VmCommands.all(access));
         commands.put("check", () -> new CheckCommand(access).command());
-        commands.putAll(DependencyCommands.all(access));
+        commands.put("depend", () -> new DependCommand(access).command());
+        commands.put("separate", () -> new SeparateCommand(access).command());
+        commands.put("wait", () -> new WaitCommand(access).command());
         commands.put("maintenance", () -> new MaintenanceCommand(access).command());
         commands.put("history", () -> new HistoryCommand(access).command());
         commands.put("config", () -> new ConfigCommand(access).command());

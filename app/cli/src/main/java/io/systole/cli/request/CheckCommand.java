@@ -1,5 +1,10 @@
 package io.systole.cli.request;
 
+import io.systole.cib.status.FailedCheck;
+import io.systole.control.ActiveOnHost;
+import io.systole.control.Reported;
+import io.systole.model.NodeName;
+import java.util.List;
 import io.systole.cli.access.ClusterAccess;
 import io.systole.cli.access.ClusterCommand;
 import io.systole.cli.command.ExitCodes;
@@ -42,7 +47,7 @@ public final class CheckCommand extends ClusterCommand {
                 options,
                 "check",
                 "Say when the service in a VM is up, or check it now.",
-                ExitCodes.CHANGE,
+                ExitCodes.change("12:the check would not work for this VM"),
                 "  systole check db tcp://db.example:3306",
                 "  systole check web https://web.example/health --timeout 5m",
                 "  systole check db agent:/usr/local/bin/db-is-up",
@@ -79,7 +84,39 @@ public final class CheckCommand extends ClusterCommand {
                                                         .formatted(name))),
                         wait.or(() -> present.map(ServiceCheck::timeout))
                                 .orElse(ServiceCheck.USUAL_TIMEOUT));
-        return execution.run(new CheckService(name, Optional.of(check)));
+        if (spec.given().isEmpty() && wait.isEmpty() && !change.plan.isGiven()) return runNow(cluster, name, check);
+        int exitCode = execution.run(new CheckService(name, Optional.of(check)));
+        if (exitCode != 0 || change.plan.isGiven() || change.noWait.isGiven()) return exitCode;
+        // A mistake in the check should not wait for the next migration to show.
+        Result result = run(cluster, name, check);
+        execution.tell(result.sentence());
+        return result.failure().isPresent() ? ExitCodes.UNHEALTHY : 0;
+    }
+
+    /// @param failure present if the check was tried, and has not passed
+    public record Result(String vm, boolean passed, Optional<FailedCheck> failure, String sentence) {}
+
+    private int runNow(OperatedCluster cluster, String name, ServiceCheck check) {
+        Result result = run(cluster, name, check);
+        out().print(change.layout.tell(() -> result, () -> result.sentence() + "\n"));
+        out().flush();
+        if (result.passed()) return 0;
+        return result.failure().isPresent() ? ExitCodes.UNHEALTHY : Failure.UNAVAILABLE;
+    }
+
+    private static Result run(OperatedCluster cluster, String name, ServiceCheck check) {
+        List<NodeName> hosts = ActiveOnHost.hosts(cluster.document(), name);
+        Reported<Optional<FailedCheck>> answer =
+                hosts.size() == 1
+                        ? cluster.cluster().runCheck(name, hosts.getFirst(), cluster.now())
+                        : new Reported.Unknown<>(hosts.isEmpty() ? "the VM does not run" : "the VM is migrating");
+        Optional<FailedCheck> failure = answer.orElse(Optional.empty());
+        String sentence =
+                answer.whyUnknown()
+                        .map(why -> "The check of %s was not run: %s.".formatted(name, why))
+                        .or(() -> failure.map(it -> it.describe() + ". " + it.advice()))
+                        .orElseGet(() -> "%s passes on %s.".formatted(check.spec(), hosts.getFirst()));
+        return new Result(name, answer.whyUnknown().isEmpty() && failure.isEmpty(), failure, sentence);
     }
 
     private static Duration startTimeout(String text) {

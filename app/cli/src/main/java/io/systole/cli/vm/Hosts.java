@@ -182,6 +182,7 @@ final class Hosts {
                     case LIST -> "The hypervisor can't be asked";
                     case DUMP, DUMP_LIVE, READ, LOCATE, VALIDATE ->
                             call.subject() + " can't be read";
+                    case CHECK -> call.subject() + " can't be checked";
                     case WRITE -> call.subject() + " can't be written";
                     case DISABLE_AUTOSTART ->
                             "The autostart of %s can't be switched off".formatted(call.subject());

@@ -74,6 +74,22 @@ class CheckTest extends RehearsedCommands {
     }
 
     @Test
+    void aCheckIsRunWhenItIsSetAndOnRequest() {
+        expect(0, "check domU1 tcp://db:3306");
+        assertTold("tcp://db:3306 passes on xen1.");
+        cluster.services().breakDown("domU1");
+        expect(14, "check domU1 tcp://db:3307");
+        expect(14, "check domU1");
+        assertTold("its check has failed on xen1 (tcp://db:3307: Connection refused)");
+        assertTrue(isUnhealthy(), out);
+        cluster.services().repair("domU1");
+        expect(0, "check domU1");
+        assertFalse(isUnhealthy(), out);
+        expect(0, "stop domU1 --yes");
+        expect(69, "check domU1");
+    }
+
+    @Test
     void aRestartThatTheCheckWouldCauseNeedsConsent() {
         meta("on-change", "restart");
         expect(11, "check domU1 tcp://db:3306");

@@ -20,7 +20,9 @@ public interface DomainHosts {
         VALIDATE,
         /// Replaces the file atomically by the text, and keeps the former content as `FILE.previous`.
         WRITE,
-        DISABLE_AUTOSTART
+        DISABLE_AUTOSTART,
+        /// Runs the check of a resource's service, and prints what `check-guest now` does.
+        CHECK
     }
 
     /// @param subject a domain or a path

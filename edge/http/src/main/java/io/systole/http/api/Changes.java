@@ -101,6 +101,10 @@ final class Changes {
         };
     }
 
+    void dismissFailedChecks(Call call, String resource) {
+        check(operated.apply(call.user()).dismissFailedChecks(resource));
+    }
+
     /// Refuses a maintenance run that would get stuck at one of its hosts.
     void checkRun(Call call, List<NodeName> hosts) throws InterruptedException {
         Cluster cluster = operated.apply(call.user()).cluster();

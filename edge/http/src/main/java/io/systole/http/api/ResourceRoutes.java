@@ -154,6 +154,7 @@ final class ResourceRoutes {
                         throw Refusal.needsConsent("It could start a VM twice", risk);
                     });
         Changes.check(cluster.cleanUp(id));
+        changes.dismissFailedChecks(call, id);
         Changes.log(call, "systole cleanup " + id);
         return new Accepted(RESOURCE + id);
     }

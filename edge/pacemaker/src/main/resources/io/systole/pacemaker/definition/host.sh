@@ -111,6 +111,10 @@ DISABLE_AUTOSTART() {
     esac
 }
 
+CHECK() {
+    /usr/lib/systole/check-guest now "$1" 2>&1 || true
+}
+
 # Reads lines of VERB:SUBJECT:TEXT, and prints lines of reply:CODE:TEXT. Subjects and texts are in Base64.
 serve() {
     work=$(mktemp -d) || exit 1
