@@ -5,6 +5,7 @@ import io.systole.control.PastFencing;
 import io.systole.control.checkup.HostScheduler;
 import io.systole.control.request.OperatedCluster;
 import io.systole.http.client.OutputRequest;
+import io.systole.model.NodeName;
 import java.util.List;
 import java.util.Optional;
 
@@ -27,6 +28,11 @@ public interface ClusterAccess {
     /// The schedulers of the hosts that are online, as far as that is known.
     default List<HostScheduler> schedulers() {
         return List.of();
+    }
+
+    /// Whether the controller of the DC answers, and is idle. True if it can't be asked from here.
+    default boolean isIdle(NodeName dc) {
+        return true;
     }
 
     /// Whether `systoled` starts with this host, if that is known.

@@ -104,6 +104,16 @@ public final class LiveAccess implements ClusterAccess {
     }
 
     @Override
+    public boolean isIdle(NodeName dc) {
+        try {
+            return tools.controllerState(dc.value()).contains("S_IDLE");
+        } catch (ToolException failure) {
+            if (failure.reason() == Reason.NO_CLUSTER) throw failure(failure);
+            return failure.reason() == Reason.NOT_ALLOWED;
+        }
+    }
+
+    @Override
     public Optional<Boolean> isRecorded() {
         return tools.startsWithHost("systoled");
     }
