@@ -23,7 +23,7 @@ class PromisedCommandsTest {
 
     private static final List<String> READ_ONLY =
             List.of(
-                    ("|status|doctor|why|why-not|history|history show|config|config history|config diff|fence status|maintenance"
+                    ("|status|wait|doctor|why|why-not|history|history show|config|config history|config diff|fence status|maintenance"
                                     + "|maintenance status|scheduler|scheduler status|simulate|audit|review|dev|conformance|completion|help")
                             .split("\\|"));
 
