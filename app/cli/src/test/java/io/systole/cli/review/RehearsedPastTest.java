@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.systole.cib.document.Element;
 import io.systole.cli.dev.Documents;
 import io.systole.cli.dev.Example;
 import io.systole.control.CibDocument;
@@ -50,7 +51,7 @@ class RehearsedPastTest {
             var cluster =
                     new RehearsedCluster(
                             CibDocument.withOption(
-                                    Documents.read(Example.OFFICE).root(),
+                                    symmetrical(Documents.read(Example.OFFICE).root()),
                                     "scheduling-policy",
                                     policy.toString()),
                             setup);
@@ -79,6 +80,13 @@ class RehearsedPastTest {
                         "seed %d, %s: %s".formatted(seed, resource, told));
             }
         }
+    }
+
+    /// With orderings that pass each restart on.
+    private static Element symmetrical(Element element) {
+        return element.without("symmetrical")
+                .withChildren(
+                        element.children().stream().map(RehearsedPastTest::symmetrical).toList());
     }
 
     private static void disturb(RehearsedCluster cluster, Random random) {

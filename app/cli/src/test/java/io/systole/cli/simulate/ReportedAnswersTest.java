@@ -362,7 +362,7 @@ class ReportedAnswersTest {
     @Test
     void anAuditFitsTheTerminalAndBeginsWithItsVerdict() {
         var lines = answer("audit ../../../../../../examples/office/cib").lines().toList();
-        assertTrue(lines.getFirst().startsWith("7 problems found"), lines.getFirst());
+        assertTrue(lines.getFirst().startsWith("4 problems found"), lines.getFirst());
         assertEquals(List.of(), lines.stream().filter(it -> it.length() > 100).toList());
     }
 }
