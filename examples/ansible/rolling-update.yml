@@ -11,10 +11,11 @@
   become: true
   gather_facts: false
   vars:
-    # Set these in the inventory, or with -e.
+    # Set the variables on the right in the inventory, or with -e.
     systole_node: "{{ node_name | default(inventory_hostname) }}"
     systole_timeout: "{{ step_timeout | default('30m') }}"
     systole_reason: "{{ update_reason | default('rolling update') }}"
+    systole_yes: "{{ accept_interruptions | default(false) | bool }}"
     default_update: >-
       apt-get update &&
       DEBIAN_FRONTEND=noninteractive apt-get -y -o Dpkg::Options::=--force-confold dist-upgrade
@@ -25,10 +26,10 @@
         argv: [systole, wait, --timeout, "{{ systole_timeout }}"]
       changed_when: false
 
-    # Without --yes, a drain that would interrupt something fails and changes nothing.
+    # Without accept_interruptions, a drain that would interrupt something fails and changes nothing.
     - name: Drain the host
       ansible.builtin.command:
-        argv: [systole, drain, "{{ systole_node }}", --reason, "{{ systole_reason }}", --timeout, "{{ systole_timeout }}"]
+        argv: [systole, drain, "{{ systole_node }}", "--yes={{ systole_yes }}", --reason, "{{ systole_reason }}", --timeout, "{{ systole_timeout }}"]
       changed_when: true
 
     - name: Update the host
@@ -37,6 +38,7 @@
 
     - name: Reboot the host
       ansible.builtin.reboot:
+        reboot_command: systemctl reboot
         reboot_timeout: "{{ reboot_seconds | default(1800) }}"
 
     - name: Start the cluster, unless it starts with the host
