@@ -50,6 +50,7 @@ public final class WaitCommand extends ClusterCommand {
                 Rest.await(
                         cluster,
                         ChangeOptions.latest(timeout, cluster.now()),
+                        access()::isIdle,
                         news -> {
                             err().println(words.localized(news));
                             err().flush();

@@ -6,18 +6,24 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.cib.document.Element;
+import io.systole.cli.dev.RehearsedTime;
 import io.systole.control.CibDocument;
 import io.systole.control.Drain;
 import io.systole.control.ResourceSettings;
+import io.systole.control.request.OperatedCluster;
+import io.systole.control.request.Rest;
 import io.systole.model.NodeName;
+import io.systole.model.Policy;
 import io.systole.model.Task;
 import io.systole.rehearsal.Fault;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
@@ -109,6 +115,17 @@ class WaitCommandTest extends TextbookCommands {
     }
 
     @Test
+    void aDcThatDoesNotAnswerIsWaitedForAlthoughTheCibIsQuiet() throws InterruptedException {
+        var operated =
+                new OperatedCluster(cluster, new RehearsedTime(cluster), _ -> Policy.CONTINUITY);
+        Instant back = cluster.now().plusSeconds(30);
+        Predicate<NodeName> answers = _ -> cluster.now().isAfter(back);
+        assertFalse(Rest.await(operated, back.minusSeconds(10), answers, _ -> {}).atRest());
+        assertTrue(Rest.await(operated, Instant.MAX, answers, _ -> {}).atRest());
+        assertTrue(cluster.now().isAfter(back));
+    }
+
+    @Test
     void eachVmThatIsDownGetsALine() {
         expect("depend web --on db", 0);
         faults =
@@ -180,6 +197,7 @@ class WaitCommandTest extends TextbookCommands {
                 String line =
                         command.replace("{{ systole_node }}", host.value())
                                 .replace("{{ systole_timeout }}", "30m")
+                                .replace("{{ systole_yes }}", "False")
                                 .replace("{{ systole_reason }}", "update");
                 assertFalse(line.contains("{{"), line);
                 expect(line, 0);

@@ -18,6 +18,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /// The result of waiting for a cluster to come to rest. Waiting changes nothing, so it needs no right to change.
 ///
@@ -28,8 +29,13 @@ public record Rest(boolean atRest, Optional<String> waitingFor, List<Trouble> tr
     private static final Duration CONFIRMATION = Duration.ofSeconds(3);
 
     /// @param latest when to give up, unless a rest is being confirmed
+    /// @param isIdle asks the DC. For many seconds after the loss of a host, only the missing answer shows that loss
     /// @param news   gets what is waited for, if that lasts
-    public static Rest await(OperatedCluster cluster, Instant latest, Consumer<String> news)
+    public static Rest await(
+            OperatedCluster cluster,
+            Instant latest,
+            Predicate<NodeName> isIdle,
+            Consumer<String> news)
             throws InterruptedException {
         ClusterView view = cluster.view();
         Optional<String> activity = activity(view);
@@ -37,12 +43,23 @@ public record Rest(boolean atRest, Optional<String> waitingFor, List<Trouble> tr
         Instant since = cluster.now();
         while (true) {
             boolean lasts = cluster.now().isAfter(since.plus(CONFIRMATION));
-            if (activity.isEmpty() && lasts) break;
-            if (activity.isPresent() && !cluster.now().isBefore(latest))
-                return new Rest(false, activity, List.of());
-            if (lasts && !activity.equals(told)) {
-                activity.ifPresent(news);
-                told = activity;
+            Optional<String> awaited = activity;
+            if (activity.isEmpty() && lasts) {
+                NodeName dc = CibDocument.coordinator(view.document()).orElseThrow();
+                if (isIdle.test(dc)) {
+                    // The answer may have taken long.
+                    view = cluster.view();
+                    activity = activity(view);
+                    if (activity.isEmpty()) break;
+                }
+                awaited = Optional.of("Waiting for the DC, %s, to be idle.".formatted(dc));
+                since = cluster.now();
+            }
+            if (awaited.isPresent() && !cluster.now().isBefore(latest))
+                return new Rest(false, awaited, List.of());
+            if (lasts && !awaited.equals(told)) {
+                awaited.ifPresent(news);
+                told = awaited;
             }
             cluster.pause();
             ClusterView next = cluster.view();
