@@ -175,9 +175,15 @@
         </utilization>
       </primitive>
       <!-- The database of the code repository, the tracker and the wiki. -->
+      <!-- What depends on the database starts when that answers: see "systole check". -->
       <primitive id="db" template="machine">
+        <meta_attributes id="db-meta">
+          <nvpair id="db-check" name="service-check" value="tcp://db.office.example:3306"/>
+          <nvpair id="db-check-timeout" name="service-check-timeout" value="60s"/>
+        </meta_attributes>
         <instance_attributes id="db-params">
           <nvpair id="db-config" name="config" value="/srv/images/db.xml"/>
+          <nvpair id="db-scripts" name="monitor_scripts" value="/usr/lib/systole/check-guest"/>
         </instance_attributes>
         <utilization id="db-size">
           <nvpair id="db-memory" name="memory" value="32768"/>
@@ -480,7 +486,7 @@
             <lrm_rsc_op id="dhcp_last_0" operation_key="dhcp_monitor_0" operation="monitor" crm-debug-origin="systole" crm_feature_set="3.20.5" transition-key="11:1:7:5e57015e-0000-4000-8000-000000000001" transition-magic="0:7;11:1:7:5e57015e-0000-4000-8000-000000000001" exit-reason="" on_node="kvm1" call-id="11" rc-code="7" op-status="0" interval="0" last-rc-change="1767600001" exec-time="300" queue-time="0" op-digest="015699c4fc65471cfc50fb6b82765fe8"/>
           </lrm_resource>
           <lrm_resource id="db" class="ocf" provider="heartbeat" type="VirtualDomain">
-            <lrm_rsc_op id="db_last_0" operation_key="db_monitor_0" operation="monitor" crm-debug-origin="systole" crm_feature_set="3.20.5" transition-key="12:1:7:5e57015e-0000-4000-8000-000000000001" transition-magic="0:7;12:1:7:5e57015e-0000-4000-8000-000000000001" exit-reason="" on_node="kvm1" call-id="12" rc-code="7" op-status="0" interval="0" last-rc-change="1767600001" exec-time="300" queue-time="0" op-digest="6882943f20b528321a69b971a77fa5b8"/>
+            <lrm_rsc_op id="db_last_0" operation_key="db_monitor_0" operation="monitor" crm-debug-origin="systole" crm_feature_set="3.20.5" transition-key="12:1:7:5e57015e-0000-4000-8000-000000000001" transition-magic="0:7;12:1:7:5e57015e-0000-4000-8000-000000000001" exit-reason="" on_node="kvm1" call-id="12" rc-code="7" op-status="0" interval="0" last-rc-change="1767600001" exec-time="300" queue-time="0" op-digest="abf1a5673d87732154c456be3d0f7bfe"/>
           </lrm_resource>
           <lrm_resource id="mail" class="ocf" provider="heartbeat" type="VirtualDomain">
             <lrm_rsc_op id="mail_last_0" operation_key="mail_start_0" operation="start" crm-debug-origin="systole" crm_feature_set="3.20.5" transition-key="125:1:0:5e57015e-0000-4000-8000-000000000001" transition-magic="0:0;125:1:0:5e57015e-0000-4000-8000-000000000001" exit-reason="" on_node="kvm1" call-id="47" rc-code="0" op-status="0" interval="0" last-rc-change="1767600016" exec-time="3000" queue-time="0" op-digest="4ee4f439b4554c47c3b1b8d751dc8092"/>
@@ -581,7 +587,7 @@
             <lrm_rsc_op id="dhcp_monitor_20000" operation_key="dhcp_monitor_20000" operation="monitor" crm-debug-origin="systole" crm_feature_set="3.20.5" transition-key="122:1:0:5e57015e-0000-4000-8000-000000000001" transition-magic="0:0;122:1:0:5e57015e-0000-4000-8000-000000000001" exit-reason="" on_node="kvm2" call-id="49" rc-code="0" op-status="0" interval="20000" last-rc-change="1767600016" exec-time="300" queue-time="0" op-digest="c8ab70add7e04d0f6f8ffb6f4a244e35"/>
           </lrm_resource>
           <lrm_resource id="db" class="ocf" provider="heartbeat" type="VirtualDomain">
-            <lrm_rsc_op id="db_last_0" operation_key="db_monitor_0" operation="monitor" crm-debug-origin="systole" crm_feature_set="3.20.5" transition-key="40:1:7:5e57015e-0000-4000-8000-000000000001" transition-magic="0:7;40:1:7:5e57015e-0000-4000-8000-000000000001" exit-reason="" on_node="kvm2" call-id="12" rc-code="7" op-status="0" interval="0" last-rc-change="1767600001" exec-time="300" queue-time="0" op-digest="6882943f20b528321a69b971a77fa5b8"/>
+            <lrm_rsc_op id="db_last_0" operation_key="db_monitor_0" operation="monitor" crm-debug-origin="systole" crm_feature_set="3.20.5" transition-key="40:1:7:5e57015e-0000-4000-8000-000000000001" transition-magic="0:7;40:1:7:5e57015e-0000-4000-8000-000000000001" exit-reason="" on_node="kvm2" call-id="12" rc-code="7" op-status="0" interval="0" last-rc-change="1767600001" exec-time="300" queue-time="0" op-digest="abf1a5673d87732154c456be3d0f7bfe"/>
           </lrm_resource>
           <lrm_resource id="mail" class="ocf" provider="heartbeat" type="VirtualDomain">
             <lrm_rsc_op id="mail_last_0" operation_key="mail_monitor_0" operation="monitor" crm-debug-origin="systole" crm_feature_set="3.20.5" transition-key="41:1:7:5e57015e-0000-4000-8000-000000000001" transition-magic="0:7;41:1:7:5e57015e-0000-4000-8000-000000000001" exit-reason="" on_node="kvm2" call-id="13" rc-code="7" op-status="0" interval="0" last-rc-change="1767600001" exec-time="300" queue-time="0" op-digest="4ee4f439b4554c47c3b1b8d751dc8092"/>
@@ -679,8 +685,8 @@
             <lrm_rsc_op id="dhcp_last_0" operation_key="dhcp_monitor_0" operation="monitor" crm-debug-origin="systole" crm_feature_set="3.20.5" transition-key="67:1:7:5e57015e-0000-4000-8000-000000000001" transition-magic="0:7;67:1:7:5e57015e-0000-4000-8000-000000000001" exit-reason="" on_node="kvm3" call-id="11" rc-code="7" op-status="0" interval="0" last-rc-change="1767600001" exec-time="300" queue-time="0" op-digest="015699c4fc65471cfc50fb6b82765fe8"/>
           </lrm_resource>
           <lrm_resource id="db" class="ocf" provider="heartbeat" type="VirtualDomain">
-            <lrm_rsc_op id="db_last_0" operation_key="db_start_0" operation="start" crm-debug-origin="systole" crm_feature_set="3.20.5" transition-key="123:1:0:5e57015e-0000-4000-8000-000000000001" transition-magic="0:0;123:1:0:5e57015e-0000-4000-8000-000000000001" exit-reason="" on_node="kvm3" call-id="35" rc-code="0" op-status="0" interval="0" last-rc-change="1767600013" exec-time="3000" queue-time="0" op-digest="6882943f20b528321a69b971a77fa5b8"/>
-            <lrm_rsc_op id="db_monitor_20000" operation_key="db_monitor_20000" operation="monitor" crm-debug-origin="systole" crm_feature_set="3.20.5" transition-key="124:1:0:5e57015e-0000-4000-8000-000000000001" transition-magic="0:0;124:1:0:5e57015e-0000-4000-8000-000000000001" exit-reason="" on_node="kvm3" call-id="36" rc-code="0" op-status="0" interval="20000" last-rc-change="1767600013" exec-time="300" queue-time="0" op-digest="14aa5c53ebb38371ad4a68fb9fe498a2"/>
+            <lrm_rsc_op id="db_last_0" operation_key="db_start_0" operation="start" crm-debug-origin="systole" crm_feature_set="3.20.5" transition-key="123:1:0:5e57015e-0000-4000-8000-000000000001" transition-magic="0:0;123:1:0:5e57015e-0000-4000-8000-000000000001" exit-reason="" on_node="kvm3" call-id="35" rc-code="0" op-status="0" interval="0" last-rc-change="1767600013" exec-time="3000" queue-time="0" op-digest="abf1a5673d87732154c456be3d0f7bfe"/>
+            <lrm_rsc_op id="db_monitor_20000" operation_key="db_monitor_20000" operation="monitor" crm-debug-origin="systole" crm_feature_set="3.20.5" transition-key="124:1:0:5e57015e-0000-4000-8000-000000000001" transition-magic="0:0;124:1:0:5e57015e-0000-4000-8000-000000000001" exit-reason="" on_node="kvm3" call-id="36" rc-code="0" op-status="0" interval="20000" last-rc-change="1767600013" exec-time="300" queue-time="0" op-digest="48299158d71b638e682a62b8831dfa62"/>
           </lrm_resource>
           <lrm_resource id="mail" class="ocf" provider="heartbeat" type="VirtualDomain">
             <lrm_rsc_op id="mail_last_0" operation_key="mail_monitor_0" operation="monitor" crm-debug-origin="systole" crm_feature_set="3.20.5" transition-key="69:1:7:5e57015e-0000-4000-8000-000000000001" transition-magic="0:7;69:1:7:5e57015e-0000-4000-8000-000000000001" exit-reason="" on_node="kvm3" call-id="13" rc-code="7" op-status="0" interval="0" last-rc-change="1767600001" exec-time="300" queue-time="0" op-digest="4ee4f439b4554c47c3b1b8d751dc8092"/>

@@ -1,12 +1,12 @@
 package io.systole.control;
 
-import io.systole.cib.status.FailedCheck;
-import java.time.Instant;
 import io.systole.cib.document.Element;
+import io.systole.cib.status.FailedCheck;
 import io.systole.control.definition.DomainHosts;
 import io.systole.control.quorum.Votes;
 import io.systole.model.NodeName;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -106,9 +106,13 @@ public interface Cluster {
     default Reported<Optional<FailedCheck>> runCheck(String vm, NodeName host, Instant now) {
         return domainHosts()
                 .filter(DomainHosts::isAllowed)
-                .map(it -> it.ask(host, List.of(new DomainHosts.Call(DomainHosts.Verb.CHECK, vm))).getFirst().text())
+                .map(it ->
+                        it.ask(host, List.of(new DomainHosts.Call(DomainHosts.Verb.CHECK, vm)))
+                                .getFirst()
+                                .text())
                 .map(it -> ServiceCheck.result(vm, host, now, it))
-                .orElseGet(() -> new Reported.Unknown<>("only root on a host of the cluster can run it"));
+                .orElseGet(() ->
+                        new Reported.Unknown<>("only root on a host of the cluster can run it"));
     }
 
     /// The fence devices that can reach a host. A live cluster leaves out those that the asking host may not use.

@@ -1,9 +1,8 @@
 package io.systole.control;
 
-import io.systole.cib.status.FailedCheck;
-import java.time.Instant;
 import io.systole.cib.document.Edit;
 import io.systole.cib.document.Element;
+import io.systole.cib.status.FailedCheck;
 import io.systole.model.AgentName;
 import io.systole.model.Interval;
 import io.systole.model.NodeName;
@@ -11,6 +10,7 @@ import io.systole.model.Task;
 import io.systole.scheduler.migrationhistory.ArrivalCheck;
 import io.systole.scheduler.migrationhistory.Health;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -175,13 +175,26 @@ public record ServiceCheck(String spec, Duration timeout) {
     }
 
     /// Reads what the script prints for `now`. That of an earlier version prints nothing.
-    static Reported<Optional<FailedCheck>> result(String vm, NodeName host, Instant now, String text) {
+    static Reported<Optional<FailedCheck>> result(
+            String vm, NodeName host, Instant now, String text) {
         String[] lines = (text + "\n").split("\n", 2);
         return switch (lines[0]) {
             case "passed" -> new Reported.Known<>(Optional.empty());
             case "failed", "not-checked" ->
-                    new Reported.Known<>(Optional.of(new FailedCheck(vm, host, now, FailedCheck.Occasion.OTHER, lines[0].equals("failed"), lines[1])));
-            default -> new Reported.Unknown<>(text.isBlank() ? "%s has an earlier version of Systole".formatted(host) : host + ": " + text.strip().replace('\n', ' '));
+                    new Reported.Known<>(
+                            Optional.of(
+                                    new FailedCheck(
+                                            vm,
+                                            host,
+                                            now,
+                                            FailedCheck.Occasion.OTHER,
+                                            lines[0].equals("failed"),
+                                            lines[1])));
+            default ->
+                    new Reported.Unknown<>(
+                            text.isBlank()
+                                    ? "%s has an earlier version of Systole".formatted(host)
+                                    : host + ": " + text.strip().replace('\n', ' '));
         };
     }
 

@@ -1,8 +1,8 @@
 package io.systole.rehearsal;
 
-import io.systole.cib.status.FailedCheck;
 import io.systole.cib.config.RemoteNodes;
 import io.systole.cib.document.Element;
+import io.systole.cib.status.FailedCheck;
 import io.systole.cib.status.MigrationReport;
 import io.systole.cib.status.OperationHistories;
 import io.systole.cib.status.RecordedMigration;

@@ -1,12 +1,11 @@
 package io.systole.cli.live;
 
-import io.systole.cli.dependency.DependCommand;
-import io.systole.cli.dependency.SeparateCommand;
-import io.systole.cli.request.WaitCommand;
 import io.systole.cli.access.ClusterAccess;
 import io.systole.cli.access.LiveAccess;
 import io.systole.cli.access.NamesCommand;
 import io.systole.cli.access.RemoteAccess;
+import io.systole.cli.dependency.DependCommand;
+import io.systole.cli.dependency.SeparateCommand;
 import io.systole.cli.fence.FenceCommand;
 import io.systole.cli.history.ConfigCommand;
 import io.systole.cli.history.HistoryCommand;
@@ -18,6 +17,7 @@ import io.systole.cli.request.DrainCommand;
 import io.systole.cli.request.MigrateCommand;
 import io.systole.cli.request.ResourceCommand;
 import io.systole.cli.request.UndrainCommand;
+import io.systole.cli.request.WaitCommand;
 import io.systole.cli.request.WishCommand;
 import io.systole.cli.status.DoctorCommand;
 import io.systole.cli.status.StatusCommand;

@@ -1,10 +1,6 @@
 package io.systole.cli.request;
 
 import io.systole.cib.status.FailedCheck;
-import io.systole.control.ActiveOnHost;
-import io.systole.control.Reported;
-import io.systole.model.NodeName;
-import java.util.List;
 import io.systole.cli.access.ClusterAccess;
 import io.systole.cli.access.ClusterCommand;
 import io.systole.cli.command.ExitCodes;
@@ -12,11 +8,15 @@ import io.systole.cli.command.Failure;
 import io.systole.cli.command.Options;
 import io.systole.cli.command.Options.Flag;
 import io.systole.cli.command.Options.Value;
+import io.systole.control.ActiveOnHost;
 import io.systole.control.ConfiguredResources;
+import io.systole.control.Reported;
 import io.systole.control.ServiceCheck;
 import io.systole.control.request.CheckService;
 import io.systole.control.request.OperatedCluster;
+import io.systole.model.NodeName;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 
 /// `systole check`: sets, runs or removes the check of a VM's service.
@@ -84,7 +84,8 @@ public final class CheckCommand extends ClusterCommand {
                                                         .formatted(name))),
                         wait.or(() -> present.map(ServiceCheck::timeout))
                                 .orElse(ServiceCheck.USUAL_TIMEOUT));
-        if (spec.given().isEmpty() && wait.isEmpty() && !change.plan.isGiven()) return runNow(cluster, name, check);
+        if (spec.given().isEmpty() && wait.isEmpty() && !change.plan.isGiven())
+            return runNow(cluster, name, check);
         int exitCode = execution.run(new CheckService(name, Optional.of(check)));
         if (exitCode != 0 || change.plan.isGiven() || change.noWait.isGiven()) return exitCode;
         // A mistake in the check should not wait for the next migration to show.
@@ -94,7 +95,8 @@ public final class CheckCommand extends ClusterCommand {
     }
 
     /// @param failure present if the check was tried, and has not passed
-    public record Result(String vm, boolean passed, Optional<FailedCheck> failure, String sentence) {}
+    public record Result(
+            String vm, boolean passed, Optional<FailedCheck> failure, String sentence) {}
 
     private int runNow(OperatedCluster cluster, String name, ServiceCheck check) {
         Result result = run(cluster, name, check);
@@ -109,14 +111,17 @@ public final class CheckCommand extends ClusterCommand {
         Reported<Optional<FailedCheck>> answer =
                 hosts.size() == 1
                         ? cluster.cluster().runCheck(name, hosts.getFirst(), cluster.now())
-                        : new Reported.Unknown<>(hosts.isEmpty() ? "the VM does not run" : "the VM is migrating");
+                        : new Reported.Unknown<>(
+                                hosts.isEmpty() ? "the VM does not run" : "the VM is migrating");
         Optional<FailedCheck> failure = answer.orElse(Optional.empty());
         String sentence =
                 answer.whyUnknown()
                         .map(why -> "The check of %s was not run: %s.".formatted(name, why))
                         .or(() -> failure.map(it -> it.describe() + ". " + it.advice()))
-                        .orElseGet(() -> "%s passes on %s.".formatted(check.spec(), hosts.getFirst()));
-        return new Result(name, answer.whyUnknown().isEmpty() && failure.isEmpty(), failure, sentence);
+                        .orElseGet(
+                                () -> "%s passes on %s.".formatted(check.spec(), hosts.getFirst()));
+        return new Result(
+                name, answer.whyUnknown().isEmpty() && failure.isEmpty(), failure, sentence);
     }
 
     private static Duration startTimeout(String text) {

@@ -34,6 +34,7 @@ public final class WaitCommand extends ClusterCommand {
                 List.of(
                         " 0:at rest, and all is well",
                         "12:at rest, but something is held, down or in doubt",
+                        "14:at rest, but a VM is unhealthy",
                         "64:invalid usage",
                         "69:no cluster answers on this host",
                         "75:timed out while still in progress",
@@ -76,6 +77,7 @@ public final class WaitCommand extends ClusterCommand {
     private static int exitCode(Trouble trouble) {
         return switch (trouble.kind()) {
             case IN_DOUBT, DOWN, HELD -> ExitCodes.BLOCKED;
+            case UNHEALTHY -> ExitCodes.UNHEALTHY;
         };
     }
 }

@@ -175,6 +175,8 @@ class CheckTest extends RehearsedCommands {
             type(question);
             assertTold(UNHEALTHY);
         }
+        expect(14, "wait");
+        assertTold(UNHEALTHY);
         type("status -o json");
         assertTrue(out.matches("(?s).*\"state\" *: *\"unhealthy\".*"), out);
         assertEquals(

@@ -19,7 +19,9 @@ public record Trouble(Kind kind, String name, String sentence) {
         /// It should run, but does not.
         DOWN,
         /// It should leave its host, but stays.
-        HELD
+        HELD,
+        /// It runs, but the check of its service has not passed.
+        UNHEALTHY
     }
 
     /// All troubles, one for each resource or host: of several, the first in this list.
@@ -64,6 +66,12 @@ public record Trouble(Kind kind, String name, String sentence) {
                     String note = it.note().map(": "::concat).orElse("");
                     return switch (it.state()) {
                         case RUNNING, DISABLED -> Stream.empty();
+                        case UNHEALTHY ->
+                                Stream.of(
+                                        new Trouble(
+                                                Kind.UNHEALTHY,
+                                                it.id(),
+                                                "%s is unhealthy%s.".formatted(it.id(), note)));
                         case DOWN -> Stream.of(down(it.id(), "is down" + note));
                         case FAILED -> Stream.of(down(it.id(), "has failed" + note));
                         case UNKNOWN, MIGRATING, STARTING, STOPPING ->
