@@ -74,7 +74,7 @@ final class Domains {
         List<String> files = about(domain, Fact.NAMED).map(Listed::file).toList();
         return configured.stream()
                 .filter(it ->
-                        it.isXen() && it.parameters().containsKey("name")
+                        (it.isXen() && it.parameters().containsKey("name"))
                                 ? domain.equals(it.parameters().get("name"))
                                 : files.contains(it.definition().orElse("")))
                 .map(Guest::resource)

@@ -46,7 +46,7 @@ final class Storage {
             top.everything()
                     .filter(it -> it.is("primitive"))
                     .forEach(it -> note(cluster, it.id(), top.is("group") ? it.id() : top.id()));
-        providers.sort(Comparator.comparing(it -> -it.directory().length()));
+        providers.sort(Comparator.comparingInt(it -> -it.directory().length()));
     }
 
     private void note(Snapshot cluster, String primitive, String resource) {

@@ -79,7 +79,7 @@ public final class VmResources {
         List<T> all = values.toList();
         return all.stream()
                 .distinct()
-                .max(Comparator.comparing(it -> Collections.frequency(all, it)));
+                .max(Comparator.comparingInt(it -> Collections.frequency(all, it)));
     }
 
     Map<String, String> parameters(NewVm vm) {
