@@ -342,7 +342,7 @@ public final class RehearsedCluster implements Cluster {
 
     @Override
     public Reported<Optional<FailedCheck>> runCheck(String vm, NodeName host, Instant now) {
-        return new Reported.Known<>(services.check(vm, host, FailedCheck.Occasion.OTHER));
+        return new Reported.Known<>(services.checkNow(vm, host));
     }
 
     @Override

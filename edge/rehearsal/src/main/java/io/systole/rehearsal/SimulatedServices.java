@@ -143,8 +143,16 @@ public final class SimulatedServices {
                         .equals(Optional.of("restart"));
     }
 
+    /// The note of an earlier failure stays.
+    Optional<FailedCheck> checkNow(String vm, NodeName host) {
+        return FailedChecks.noted(cluster.document()).stream()
+                .filter(it -> it.resource().equals(vm) && !isUp(vm))
+                .findFirst()
+                .or(() -> check(vm, host, Occasion.OTHER));
+    }
+
     /// @return empty if it has passed
-    Optional<FailedCheck> check(String vm, NodeName host, Occasion occasion) {
+    private Optional<FailedCheck> check(String vm, NodeName host, Occasion occasion) {
         checked.add(vm);
         arrived.remove(vm);
         if (isUp(vm)) {

@@ -118,8 +118,9 @@ public final class CheckCommand extends ClusterCommand {
                 answer.whyUnknown()
                         .map(why -> "The check of %s was not run: %s.".formatted(name, why))
                         .or(() -> failure.map(it -> it.describe() + ". " + it.advice()))
-                        .orElseGet(
-                                () -> "%s passes on %s.".formatted(check.spec(), hosts.getFirst()));
+                        .orElseGet(() ->
+                                "The check %s passes on %s."
+                                        .formatted(check.spec(), hosts.getFirst()));
         return new Result(
                 name, answer.whyUnknown().isEmpty() && failure.isEmpty(), failure, sentence);
     }

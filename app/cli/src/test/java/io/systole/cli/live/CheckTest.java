@@ -76,7 +76,7 @@ class CheckTest extends RehearsedCommands {
     @Test
     void aCheckIsRunWhenItIsSetAndOnRequest() {
         expect(0, "check domU1 tcp://db:3306");
-        assertTold("tcp://db:3306 passes on xen1.");
+        assertTold("The check tcp://db:3306 passes on xen1.");
         cluster.services().breakDown("domU1");
         expect(14, "check domU1 tcp://db:3307");
         expect(14, "check domU1");

@@ -48,6 +48,7 @@ final class FakeHosts implements DomainHosts {
             return new Reply(Outcome.UNREACHABLE, "No route to host");
         String key = key(host, call.subject());
         return switch (call.verb()) {
+            case CHECK -> throw new AssertionError("these commands run no check");
             case LIST -> ok(list(host, call.text()));
             case DUMP, DUMP_LIVE ->
                     domains.containsKey(key)

@@ -60,7 +60,7 @@ public record CheckService(String resource, Optional<ServiceCheck> check)
                     "What depends on %s no longer waits for its service.".formatted(resource));
         var notes = new ArrayList<String>();
         notes.add(
-                "A start of %s lasts until %s passes, for at most %d s. The check is repeated after each migration."
+                "A start of %s lasts until the check %s passes, for at most %d s. It is repeated after each migration."
                         .formatted(
                                 resource, check.get().spec(), check.get().timeout().toSeconds()));
         var before = plan.before().observe();

@@ -140,6 +140,24 @@ class ServiceCheckTest {
     }
 
     @Test
+    void aCheckOnRequestKeepsAnEarlierFailureAndEndsItIfItPasses() throws Exception {
+        file("config", parameters.get("OCF_RESKEY_config"));
+        call(ARRIVAL);
+        var host = new StandIns(folder);
+        host.program("agent", "exec sh \"$1\" now db");
+        host.program(
+                "crm_resource",
+                "cd %s; case $3$4 in *--delete*) rm $5 ;; --get*) cat $4 ;; *) exit 1 ;; esac"
+                        .formatted(folder));
+        assertEquals("failed", call(Map.of()).getFirst());
+        assertTrue(report().contains("after its migration"), report());
+        try (var _ = listen()) {
+            assertEquals("passed", call(Map.of()).getFirst());
+        }
+        assertEquals("", report());
+    }
+
+    @Test
     void aXenGuestIsCheckedByItsFirstMonitor() throws Exception {
         parameters.clear();
         parameters.put(
