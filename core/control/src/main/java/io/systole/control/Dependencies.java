@@ -47,7 +47,15 @@ public record Dependencies(List<Ordering> orderings, List<Colocation> colocation
             if (has(Set.of("start", "promote"))) return Optional.of(this);
             return isOfStops() && symmetrical
                     ? Optional.of(
-                            new Ordering(id, then, first, kind, onMove, true, "start", "start"))
+                            new Ordering(
+                                    id,
+                                    /* first= */ then,
+                                    /* then= */ first,
+                                    kind,
+                                    onMove,
+                                    true,
+                                    "start",
+                                    "start"))
                     : Optional.empty();
         }
 

@@ -20,9 +20,6 @@ class UnhealthyTest extends PageTest {
 
             tile.click();
             assertThat(page.locator(".panel .lead")).containsText("Connection refused");
-            page.screenshot(
-                    new com.microsoft.playwright.Page.ScreenshotOptions()
-                            .setPath(java.nio.file.Path.of("/tmp/u.png")));
             click(page.locator(".panel"), BUTTON, "Dismiss the failed check");
             assertThat(tile).not().containsText("unhealthy");
 

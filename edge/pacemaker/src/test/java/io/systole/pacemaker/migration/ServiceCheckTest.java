@@ -141,7 +141,7 @@ class ServiceCheckTest {
 
     @Test
     void aCheckOnRequestKeepsAnEarlierFailureAndEndsItIfItPasses() throws Exception {
-        file("config", parameters.get("OCF_RESKEY_config"));
+        file("config", folder + "/db.xml");
         call(ARRIVAL);
         var host = new StandIns(folder);
         host.program("agent", "exec sh \"$1\" now db");
