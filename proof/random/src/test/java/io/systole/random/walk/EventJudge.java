@@ -19,6 +19,7 @@ import java.util.function.Consumer;
 final class EventJudge {
     private final RehearsedCluster cluster;
     private final Health health;
+    private final Set<String> everUnhealthy = new HashSet<>();
     private final Consumer<String> broken;
     private final ClusterEvents events;
 
@@ -101,12 +102,11 @@ final class EventJudge {
                             || health.faulty.contains(resource)
                             || health.everFailed.contains(resource)
                             || health.alarms.containsKey(resource);
-            case ClusterEvent.CheckFailed(var check) ->
-                    !cluster.services().isUp(check.resource())
-                            || health.everFailed.contains(check.resource());
+            case ClusterEvent.CheckFailed(var check) -> hasFailedCheck(check.resource());
             case ClusterEvent.ReportEnded(var resource) ->
-                    FailedChecks.noted(cluster.document()).stream()
-                            .noneMatch(it -> it.resource().equals(resource));
+                    everUnhealthy.contains(resource)
+                            && FailedChecks.noted(cluster.document()).stream()
+                                    .noneMatch(it -> it.resource().equals(resource));
             case ClusterEvent.AlarmRefuted(var resource, var host) ->
                     runs(resource, host) || hasDied(resource, host);
         };
@@ -122,6 +122,12 @@ final class EventJudge {
             case FENCED, CONFIRMED_OFF -> hasFencing(host, true);
             case FENCING_FAILED -> hasFencing(host, false);
         };
+    }
+
+    private boolean hasFailedCheck(String vm) {
+        if (cluster.services().isUp(vm) && !health.everFailed.contains(vm)) return false;
+        everUnhealthy.add(vm);
+        return true;
     }
 
     private boolean hasFencing(NodeName host, boolean worked) {

@@ -2,11 +2,13 @@ package io.systole.random.walk;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.systole.cib.status.FailedCheck;
 import io.systole.control.history.ClusterEvent;
 import io.systole.control.history.HostEvent;
 import io.systole.control.status.PlacedResource.State;
 import io.systole.model.NodeName;
 import io.systole.model.Task;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -63,6 +65,15 @@ class JudgesTest {
                         new ClusterEvent.OperationFailed("vm", N1, Task.STOP, ""),
                         new ClusterEvent.MonitorFailed("vm", N1, ""),
                         new ClusterEvent.AlarmRefuted("vm", N2),
+                        new ClusterEvent.CheckFailed(
+                                new FailedCheck(
+                                        "vm",
+                                        N1,
+                                        Instant.EPOCH,
+                                        FailedCheck.Occasion.OTHER,
+                                        true,
+                                        "")),
+                        new ClusterEvent.ReportEnded("vm"),
                         new ClusterEvent.MigrationBegan("vm", N1, N2));
         var judge = new EventJudge(judged.cluster(), judged.health(), rejected::add);
 

@@ -48,11 +48,14 @@ final class StatusJudge {
         boolean isFaulty = health.faulty.contains(resource);
         boolean isTrue =
                 switch (state) {
-                    case UNHEALTHY, RUNNING ->
+                    case RUNNING ->
                             really.containsAll(hosts)
                                     || (isFaulty && health.hasStaleFacts)
                                     || (isFaulty && !isWatched(resource))
                                     || health.frozen.contains(resource);
+                    case UNHEALTHY ->
+                            !cluster.services().isUp(resource)
+                                    || health.everFailed.contains(resource);
                     case DOWN, DISABLED -> really.isEmpty();
                     case FAILED -> really.isEmpty() || isFaulty || layout.blocksOnFailure();
                     case MIGRATING, STARTING, STOPPING -> false;
