@@ -50,4 +50,52 @@
       </exclusions>
     </dependency>
   </dependencies>
+
+  <profiles>
+    <!-- These tests need the machine to themselves, so they wait for the other modules.
+         Maven orders modules by the dependencies of their plugins, too. This plugin never runs, so `-pl` may leave them out. -->
+    <profile>
+      <id>order</id>
+      <activation>
+        <property>
+          <name>!quick</name>
+        </property>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-deploy-plugin</artifactId>
+            <dependencies>
+              <dependency>
+                <groupId>io.systole</groupId>
+                <artifactId>systole-scenarios</artifactId>
+                <version>${project.version}</version>
+              </dependency>
+              <dependency>
+                <groupId>io.systole</groupId>
+                <artifactId>systole-bench</artifactId>
+                <version>${project.version}</version>
+              </dependency>
+              <dependency>
+                <groupId>io.systole</groupId>
+                <artifactId>systole-random</artifactId>
+                <version>${project.version}</version>
+              </dependency>
+              <dependency>
+                <groupId>io.systole</groupId>
+                <artifactId>systole-layers</artifactId>
+                <version>${project.version}</version>
+              </dependency>
+              <dependency>
+                <groupId>io.systole</groupId>
+                <artifactId>systole-hosts</artifactId>
+                <version>${project.version}</version>
+              </dependency>
+            </dependencies>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>
