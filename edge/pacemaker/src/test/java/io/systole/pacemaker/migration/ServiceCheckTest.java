@@ -14,6 +14,8 @@ import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.time.Instant;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
@@ -168,6 +170,42 @@ class ServiceCheckTest {
         file("arrival", "<lrm_rsc_op operation=\"migrate_from\" last-rc-change=\"99999999999\"/>");
         assertEquals(PASSES, call(MONITOR));
         assertTrue(report().startsWith("its check has failed after its migration"), report());
+    }
+
+    private void hasMigratedAMinuteAgo() throws IOException {
+        file("on-migration-check-fail", "restart");
+        file(
+                "arrival",
+                "<lrm_rsc_op operation=\"migrate_from\" last-rc-change=\"%d\"/>"
+                        .formatted(Instant.now().getEpochSecond() - 60));
+    }
+
+    @Test
+    void aGuestThatRebootsSoonAfterItsMigrationIsNotRestarted() throws Exception {
+        hasMigratedAMinuteAgo();
+        try (var _ = listen()) {
+            call(MONITOR);
+        }
+        guest(8, "");
+        assertEquals(PASSES, call(MONITOR));
+        assertTrue(report().startsWith("its check has failed on kvm2"), report());
+    }
+
+    @Test
+    void aCheckThatIsSetSoonAfterAMigrationRestartsNothing() throws Exception {
+        hasMigratedAMinuteAgo();
+        call(Map.of(META + "change_check", "1"));
+        assertEquals(PASSES, call(MONITOR));
+        assertTrue(report().startsWith("its check has failed on kvm2"), report());
+    }
+
+    @Test
+    void aGuestThatReturnsToAHostIsCheckedAsAnArrival() throws Exception {
+        hasMigratedAMinuteAgo();
+        file("systole-check-db", "3 passed");
+        Files.setLastModifiedTime(
+                folder.resolve("systole-check-db"), FileTime.from(Instant.now().minusSeconds(90)));
+        assertEquals("1", call(MONITOR).getLast());
     }
 
     @Test
