@@ -168,6 +168,7 @@ final class AddCommand extends ClusterCommand {
                 throw usage(
                         "The name '%s' is taken in the cluster's configuration. Choose another with --name."
                                 .formatted(name));
+            if (!stopped.isGiven()) domains.requireKnownState(domain);
             candidates.add(
                     new Candidate(
                             name, found, domains.host(domain), domains.disks(found.definition())));

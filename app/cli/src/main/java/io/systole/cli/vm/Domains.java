@@ -114,6 +114,14 @@ final class Domains {
         return running.stream().findFirst();
     }
 
+    /// @throws Failure if the guest was not found running, and a host has not answered
+    void requireKnownState(String domain) {
+        if (host(domain).isEmpty() && !hosts.silent().isEmpty())
+            throw refusal(
+                    "%s may run on %s (no answer), and the cluster would start a second copy. Add it with --stopped, and start it when you know that it does not run there."
+                            .formatted(domain, NameList.or(hosts.silent())));
+    }
+
     Found find(String domain) {
         Optional<NodeName> running = host(domain);
         boolean isXen =

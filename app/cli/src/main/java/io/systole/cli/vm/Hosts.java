@@ -104,10 +104,14 @@ final class Hosts {
         return replies;
     }
 
+    /// The hosts that have not answered.
+    List<NodeName> silent() {
+        return cluster.snapshot().hosts().stream().filter(it -> !answering.contains(it)).toList();
+    }
+
     /// A warning if a host has not answered.
     Stream<String> leftOut() {
-        var others = new ArrayList<>(cluster.snapshot().hosts());
-        others.removeAll(answering);
+        List<NodeName> others = silent();
         return others.isEmpty()
                 ? Stream.empty()
                 : Stream.of(

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.systole.model.NodeName;
 import io.systole.model.Policy;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -147,6 +148,17 @@ class AddTest {
                 0,
                 "/srv/vms/db.xml is written on kvm2, from",
                 "db starts after store-clone");
+    }
+
+    @Test
+    void aGuestThatMayRunOnASilentHostIsNotStarted() {
+        vms.hosts.domains.put("kvm1:web", xml("web", "/srv/vms/db"));
+        vms.cluster.shutDown(new NodeName("kvm3"));
+        vms.pass();
+        vms.hosts.unreachable.add("kvm3");
+        vms.expectRefusal("add web", 12, "web may run on kvm3", "--stopped");
+        vms.expect("add web --stopped", 0, "web is stopped");
+        vms.expect("add db", 0, "db is adopted on kvm2");
     }
 
     @Test
