@@ -48,7 +48,7 @@ final class RequestDriver {
     /// @return why it was refused, if it was
     private Optional<String> takeStep() {
         Element document = cluster.document();
-        if (!FollowUp.isAwaited(document) || !isCoordinator.test(document)) return Optional.empty();
+        if (!isCoordinator.test(document) || !FollowUp.isAwaited(document)) return Optional.empty();
         var view =
                 ClusterView.of(
                         new Snapshot(

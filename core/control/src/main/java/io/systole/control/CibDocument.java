@@ -266,7 +266,7 @@ public final class CibDocument {
                 .flatMap(it -> it.children().stream());
     }
 
-    static Element changingSection(
+    public static Element changingSection(
             Element document, String section, UnaryOperator<Element> change) {
         return document.changingChild(
                 "configuration", configuration -> configuration.changingChild(section, change));

@@ -92,8 +92,8 @@ public record ServiceCheck(String spec, Duration timeout) {
     private static Element withStart(
             Element document, String vm, Duration present, Duration needed) {
         String timeout = Math.max(present.toSeconds(), needed.toSeconds()) + "s";
-        Element made =
-                Element.of("op", "id", vm + "-start-for-check", "name", "start", "interval", "0s");
+        String id = CibDocument.unusedIds(document).apply(vm + "-start-for-check");
+        Element made = Element.of("op", "id", id, "name", "start", "interval", "0s");
         return ResourceSettings.changing(
                 document,
                 vm,

@@ -33,8 +33,4 @@ public record Listed(NodeName host, Fact fact, String domain, String file) {
                                 .map(it -> new Listed(host, it, words[1], words[2])))
                 .toList();
     }
-
-    public boolean isRunning() {
-        return fact == Fact.RUNNING || fact == Fact.XEN_RUNNING;
-    }
 }

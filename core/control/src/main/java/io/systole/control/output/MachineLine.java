@@ -10,7 +10,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
 
 /// What `StatusTable` shows of a virtual machine.
 ///
@@ -51,19 +50,10 @@ public record MachineLine(
     }
 
     static MachineLine of(PlacedResource machine, ClusterStatus status) {
+        String summary = status.protection().sentence();
         return of(
                 machine,
-                machine.note()
-                        .map(it ->
-                                status.protection()
-                                                .sentence()
-                                                .matches(
-                                                        "(?s).*%s is (in doubt|unhealthy): %s.*"
-                                                                .formatted(
-                                                                        Pattern.quote(machine.id()),
-                                                                        Pattern.quote(it)))
-                                        ? "see above"
-                                        : it),
+                machine.note().map(it -> hasNote(summary, machine.id(), it) ? "see above" : it),
                 machine.migration()
                         .map(it -> Duration.between(it.began(), status.at()))
                         .filter(Duration::isPositive),
@@ -86,6 +76,11 @@ public record MachineLine(
                 lasted,
                 machine.migration().map(MachineLine::details).orElse(List.of()),
                 isSuspended);
+    }
+
+    private static boolean hasNote(String summary, String vm, String note) {
+        return summary.contains(vm + " is in doubt: " + note)
+                || summary.contains(vm + " is unhealthy: " + note);
     }
 
     private static List<String> details(Migration migration) {

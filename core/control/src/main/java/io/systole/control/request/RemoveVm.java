@@ -59,7 +59,7 @@ public record RemoveVm(String vm, boolean isStopping) implements VmRequest {
 
     private List<String> needs(ChangePlan plan) {
         return Dependencies.of(plan.before().cib()).colocations().stream()
-                .filter(it -> it.resource().equals(vm) && it.score().matches("\\+?INFINITY"))
+                .filter(it -> it.resource().equals(vm) && it.points().isInfinity())
                 .map(Dependencies.Colocation::with)
                 .toList();
     }

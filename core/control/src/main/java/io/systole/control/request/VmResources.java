@@ -15,12 +15,10 @@ import io.systole.model.MemoryAttributes;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -41,18 +39,17 @@ public final class VmResources {
 
     private final Snapshot cluster;
     private final List<Guest> guests;
-    private final Set<String> ids = new HashSet<>();
+    private final UnaryOperator<String> unusedId;
 
     public VmResources(Snapshot cluster) {
         this.cluster = cluster;
         this.guests = Preflight.defined(cluster, cluster.hosts().getFirst());
-        cluster.document()
-                .children("configuration")
-                .forEach(all -> all.visit(it -> ids.add(it.id())));
+        this.unusedId = CibDocument.unusedIds(cluster.document());
     }
 
     public boolean isTaken(String id) {
-        return ids.contains(id) || cluster.hosts().stream().anyMatch(it -> it.isSame(id));
+        return !CibDocument.unusedIds(cluster.document()).apply(id).equals(id)
+                || cluster.hosts().stream().anyMatch(it -> it.isSame(id));
     }
 
     /// Where most of the other VMs have their definitions, except in the directories that the hypervisors manage.
@@ -169,7 +166,9 @@ public final class VmResources {
                         .adding(operations)
                         .adding(block("utilization", id, utilization));
         return withStorage(
-                changing(document, "resources", it -> it.adding(primitive)), id, vm.storage());
+                CibDocument.changingSection(document, "resources", it -> it.adding(primitive)),
+                id,
+                vm.storage());
     }
 
     private boolean hasDefaultStickiness() {
@@ -219,7 +218,7 @@ public final class VmResources {
                         Element.of(
                                 "rsc_order",
                                 "id",
-                                unique("order-" + needed + "-" + vm),
+                                unusedId.apply("order-" + needed + "-" + vm),
                                 "first",
                                 needed,
                                 "then",
@@ -232,7 +231,7 @@ public final class VmResources {
                         Element.of(
                                 "rsc_colocation",
                                 "id",
-                                unique("colocation-" + vm + "-" + needed),
+                                unusedId.apply("colocation-" + vm + "-" + needed),
                                 "rsc",
                                 vm,
                                 "with-rsc",
@@ -240,42 +239,30 @@ public final class VmResources {
                                 "score",
                                 "INFINITY"));
         }
-        return changing(
+        return CibDocument.changingConstraints(
                 document,
-                "constraints",
                 it ->
                         it.withChildren(
                                 Stream.concat(it.children().stream(), constraints.stream())
                                         .toList()));
     }
 
-    private static Element changing(
-            Element document, String section, UnaryOperator<Element> change) {
-        return document.changingChild("configuration", it -> it.changingChild(section, change));
-    }
-
     private Element operation(String vm, String name, int interval, long timeout) {
-        String id = unique("%s-%s-interval-%ds".formatted(vm, name, interval));
+        String id = unusedId.apply("%s-%s-interval-%ds".formatted(vm, name, interval));
         return Element.of(
                 "op", "id", id, "name", name, "interval", interval + "s", "timeout", timeout + "s");
     }
 
     private Element block(String kind, String vm, Map<String, String> pairs) {
-        String id = unique(vm + "-" + kind);
+        String id = unusedId.apply(vm + "-" + kind);
         return Element.of(kind, "id", id)
                 .withChildren(
                         pairs.entrySet().stream()
                                 .map(it ->
                                         Element.pair(
-                                                unique(id + "-" + it.getKey()),
+                                                unusedId.apply(id + "-" + it.getKey()),
                                                 it.getKey(),
                                                 it.getValue()))
                                 .toList());
-    }
-
-    private String unique(String wanted) {
-        String id = wanted;
-        for (int number = 1; !ids.add(id); number++) id = wanted + "-" + number;
-        return id;
     }
 }
