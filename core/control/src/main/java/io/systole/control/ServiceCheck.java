@@ -88,7 +88,7 @@ public record ServiceCheck(String spec, Duration timeout) {
         return withStart(changed, vm, present, timeout.plus(START_RESERVE));
     }
 
-    /// The agent tells the script that it starts the VM only if that operation is configured.
+    /// The script can recognize a start only if that operation is configured.
     private static Element withStart(
             Element document, String vm, Duration present, Duration needed) {
         String timeout = Math.max(present.toSeconds(), needed.toSeconds()) + "s";

@@ -83,7 +83,7 @@ public final class DependCommand extends ClusterCommand {
                         change.layout.tell(
                                 () -> listed,
                                 () ->
-                                        DependencyTree.tell(
+                                        DependencyTree.format(
                                                 graph, listed, change.display.display())));
         out().flush();
         return CommandLine.ExitCode.OK;

@@ -224,7 +224,7 @@ public final class RequestExecution implements Submission.Requester {
         }
     }
 
-    /// Tells of the VMs that are unhealthy, and returns the exit code that follows.
+    /// Reports the unhealthy VMs, and returns the exit code.
     ///
     /// @param withEarlier also of those of the request that were unhealthy before
     public int withFailedChecks(int exitCode, boolean withEarlier) {

@@ -9,7 +9,7 @@ import io.systole.cli.command.Layout;
 import io.systole.cli.command.Options;
 import io.systole.cli.command.Options.Value;
 import io.systole.control.request.Rest;
-import io.systole.control.status.Trouble;
+import io.systole.control.status.ClusterProblem;
 import io.systole.control.text.Display;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -74,7 +74,7 @@ public final class WaitCommand extends ClusterCommand {
                         .collect(Collectors.joining("\n"));
     }
 
-    private static int exitCode(Trouble trouble) {
+    private static int exitCode(ClusterProblem trouble) {
         return switch (trouble.kind()) {
             case IN_DOUBT, DOWN, HELD -> ExitCodes.BLOCKED;
             case UNHEALTHY -> ExitCodes.UNHEALTHY;

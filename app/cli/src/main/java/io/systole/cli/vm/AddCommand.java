@@ -13,9 +13,9 @@ import io.systole.cli.vm.Domains.Found;
 import io.systole.control.definition.Definition;
 import io.systole.control.definition.Definition.Disk;
 import io.systole.control.definition.Definition.Kind;
+import io.systole.control.definition.DomainFact.Fact;
 import io.systole.control.definition.DomainHosts.Call;
 import io.systole.control.definition.DomainHosts.Verb;
-import io.systole.control.definition.Listed.Fact;
 import io.systole.control.request.AddVms;
 import io.systole.control.request.NewVm;
 import io.systole.control.request.VmResources;
@@ -264,7 +264,7 @@ final class AddCommand extends ClusterCommand {
                         candidates.get(i).found().origin());
             remarks.addAll(0, copies.remarks());
             var execution = new RequestExecution(hosts.cluster, change, AddCommand.this);
-            var histories = new Histories(hosts.cluster, REPEAT);
+            var histories = new HistoryEraser(hosts.cluster, REPEAT);
             return execution.run(
                     new AddVms(ids, vms, stopped.isGiven(), remarks),
                     new RequestExecution.Steps() {

@@ -6,11 +6,11 @@ import io.systole.control.CibDocument;
 import io.systole.control.definition.Definition;
 import io.systole.control.definition.Definition.Disk;
 import io.systole.control.definition.Definition.Kind;
+import io.systole.control.definition.DomainFact;
+import io.systole.control.definition.DomainFact.Fact;
 import io.systole.control.definition.DomainHosts.Call;
 import io.systole.control.definition.DomainHosts.Reply;
 import io.systole.control.definition.DomainHosts.Verb;
-import io.systole.control.definition.Listed;
-import io.systole.control.definition.Listed.Fact;
 import io.systole.control.migration.Hypervisor.Guest;
 import io.systole.control.migration.Preflight;
 import io.systole.control.request.Names;
@@ -32,7 +32,7 @@ final class Domains {
 
     private final Hosts hosts;
     private final List<Guest> configured;
-    private final List<Listed> listed = new ArrayList<>();
+    private final List<DomainFact> listed = new ArrayList<>();
     private final Map<NodeName, Map<Call, Reply>> texts;
 
     /// @param wanted the domains whose definitions are fetched
@@ -44,8 +44,8 @@ final class Domains {
                         .map(it -> it.definition().orElse("") + "\n")
                         .collect(Collectors.joining());
         hosts.survey(new Call(Verb.LIST, "", files))
-                .forEach((host, reply) -> listed.addAll(Listed.parse(host, reply.text())));
-        List<Listed> facts =
+                .forEach((host, reply) -> listed.addAll(DomainFact.parse(host, reply.text())));
+        List<DomainFact> facts =
                 wanted.stream()
                         .flatMap(it -> about(it, Fact.DEFINED, Fact.RUNNING, Fact.XEN_FILE))
                         .toList();
@@ -59,19 +59,19 @@ final class Domains {
                                         .toList());
     }
 
-    private static Call call(Listed it) {
+    private static Call call(DomainFact it) {
         if (it.fact() == Fact.XEN_FILE) return new Call(Verb.READ, it.file());
         return new Call(it.fact() == Fact.RUNNING ? Verb.DUMP_LIVE : Verb.DUMP, it.domain());
     }
 
-    Stream<Listed> about(String domain, Fact... facts) {
+    Stream<DomainFact> about(String domain, Fact... facts) {
         return listed.stream()
                 .filter(it -> it.domain().equals(domain) && List.of(facts).contains(it.fact()));
     }
 
     /// The resource that manages the domain already.
     Optional<String> owner(String domain) {
-        List<String> files = about(domain, Fact.NAMED).map(Listed::file).toList();
+        List<String> files = about(domain, Fact.NAMED).map(DomainFact::file).toList();
         return configured.stream()
                 .filter(it ->
                         (it.isXen() && it.parameters().containsKey("name"))
@@ -94,7 +94,7 @@ final class Domains {
     /// @throws Failure if the cluster could not adopt it there
     Optional<NodeName> host(String domain) {
         List<NodeName> running =
-                about(domain, Fact.RUNNING, Fact.XEN_RUNNING).map(Listed::host).toList();
+                about(domain, Fact.RUNNING, Fact.XEN_RUNNING).map(DomainFact::host).toList();
         if (running.size() > 1)
             throw refusal(
                     "%s runs on %s. Wait for the end of its migration, or stop all copies but one."
@@ -127,8 +127,8 @@ final class Domains {
         boolean isXen =
                 about(domain, Fact.XEN_RUNNING).findAny().isPresent()
                         || about(domain, Fact.DEFINED).findAny().isEmpty();
-        List<Listed> all = about(domain, isXen ? Fact.XEN_FILE : Fact.DEFINED).toList();
-        List<Listed> there =
+        List<DomainFact> all = about(domain, isXen ? Fact.XEN_FILE : Fact.DEFINED).toList();
+        List<DomainFact> there =
                 all.stream().filter(it -> running.equals(Optional.of(it.host()))).toList();
         List<Found> found = (there.isEmpty() ? all : there).stream().map(this::read).toList();
         if (found.isEmpty())
@@ -147,7 +147,7 @@ final class Domains {
         return found.getFirst();
     }
 
-    private Found read(Listed it) {
+    private Found read(DomainFact it) {
         boolean isXen = it.fact() == Fact.XEN_FILE;
         String origin = "%s on %s".formatted(isXen ? it.file() : "libvirt", it.host());
         return new Found(
@@ -158,7 +158,7 @@ final class Domains {
                 origin);
     }
 
-    private String text(Listed it) {
+    private String text(DomainFact it) {
         return Hosts.reply(texts, it.host(), call(it)).text();
     }
 
@@ -178,7 +178,7 @@ final class Domains {
     private Failure unknown(String domain) {
         List<String> free =
                 listed.stream()
-                        .map(Listed::domain)
+                        .map(DomainFact::domain)
                         .distinct()
                         .filter(it -> owner(it).isEmpty())
                         .toList();

@@ -11,7 +11,7 @@ import io.systole.cli.command.Options.Value;
 import io.systole.cli.request.ChangeOptions;
 import io.systole.cli.request.RequestExecution;
 import io.systole.control.ConfiguredResources;
-import io.systole.control.Release;
+import io.systole.control.ResourceRelease;
 import io.systole.control.request.OperatedCluster;
 import io.systole.control.request.Progress;
 import io.systole.control.request.RemoveVm;
@@ -45,7 +45,8 @@ final class RemoveCommand extends ClusterCommand {
         OperatedCluster cluster = connect();
         var machines = new ArrayList<>(ConfiguredResources.of(cluster.document()).machines());
         String name = vm.given().orElseThrow();
-        if (!machines.contains(name) && Release.resources(cluster.document()).contains(name)) {
+        if (!machines.contains(name)
+                && ResourceRelease.resources(cluster.document()).contains(name)) {
             if (stop.isGiven())
                 err().println(
                                 "Warning: %s has left the cluster already, so --stop has no effect."
@@ -54,7 +55,7 @@ final class RemoveCommand extends ClusterCommand {
         }
         var request = new RemoveVm(known("VM", name, machines), stop.isGiven());
         var execution = new RequestExecution(cluster, change, this);
-        var histories = new Histories(cluster, request.remedy());
+        var histories = new HistoryEraser(cluster, request.remedy());
         return execution.run(
                 request,
                 new RequestExecution.Steps() {
@@ -65,7 +66,8 @@ final class RemoveCommand extends ClusterCommand {
                                 attempt++) {
                             awaitStop(execution, request, cluster);
                             Element document = cluster.document();
-                            histories.change(document, Release.begin(document, name), attempt);
+                            histories.change(
+                                    document, ResourceRelease.begin(document, name), attempt);
                         }
                         histories.endRelease();
                         if (change.noWait.isGiven()

@@ -234,7 +234,8 @@ class CheckTest extends RehearsedCommands {
         meta("on-migration-check-fail", "restart");
         loseServiceInMigration();
         expect(14, "drain xen1");
-        assertTold("domU1 was restarted: its check has failed after its migration to xen2");
+        assertTold(
+                "domU1 was restarted after it became unhealthy: its check has failed after its migration to xen2");
         assertFalse(isUnhealthy(), out);
     }
 

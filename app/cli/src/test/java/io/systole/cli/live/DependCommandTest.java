@@ -293,7 +293,7 @@ class DependCommandTest extends TextbookCommands {
                                 xml(
                                         "<cib><configuration><resources>%s</resources><constraints>%s</constraints></configuration></cib>"
                                                 .formatted(resources, orderings))));
-        String text = DependencyTree.tell(graph, graph.dependencies(), Display.PORTABLE);
+        String text = DependencyTree.format(graph, graph.dependencies(), Display.PORTABLE);
         var words = new HashSet<>(List.of(text.split("[\\s,:]+")));
         assertTrue(IntStream.range(0, 1000).allMatch(i -> words.contains("vm" + i)));
         assertTrue(text.lines().allMatch(line -> line.length() <= Display.USUAL_WIDTH));

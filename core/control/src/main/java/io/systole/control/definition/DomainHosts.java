@@ -6,7 +6,7 @@ import java.util.List;
 /// The files and hypervisors of the hosts, as root sees them. To be used by any thread.
 public interface DomainHosts {
     enum Verb {
-        /// Prints lines of `FACT DOMAIN FILE`, separated by tabs; see [Listed]. The text lists further definitions, one a line.
+        /// Prints lines of `FACT DOMAIN FILE`, separated by tabs; see [DomainFact]. The text lists further definitions, one a line.
         LIST,
         /// Prints the XML with which libvirt would start the domain.
         DUMP,

@@ -3,7 +3,7 @@ package io.systole.control.output;
 import io.systole.control.ClusterView;
 import io.systole.control.EditedDefinitions;
 import io.systole.control.HostState;
-import io.systole.control.Release;
+import io.systole.control.ResourceRelease;
 import io.systole.control.Wish;
 import io.systole.control.load.HostLoad;
 import io.systole.control.status.ClusterStatus;
@@ -54,7 +54,7 @@ public final class StatusTable {
         status.troubles().forEach(trouble -> lines.add(trouble.sentence()));
         status.failures().forEach(failure -> lines.add(failure.sentence()));
         EditedDefinitions.reminder(view.document()).ifPresent(lines::add);
-        Release.reminder(view.document()).ifPresent(lines::add);
+        ResourceRelease.reminder(view.document()).ifPresent(lines::add);
         // Those of a group are those of each member.
         status.resources().stream()
                 .flatMap(resource ->

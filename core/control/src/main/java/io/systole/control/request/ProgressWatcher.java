@@ -101,7 +101,8 @@ public final class ProgressWatcher {
             if (restarted.contains(it.resource()))
                 sentences.put(
                         it.resource(),
-                        "%s was restarted: %s.".formatted(it.resource(), it.because()));
+                        "%s was restarted after it became unhealthy: %s."
+                                .formatted(it.resource(), it.because()));
         for (FailedCheck it : cluster.view().snapshot().observe().failedChecks())
             if (failedChecks.containsKey(it.resource())
                     || (withEarlier && scope.resources().contains(it.resource())))

@@ -6,7 +6,7 @@ import io.systole.control.CibDocument;
 import io.systole.control.ClusterView;
 import io.systole.control.Dependencies;
 import io.systole.control.References;
-import io.systole.control.Release;
+import io.systole.control.ResourceRelease;
 import io.systole.control.ResourceSettings;
 import io.systole.control.TargetRole;
 import io.systole.model.NameList;
@@ -19,7 +19,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// The first step of taking a VM out of the cluster: its [Release] begins, or it is stopped without its dependants. It is stopped
+/// The first step of taking a VM out of the cluster: its [ResourceRelease] begins, or it is stopped without its dependants. It is stopped
 /// while it is still configured, because the stop of a removed resource has only the default timeout.
 public record RemoveVm(String vm, boolean isStopping) implements VmRequest {
     @Override
@@ -32,7 +32,7 @@ public record RemoveVm(String vm, boolean isStopping) implements VmRequest {
         if (objection(document).isPresent()) return document;
         return isStopping
                 ? TargetRole.stopped(References.detached(document, vm), vm)
-                : Release.begin(document, vm);
+                : ResourceRelease.begin(document, vm);
     }
 
     @Override

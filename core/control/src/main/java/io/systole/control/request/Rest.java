@@ -5,7 +5,7 @@ import io.systole.control.CibDocument;
 import io.systole.control.ClusterView;
 import io.systole.control.FollowUp;
 import io.systole.control.Snapshot;
-import io.systole.control.status.Trouble;
+import io.systole.control.status.ClusterProblem;
 import io.systole.control.text.HostStateText;
 import io.systole.control.text.WaitingText;
 import io.systole.model.NodeName;
@@ -24,7 +24,7 @@ import java.util.function.Predicate;
 ///
 /// @param waitingFor what was still under way when the time was up, as a sentence
 /// @param troubles   of a cluster at rest
-public record Rest(boolean atRest, Optional<String> waitingFor, List<Trouble> troubles) {
+public record Rest(boolean atRest, Optional<String> waitingFor, List<ClusterProblem> troubles) {
     /// How long the rest must last. An election, a clean-up or a changed node attribute reaches the CIB only after a moment.
     private static final Duration CONFIRMATION = Duration.ofSeconds(3);
 
@@ -69,7 +69,7 @@ public record Rest(boolean atRest, Optional<String> waitingFor, List<Trouble> tr
             view = next;
             activity = present;
         }
-        return new Rest(true, Optional.empty(), Trouble.of(view, cluster.status(view)));
+        return new Rest(true, Optional.empty(), ClusterProblem.of(view, cluster.status(view)));
     }
 
     /// What the cluster does, or will do by itself.

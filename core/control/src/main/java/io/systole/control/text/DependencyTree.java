@@ -35,7 +35,7 @@ public final class DependencyTree {
     }
 
     /// @param listed all dependencies of the graph, or some
-    public static String tell(DependencyGraph graph, Dependencies listed, Display display) {
+    public static String format(DependencyGraph graph, Dependencies listed, Display display) {
         var tree = new DependencyTree(graph, display);
         tree.addOrderings(listed.starts());
         tree.addSeparations(listed.separations());

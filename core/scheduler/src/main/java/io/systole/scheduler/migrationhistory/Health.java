@@ -12,5 +12,5 @@ public record Health(Optional<FailedCheck> failure, boolean isNoteStale) {
     /// The meta-attribute with the check that the packaged script runs. The script then keeps the note by itself.
     public static final String CHECK = "service-check";
 
-    public static final Health WELL = new Health(Optional.empty(), false);
+    public static final Health HEALTHY = new Health(Optional.empty(), false);
 }

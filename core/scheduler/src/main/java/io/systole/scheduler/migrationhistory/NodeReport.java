@@ -142,7 +142,7 @@ final class NodeReport {
             return entry.succeeded() ? ProbeAnswer.ABSENT : ProbeAnswer.FAILED;
         // Whatever it answers, what was started with the former parameters still runs.
         if (ChangeCheck.isResult(entry)) return ProbeAnswer.RUNS;
-        // A failed check has replaced the probe that found it, and tells only of its service.
+        // A failed check has replaced the probe that found it, and describes only its service.
         return ArrivalCheck.isResult(entry) && entry.exitCode() != ExitCode.NOT_RUNNING
                 ? ProbeAnswer.RUNS
                 : ofExitCode(entry);

@@ -127,7 +127,7 @@ final class ActivityBuilder {
                 historyId,
                 lock,
                 new Activity.Change(keptAfterChange, missedAfterChange, changeDoubt),
-                health == null ? Health.WELL : health.build());
+                health == null ? Health.HEALTHY : health.build());
     }
 
     /// A group or clone has the highest role of its children, a bundle has none.

@@ -46,7 +46,7 @@ final class HealthBuilder {
         Optional<FailedCheck> noted =
                 resource.meta(FailedCheck.ATTRIBUTE)
                         .flatMap(it -> FailedCheck.parse(resource.id(), it));
-        if (noted.isEmpty() && recorded.isEmpty()) return Health.WELL;
+        if (noted.isEmpty() && recorded.isEmpty()) return Health.HEALTHY;
         Optional<FailedCheck> failure =
                 recorded.filter(it -> noted.filter(note -> !note.at().isBefore(it.at())).isEmpty())
                         .or(() -> noted)

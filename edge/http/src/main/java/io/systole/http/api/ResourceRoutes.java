@@ -2,7 +2,7 @@ package io.systole.http.api;
 
 import io.systole.cib.document.Element;
 import io.systole.control.Cluster;
-import io.systole.control.Release;
+import io.systole.control.ResourceRelease;
 import io.systole.control.Wish;
 import io.systole.control.request.AvoidResource;
 import io.systole.control.request.BestHost;
@@ -146,7 +146,8 @@ final class ResourceRoutes {
     }
 
     private Answer cleanUp(Call call) {
-        boolean isReleased = Release.resources(cluster.document()).contains(call.part("id"));
+        boolean isReleased =
+                ResourceRelease.resources(cluster.document()).contains(call.part("id"));
         String id = isReleased ? call.part("id") : startable(call);
         if (call.query(ACCEPT).filter("true"::equals).isEmpty())
             CleanUpRisk.of(feed.present(), id)

@@ -1,4 +1,4 @@
-/// Reads and writes the definitions of VMs on the hosts, by root's ssh.
+/// Reads and writes the definitions of VMs on the hosts, and runs their checks on request, by root's ssh.
 @NullMarked
 package io.systole.pacemaker.definition;
 

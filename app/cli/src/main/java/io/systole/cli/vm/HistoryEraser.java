@@ -3,7 +3,7 @@ package io.systole.cli.vm;
 import io.systole.cib.document.Element;
 import io.systole.cli.command.ExitCodes;
 import io.systole.cli.command.Failure;
-import io.systole.control.Release;
+import io.systole.control.ResourceRelease;
 import io.systole.control.request.OperatedCluster;
 import io.systole.model.NameList;
 import java.time.Duration;
@@ -14,7 +14,7 @@ import java.util.Optional;
 /// Makes the hosts forget resources that are not configured.
 ///
 /// @param remedy the sentence that follows an error
-record Histories(OperatedCluster cluster, String remedy) {
+record HistoryEraser(OperatedCluster cluster, String remedy) {
     private static final Duration PATIENCE = Duration.ofMinutes(2);
     private static final Duration BETWEEN_ATTEMPTS = Duration.ofSeconds(10);
     private static final int ATTEMPTS = 5;
@@ -28,7 +28,7 @@ record Histories(OperatedCluster cluster, String remedy) {
             Element document = cluster.document();
             List<String> left =
                     resources.stream()
-                            .filter(it -> !Release.remembering(document, it).isEmpty())
+                            .filter(it -> !ResourceRelease.remembering(document, it).isEmpty())
                             .toList();
             if (left.isEmpty()) return document;
             if (cluster.now().isAfter(latest))
@@ -45,13 +45,13 @@ record Histories(OperatedCluster cluster, String remedy) {
         }
     }
 
-    /// Completes each [Release] that has begun.
+    /// Completes each [ResourceRelease] that has begun.
     void endRelease() throws InterruptedException {
-        for (int attempt = 1; !Release.resources(cluster.document()).isEmpty(); attempt++) {
-            List<String> resources = Release.resources(cluster.document());
+        for (int attempt = 1; !ResourceRelease.resources(cluster.document()).isEmpty(); attempt++) {
+            List<String> resources = ResourceRelease.resources(cluster.document());
             Element forgotten = erase(resources);
-            if (Release.resources(forgotten).equals(resources))
-                change(forgotten, Release.end(forgotten), attempt);
+            if (ResourceRelease.resources(forgotten).equals(resources))
+                change(forgotten, ResourceRelease.end(forgotten), attempt);
         }
     }
 

@@ -12,14 +12,14 @@ import java.util.stream.Stream;
 /// Both schedulers stop a removed resource for as long as a host has its history, even one that was unmanaged, and they probe a
 /// configured one whose history is erased. So `stop-orphan-resources` is switched off in the change that removes it, and restored when
 /// the hosts have forgotten it. Each state in between is safe for any length of time.
-public final class Release {
+public final class ResourceRelease {
     /// The cluster option that lists the resources.
     private static final String NOTE = "systole-removing";
 
     /// The administrator's value of the option, if there was one.
     private static final String FORMER = "systole-removing-restore";
 
-    private Release() {}
+    private ResourceRelease() {}
 
     public static Element begin(Element document, String resource) {
         String option = option(document);

@@ -7,7 +7,7 @@ import java.util.stream.Stream;
 /// One fact that a host knows about a domain.
 ///
 /// @param file empty unless the fact is about a file
-public record Listed(NodeName host, Fact fact, String domain, String file) {
+public record DomainFact(NodeName host, Fact fact, String domain, String file) {
     public enum Fact {
         /// In libvirt, whether it runs or not.
         DEFINED,
@@ -24,13 +24,13 @@ public record Listed(NodeName host, Fact fact, String domain, String file) {
     }
 
     /// @param text the reply to [DomainHosts.Verb#LIST]
-    public static List<Listed> parse(NodeName host, String text) {
+    public static List<DomainFact> parse(NodeName host, String text) {
         return text.lines()
                 .map(line -> (line + "\t\t").split("\t", -1))
                 .flatMap(words ->
                         Stream.of(Fact.values())
                                 .filter(it -> it.name().equals(words[0]))
-                                .map(it -> new Listed(host, it, words[1], words[2])))
+                                .map(it -> new DomainFact(host, it, words[1], words[2])))
                 .toList();
     }
 }

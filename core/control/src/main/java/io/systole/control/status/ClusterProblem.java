@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 /// What is wrong in a cluster at rest, and needs an operator.
 ///
 /// @param name of the resource or the host
-public record Trouble(Kind kind, String name, String sentence) {
+public record ClusterProblem(Kind kind, String name, String sentence) {
     public enum Kind {
         /// It is unclear where or whether it runs.
         IN_DOUBT,
@@ -25,8 +25,8 @@ public record Trouble(Kind kind, String name, String sentence) {
     }
 
     /// All troubles, one for each resource or host: of several, the first in this list.
-    public static List<Trouble> of(ClusterView view, ClusterStatus status) {
-        var troubles = new LinkedHashMap<String, Trouble>();
+    public static List<ClusterProblem> of(ClusterView view, ClusterStatus status) {
+        var troubles = new LinkedHashMap<String, ClusterProblem>();
         Stream.of(
                         lostHosts(view),
                         doubts(view),
@@ -38,19 +38,20 @@ public record Trouble(Kind kind, String name, String sentence) {
         return List.copyOf(troubles.values());
     }
 
-    private static Stream<Trouble> lostHosts(ClusterView view) {
+    private static Stream<ClusterProblem> lostHosts(ClusterView view) {
         return view.snapshot().hosts().stream()
                 .filter(host -> view.host(host) instanceof HostState.Lost)
                 .map(host ->
-                        new Trouble(Kind.IN_DOUBT, host.value(), HostStateText.why(view, host)));
+                        new ClusterProblem(
+                                Kind.IN_DOUBT, host.value(), HostStateText.why(view, host)));
     }
 
-    private static Stream<Trouble> doubts(ClusterView view) {
+    private static Stream<ClusterProblem> doubts(ClusterView view) {
         return view.snapshot().observe().primitives().stream()
                 .flatMap(state ->
                         state
                                 .doubt()
-                                .map(it -> new Trouble(Kind.IN_DOUBT, state.id(), it.tell()))
+                                .map(it -> new ClusterProblem(Kind.IN_DOUBT, state.id(), it.tell()))
                                 .or(() ->
                                         state.blockedMigration()
                                                 .map(it ->
@@ -59,7 +60,7 @@ public record Trouble(Kind kind, String name, String sentence) {
     }
 
     /// Without fence devices: one that is banned from the only active host is stopped, and still works.
-    private static Stream<Trouble> notRunning(ClusterStatus status) {
+    private static Stream<ClusterProblem> notRunning(ClusterStatus status) {
         return status.resources().stream()
                 .filter(it -> it.kind() != PlacedResource.Kind.FENCE_DEVICE)
                 .flatMap(it -> {
@@ -68,7 +69,7 @@ public record Trouble(Kind kind, String name, String sentence) {
                         case RUNNING, DISABLED -> Stream.empty();
                         case UNHEALTHY ->
                                 Stream.of(
-                                        new Trouble(
+                                        new ClusterProblem(
                                                 Kind.UNHEALTHY,
                                                 it.id(),
                                                 "%s is unhealthy%s.".formatted(it.id(), note)));
@@ -81,7 +82,7 @@ public record Trouble(Kind kind, String name, String sentence) {
     }
 
     /// Such as the storage of a host that has just been rebooted.
-    private static Stream<Trouble> failedInstances(ClusterView view, ClusterStatus status) {
+    private static Stream<ClusterProblem> failedInstances(ClusterView view, ClusterStatus status) {
         return status.resources().stream()
                 .filter(it ->
                         it.kind() == PlacedResource.Kind.CLONE
@@ -102,7 +103,7 @@ public record Trouble(Kind kind, String name, String sentence) {
         return view.host(host) instanceof HostState.Active;
     }
 
-    private static Stream<Trouble> held(ClusterView view) {
+    private static Stream<ClusterProblem> held(ClusterView view) {
         return Stream.concat(
                 view.snapshot().hosts().stream()
                         .flatMap(host ->
@@ -117,19 +118,20 @@ public record Trouble(Kind kind, String name, String sentence) {
                 view.stays().stream().map(it -> held(it.resource(), it.node(), it.because())));
     }
 
-    private static Trouble held(String resource, NodeName host, String because) {
-        return new Trouble(
+    private static ClusterProblem held(String resource, NodeName host, String because) {
+        return new ClusterProblem(
                 Kind.HELD, resource, "%s is held on %s: %s.".formatted(resource, host, because));
     }
 
-    private static Trouble down(String resource, String fact) {
-        return new Trouble(
+    private static ClusterProblem down(String resource, String fact) {
+        return new ClusterProblem(
                 Kind.DOWN,
                 resource,
                 "%s %s. `systole why %1$s` shows the reason.".formatted(resource, fact));
     }
 
-    private static Trouble inDoubt(String resource, String note) {
-        return new Trouble(Kind.IN_DOUBT, resource, "%s is in doubt%s.".formatted(resource, note));
+    private static ClusterProblem inDoubt(String resource, String note) {
+        return new ClusterProblem(
+                Kind.IN_DOUBT, resource, "%s is in doubt%s.".formatted(resource, note));
     }
 }
