@@ -7,6 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.systole.cib.document.Element;
 import io.systole.cib.status.FailedCheck;
 import io.systole.cli.Output;
+import io.systole.cli.dev.RehearsedTime;
+import io.systole.control.CibDocument;
+import io.systole.control.Cluster;
 import io.systole.control.Drain;
 import io.systole.control.EarlierConfiguration;
 import io.systole.control.FailedChecks;
@@ -16,6 +19,10 @@ import io.systole.control.ServiceCheck;
 import io.systole.control.history.CibUpdate;
 import io.systole.control.history.ClusterHistory;
 import io.systole.control.history.Entry;
+import io.systole.control.request.OperatedCluster;
+import io.systole.model.Policy;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -215,6 +222,32 @@ class CheckTest extends RehearsedCommands {
         expect(0, command);
         pass(5);
         assertFalse(isUnhealthy(), out);
+    }
+
+    /// Pacemaker sets `last-lrm-refresh` shortly after a clean-up.
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aCleanUpSucceedsThoughPacemakerChangesTheConfigurationMeanwhile(boolean wasUnhealthy) {
+        loseServiceInMigration();
+        if (wasUnhealthy) expect(14, "drain xen1");
+        cluster.cleanUp("domU1");
+        InvocationHandler overtaken =
+                (_, method, arguments) -> {
+                    Element now = cluster.document();
+                    if (method.getName().equals("change"))
+                        cluster.change(now, CibDocument.withOption(now, "last-lrm-refresh", "1"));
+                    return method.invoke(cluster, arguments);
+                };
+        var port =
+                (Cluster)
+                        Proxy.newProxyInstance(
+                                getClass().getClassLoader(),
+                                new Class<?>[] {Cluster.class},
+                                overtaken);
+        var operated =
+                new OperatedCluster(port, new RehearsedTime(cluster), _ -> Policy.CONTINUITY);
+        assertEquals(Optional.empty(), operated.dismissFailedChecks("domU1"));
+        assertEquals(List.of(), FailedChecks.noted(cluster.document()));
     }
 
     @Test

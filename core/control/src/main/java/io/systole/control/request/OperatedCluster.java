@@ -1,6 +1,7 @@
 package io.systole.control.request;
 
 import io.systole.cib.document.Element;
+import io.systole.control.CibDocument;
 import io.systole.control.Cluster;
 import io.systole.control.ClusterView;
 import io.systole.control.FailedChecks;
@@ -150,7 +151,14 @@ public final class OperatedCluster {
     ///
     /// @return why it was refused, if it was
     public Optional<String> dismissFailedChecks(String resource) {
-        return change(document -> FailedChecks.without(document, resource));
+        for (int attempt = 1; ; attempt++) {
+            Element basis = document();
+            Element changed = FailedChecks.without(basis, resource);
+            if (CibDocument.isSame(basis, changed)) return Optional.empty();
+            // The clean-up itself changes the configuration: Pacemaker sets last-lrm-refresh.
+            Optional<String> refusal = change(basis, changed);
+            if (refusal.isEmpty() || attempt == Submission.ATTEMPTS) return refusal;
+        }
     }
 
     /// Makes the next change that is due after a request.

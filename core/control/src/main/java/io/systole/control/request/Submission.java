@@ -10,7 +10,7 @@ import java.util.function.Supplier;
 /// Makes a request: plans it, gets the operator's consent, and changes the cluster. It does not wait for the effects.
 public final class Submission {
     /// How often to plan again if the configuration has changed.
-    private static final int ATTEMPTS = 5;
+    static final int ATTEMPTS = 5;
 
     private Submission() {}
 
