@@ -33,7 +33,7 @@ class WarmUpTest {
                                                             cib, Instant.now(), policy, 1, "3.20.5")
                                                     .graph());
                             plans.add(
-                                    policy.name()
+                                    policy
                                             + (graph.contains("<downed")
                                                     ? " loss"
                                                     : graph.contains("migrate_to")

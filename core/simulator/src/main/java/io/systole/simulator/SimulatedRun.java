@@ -1,5 +1,6 @@
 package io.systole.simulator;
 
+import io.systole.model.Behavior;
 import io.systole.model.OperationKey;
 import io.systole.model.Policy;
 import io.systole.model.Task;
@@ -45,10 +46,9 @@ final class SimulatedRun {
         this.now = now;
         this.failures = failures;
         this.migrations =
-                switch (policy) {
-                    case PACEMAKER -> MigrationLimit.none();
-                    case CONTINUITY -> MigrationLimit.of(graph);
-                };
+                policy.has(Behavior.MIGRATE_IN_PARALLEL)
+                        ? MigrationLimit.of(graph)
+                        : MigrationLimit.none();
     }
 
     /// May be called only once.

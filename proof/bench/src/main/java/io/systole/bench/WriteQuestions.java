@@ -16,7 +16,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
-import java.util.Locale;
 
 /// Writes what a controller asks on an eventful day, as messages for [AskDaemon]: `WriteQuestions HOSTS VMS FOLDER`. There is a
 /// folder for each policy.
@@ -48,7 +47,7 @@ public final class WriteQuestions {
                             .with("epoch", "" + epoch)
                             .with("num_updates", "" + number);
             for (Policy policy : Policy.values()) {
-                String name = policy.name().toLowerCase(Locale.ROOT);
+                String name = policy.toString();
                 String text = question(number, under(name, document));
                 var frames =
                         MessageWriter.request(

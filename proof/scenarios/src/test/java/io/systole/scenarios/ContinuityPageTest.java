@@ -18,7 +18,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -95,7 +94,7 @@ class ContinuityPageTest {
     }
 
     private static String answer(MatchResult found) {
-        var policy = Policy.valueOf(found.group(1).toUpperCase(Locale.ROOT));
+        var policy = Policy.named(found.group(1)).orElseThrow();
         var report = simulate(folder().resolve(found.group(2) + ".xml"), policy);
         var schedule = report.schedule().orElseThrow();
         var text = new StringBuilder();

@@ -206,8 +206,7 @@ final class ScenarioCluster {
             case "option" -> pair(words.getFirst(), options);
             case "no" -> quorum = false;
             case "fencing" -> fencing(words);
-            case "policy" ->
-                    policy = Policy.valueOf(words.getFirst().toUpperCase(java.util.Locale.ROOT));
+            case "policy" -> policy = Policy.named(words.getFirst()).orElseThrow();
             default -> throw new IllegalArgumentException("there is no statement '" + first + "'");
         }
     }

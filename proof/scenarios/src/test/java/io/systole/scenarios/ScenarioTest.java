@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import io.systole.cib.xml.CibReader;
 import io.systole.cib.xml.ReadResult;
+import io.systole.model.Policy;
 import io.systole.scheduler.Scheduler;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -52,11 +53,15 @@ class ScenarioTest {
     }
 
     private static String planOf(Scenario scenario) {
+        return planOf(scenario, ScenarioCluster.of(scenario.statements()).policy());
+    }
+
+    static String planOf(Scenario scenario, Policy policy) {
         var cluster = ScenarioCluster.of(scenario.statements());
         return switch (CibReader.read(cluster.document(), scenario.name())) {
             case ReadResult.Refused(var problems) -> throw new AssertionError(problems.toString());
             case ReadResult.Read(var cib) -> {
-                var schedule = Scheduler.schedule(cib, NOW, cluster.policy());
+                var schedule = Scheduler.schedule(cib, NOW, policy);
                 var harm = schedule.breaches().stream().map(it -> "\nharm: " + it.words());
                 var warning = schedule.warning().map("\nwarning: "::concat).orElse("");
                 yield PlanText.tell(schedule) + harm.collect(joining()) + warning;

@@ -1,5 +1,6 @@
 package io.systole.cli.command;
 
+import io.systole.model.Policy;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -60,6 +61,7 @@ public final class CompletionCommand implements Callable<Integer> {
     ///
     /// Names of hosts and VMs are asked for when Tab is pressed. Until then the label stands for them.
     static @Nullable Iterable<String> candidates(Class<?> type, String label) {
+        if (type == Policy.class) return PolicyWord.KNOWN;
         return type == String.class && (NAMES.containsKey(label) || label.equals("FILE"))
                 ? List.of("@" + label)
                 : null;

@@ -2,7 +2,6 @@ package io.systole.cli.command;
 
 import io.systole.model.Policy;
 import io.systole.model.SpellingSuggestion;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import picocli.CommandLine.ITypeConverter;
@@ -12,7 +11,7 @@ import picocli.CommandLine.TypeConversionException;
 public final class PolicyWord implements ITypeConverter<Policy> {
     /// The words there are.
     public static final List<String> KNOWN =
-            Arrays.stream(Policy.values()).map(Policy::toString).toList();
+            Policy.values().stream().map(Policy::toString).toList();
 
     @Override
     public Policy convert(String word) {

@@ -14,7 +14,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.List;
-import java.util.Locale;
 import java.util.Set;
 
 /// The document that `systole dev` plays: an example, or a file.
@@ -48,11 +47,7 @@ final class DevDocument {
         }
         return options.policy
                 .given()
-                .map(it ->
-                        CibDocument.withOption(
-                                cib.root(),
-                                "scheduling-policy",
-                                it.name().toLowerCase(Locale.ROOT)))
+                .map(it -> CibDocument.withOption(cib.root(), "scheduling-policy", it.toString()))
                 .orElse(cib.root());
     }
 

@@ -15,7 +15,6 @@ import io.systole.simulator.audit.Trial;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.stream.Stream;
 
 /// An audit for people: the verdict, a row for each host, then the problems with a fix each, the worst first.
@@ -38,9 +37,7 @@ public final class AuditText {
         text.verbatim("\n" + table(audit, audit.policy()));
         Policy other = audit.policy() == Policy.PACEMAKER ? Policy.CONTINUITY : Policy.PACEMAKER;
         if (display.verbose())
-            text.verbatim(
-                    "\nWith the policy %s:\n%s"
-                            .formatted(other.name().toLowerCase(Locale.ROOT), table(audit, other)));
+            text.verbatim("\nWith the policy %s:\n%s".formatted(other, table(audit, other)));
         else if (avoidable(audit, Policy.CONTINUITY) < avoidable(audit, audit.policy()))
             text.paragraph(
                     "The policy continuity would prevent %d of these outages (--verbose compares)."

@@ -8,6 +8,7 @@ import io.systole.cli.render.ReportJson;
 import io.systole.control.text.Answers;
 import io.systole.control.text.ImpactText;
 import io.systole.control.text.WhyText;
+import io.systole.model.Behavior;
 import io.systole.model.Policy;
 import io.systole.scheduler.outage.ImpactReport;
 import io.systole.simulator.ReportText;
@@ -88,10 +89,9 @@ public final class Simulate implements Callable<Integer> {
 
     /// Only the policy `continuity` promises anything about outages.
     private static Optional<ImpactReport> impact(SimulationReport report, Policy policy) {
-        return switch (policy) {
-            case PACEMAKER -> Optional.empty();
-            case CONTINUITY -> report.schedule().map(Advisor::impact);
-        };
+        return policy.has(Behavior.HOLD_WITHOUT_CONSENT)
+                ? report.schedule().map(Advisor::impact)
+                : Optional.empty();
     }
 
     private String text(

@@ -14,7 +14,7 @@ import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /// The examples show what they were written to show, by either policy.
 class ExamplesTest {
@@ -23,15 +23,13 @@ class ExamplesTest {
     private MaintenanceSummary play(Example example, Policy policy) throws InterruptedException {
         Element document =
                 CibDocument.withOption(
-                        Documents.read(example).root(),
-                        "scheduling-policy",
-                        policy.name().toLowerCase(java.util.Locale.ROOT));
+                        Documents.read(example).root(), "scheduling-policy", policy.toString());
         return new DevSession(document, example.title(), new ClockSpeed.Max(), 1, _ -> {})
                 .play(new DevSession.Watching.Plainly(new PrintWriter(text)));
     }
 
     @ParameterizedTest
-    @EnumSource(Policy.class)
+    @MethodSource("io.systole.model.Policy#values")
     void theFoundingScenarioTakesFourMigrationsAndNoStop(Policy policy)
             throws InterruptedException {
         var result = play(Example.FOUNDING, policy);

@@ -24,14 +24,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /// A simulated cluster knows what really ran. `-Dsystole.pasts=N` tries more seeds.
 class RehearsedPastTest {
     private static final int EVENTS = 16;
 
     @ParameterizedTest
-    @EnumSource(Policy.class)
+    @MethodSource("io.systole.model.Policy#values")
     void aReviewCountsWhatTheHostsHaveCounted(Policy policy) {
         for (int seed = 1; seed <= Integer.getInteger("systole.pasts", 3); seed++) {
             var random = new Random(seed);

@@ -76,7 +76,10 @@ public record Audit(
         List<Trial> trials =
                 workers.all(Stage.HOSTS, ofHosts).stream()
                         .flatMap(List::stream)
-                        .sorted(Comparator.comparing(Trial::policy).thenComparing(Trial::event))
+                        .sorted(
+                                Comparator.comparing(
+                                                (Trial it) -> Policy.values().indexOf(it.policy()))
+                                        .thenComparing(Trial::event))
                         .toList();
 
         var cases = cases(cib, trials.stream().filter(it -> it.policy() == policy).toList());

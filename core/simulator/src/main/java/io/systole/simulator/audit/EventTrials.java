@@ -22,7 +22,7 @@ import io.systole.simulator.SmallerDocument;
 import io.systole.simulator.remedy.Goal;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -37,7 +37,7 @@ final class EventTrials {
     private final Instant present;
 
     /// What happens without an event. Resources that are interrupted even then don't count.
-    private final Map<Policy, List<Outcome>> anyway = new EnumMap<>(Policy.class);
+    private final Map<Policy, List<Outcome>> anyway = new HashMap<>();
 
     private final Set<String> fenceDevices = new HashSet<>();
 

@@ -1,6 +1,7 @@
 package io.systole.http.json;
 
 import io.systole.model.NodeName;
+import io.systole.model.Policy;
 import java.io.StringWriter;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -110,8 +111,17 @@ public final class Json {
         return members;
     }
 
+    /// The values of a type that has only a few, by their words in JSON. Empty for any other type.
+    static Map<String, Object> constants(Class<?> type) {
+        var constants = new LinkedHashMap<String, Object>();
+        if (type == Policy.class) Policy.values().forEach(it -> constants.put(it.toString(), it));
+        if (type.isEnum())
+            for (Object it : type.getEnumConstants()) constants.put(word((Enum<?>) it), it);
+        return constants;
+    }
+
     /// `AT_RISK` as `at-risk`
-    static String word(Enum<?> constant) {
+    private static String word(Enum<?> constant) {
         return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 }

@@ -108,8 +108,7 @@ public final class RecordReader {
         if (type == String.class) return text;
         if (type == NodeName.class) return new NodeName(text);
         if (type == Instant.class) return time(text, name);
-        if (type.isEnum()) return constant(text, type, name);
-        throw new IllegalStateException(type + " can't be read from JSON");
+        return constant(text, type, name);
     }
 
     private static Instant time(String text, String name) throws MalformedJson {
@@ -121,14 +120,12 @@ public final class RecordReader {
     }
 
     private static Object constant(String text, Class<?> type, String name) throws MalformedJson {
-        var words = new ArrayList<String>();
-        for (Object constant : type.getEnumConstants()) {
-            String word = Json.word((Enum<?>) constant);
-            if (word.equals(text)) return constant;
-            words.add(word);
-        }
+        var constants = Json.constants(type);
+        if (constants.isEmpty()) throw new IllegalStateException(type + " can't be read from JSON");
+        Object constant = constants.get(text);
+        if (constant != null) return constant;
         throw new MalformedJson(
-                "'%s' must be one of: %s.".formatted(name, String.join(", ", words)));
+                "'%s' must be one of: %s.".formatted(name, String.join(", ", constants.keySet())));
     }
 
     private List<Object> list(@Nullable Object value, Type part, String name) throws MalformedJson {

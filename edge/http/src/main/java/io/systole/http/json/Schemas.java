@@ -6,7 +6,6 @@ import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -88,14 +87,9 @@ public final class Schemas {
         if (type == Instant.class) return Map.of("type", "string", "format", "date-time");
         if (type == boolean.class || type == Boolean.class) return Map.of("type", "boolean");
         if (type == double.class || type == Double.class) return Map.of("type", "number");
-
-        if (type.isEnum()) return words((Enum<?>[]) type.getEnumConstants());
+        List<String> words = List.copyOf(Json.constants(type).keySet());
+        if (!words.isEmpty()) return Map.of("type", "string", "enum", words);
         if (type.isRecord()) return reference(type, optional);
         return Map.of("type", "integer");
-    }
-
-    private static Map<String, Object> words(Enum<?>... constants) {
-        List<String> words = Arrays.stream(constants).map(Json::word).toList();
-        return Map.of("type", "string", "enum", words);
     }
 }
