@@ -44,17 +44,12 @@ final class Injection {
             case Modification.Watchdog(var value) -> document.setOption("have-watchdog", value);
             case Modification.NodeUp(var node) -> {
                 document.adoptNodes();
-                document.setMembership(node, "true", "online", "member");
+                document.setOnline(node, true);
             }
-            case Modification.NodeDown(var node) -> {
-                document.setMembership(node, "false", "offline", "down");
-                document.forgetHistory(node);
-            }
+            case Modification.NodeDown(var node) -> document.setOnline(node, false);
             case Modification.NodeFail(var node) when document.isRemote(node) -> loseRemote(node);
-            case Modification.NodeFail(var node) -> {
-                document.setMembership(node, "true", "online", "member");
-                document.setInCcm(node, "false");
-            }
+            case Modification.NodeFail(var node) ->
+                    document.setOnline(node, true).set("in_ccm", "false");
             case Modification.Ticket(var ticket, var event) -> change(ticket, event);
             case Modification.OperationResult(var specification) -> inject(specification);
             case Modification.Standby(var node, var position) ->
@@ -80,7 +75,7 @@ final class Injection {
                         List.of(name), RecordedOperation.of(monitor, agent), ExitCode.OK, failure);
             record.countFailure(new OperationKey(name, Task.START, 0), true, now, _ -> {});
         }
-        document.setInCcm(name, "false");
+        document.node(name, Optional.empty()).set("in_ccm", "false");
     }
 
     private void change(String ticket, Modification.TicketEvent event) {

@@ -79,6 +79,12 @@ final class MutableElement {
         return find(elementName, "id", id).orElseGet(() -> add(Element.of(elementName, "id", id)));
     }
 
+    /// Replaces the child with the same name and id, or adds it.
+    void put(Element child) {
+        int at = children().indexOf(obtain(child.name(), child.id()));
+        children().set(at, new MutableElement(child));
+    }
+
     void removeChildren(String... names) {
         var unwanted = List.of(names);
         children().removeIf(child -> unwanted.contains(child.name()));

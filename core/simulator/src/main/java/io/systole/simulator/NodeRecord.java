@@ -1,5 +1,6 @@
 package io.systole.simulator;
 
+import io.systole.cib.document.Edit;
 import io.systole.cib.document.Element;
 import io.systole.cib.status.TransitionKey;
 import io.systole.model.LenientParser;
@@ -10,20 +11,34 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.regex.Pattern;
 
-/// One `node_state`, with an index of its histories.
-final class NodeRecord {
+/// Changes one `node_state` as Pacemaker does: its membership, histories and transient attributes.
+public final class NodeRecord {
     private static final String NO_TRANSITION = "xxxxxxxx-xxxx-xxxx-xxxx-xxxxxxxxxxxx";
 
     private final String node;
     private final MutableElement state;
     private final Map<String, List<MutableElement>> histories = new HashMap<>();
 
+    /// The id of the set of transient attributes. It begins with `status-` in a cluster, but not in `crm_simulate`.
+    private final String attributesId;
+
+    /// For a node of a running cluster.
+    public NodeRecord(Element state) {
+        this(state.attribute("uname", state.id()), new MutableElement(state), "status-");
+    }
+
     NodeRecord(String node, MutableElement state) {
+        this(node, state, "");
+    }
+
+    private NodeRecord(String node, MutableElement state, String prefix) {
         this.node = node;
         this.state = state;
+        this.attributesId = prefix + id();
         index(state);
     }
 
@@ -42,17 +57,83 @@ final class NodeRecord {
         }
     }
 
-    MutableElement state() {
-        return state;
+    /// The `node_state` with all changes so far.
+    public Element freeze() {
+        return state.freeze();
     }
 
-    String id() {
+    private String id() {
         return state.attribute("id").orElse("");
     }
 
-    void forget() {
+    // ---- Membership.
+
+    public NodeRecord set(String attribute, String value) {
+        state.set(attribute, value);
+        return this;
+    }
+
+    public NodeRecord setOnline(boolean isOnline) {
+        return set("in_ccm", Boolean.toString(isOnline))
+                .set("crmd", isOnline ? "online" : "offline")
+                .set("join", isOnline ? "member" : "down");
+    }
+
+    /// A node that is expected but not online has been lost.
+    public NodeRecord setExpected(boolean isExpected) {
+        return set("expected", isExpected ? "member" : "down");
+    }
+
+    /// Deletes the histories and transient attributes.
+    public NodeRecord forget() {
         state.removeChildren("lrm", "transient_attributes");
         histories.clear();
+        return this;
+    }
+
+    // ---- Histories.
+
+    /// Adds the section for the histories, if there is none.
+    public NodeRecord addHistorySection() {
+        if (state.find("lrm").isEmpty()) state.add(Element.of("lrm", "id", id()));
+        return this;
+    }
+
+    /// The first history with the id of `fresh`, which is added if there is none.
+    private MutableElement history(Element fresh) {
+        var sameId = histories.computeIfAbsent(fresh.id(), _ -> new ArrayList<>(1));
+        if (sameId.isEmpty()) sameId.add(historyList().add(fresh));
+        return sameId.getFirst();
+    }
+
+    private MutableElement historyList() {
+        addHistorySection();
+        return state.obtain("lrm").obtain("lrm_resources");
+    }
+
+    /// Replaces the entries with the same ids, as a controller does.
+    public void replaceEntries(Element emptyHistory, List<Element> entries) {
+        entries.forEach(history(emptyHistory)::put);
+    }
+
+    public void removeEntry(Element emptyHistory, String id) {
+        history(emptyHistory).children().removeIf(entry -> entry.has("id", id));
+    }
+
+    public void removeHistory(String resource) {
+        if (histories.remove(resource) != null)
+            historyList().children().removeIf(history -> history.has("id", resource));
+    }
+
+    /// Gives each history new entries. Of those with the same id the last one counts. A history without entries is removed.
+    public void rewriteHistories(Function<Element, List<Element>> rewrite) {
+        if (histories.isEmpty()) return;
+        for (MutableElement draft : List.copyOf(historyList().children())) {
+            Element history = draft.freeze();
+            draft.children().clear();
+            rewrite.apply(history).forEach(draft::put);
+            if (draft.children().isEmpty()) removeHistory(history.id());
+        }
     }
 
     void record(List<String> names, RecordedOperation operation, int expected, AgentResult result) {
@@ -72,7 +153,7 @@ final class NodeRecord {
                 history -> write(history, operation, note, expected, result));
     }
 
-    /// Writes into the first history with one of the ids, unless several histories have that id. Otherwise,
+    /// Writes as `crm_simulate` does: into the first history with one of the ids, unless several histories have that id. Otherwise,
     /// the result is written to `fresh`, which is added or merged into the histories with its id.
     void record(List<String> names, Element fresh, Consumer<MutableElement> writer) {
         for (String name : names) {
@@ -82,9 +163,9 @@ final class NodeRecord {
                 return;
             }
         }
-        var history = new MutableElement(fresh);
-        writer.accept(history);
-        addOrMerge(fresh.id(), history.freeze());
+        var written = new MutableElement(fresh);
+        writer.accept(written);
+        history(fresh).merge(written.freeze());
     }
 
     private void write(
@@ -104,58 +185,48 @@ final class NodeRecord {
             entry.attributes().forEach(history.obtain("lrm_rsc_op", entry.id())::set);
     }
 
-    private void addOrMerge(String id, Element history) {
-        var sameId = histories.computeIfAbsent(id, _ -> new ArrayList<>(1));
-        if (!sameId.isEmpty()) {
-            sameId.getFirst().merge(history);
-            return;
-        }
-        var lrm = state.find("lrm").orElseGet(() -> state.add(Element.of("lrm", "id", id())));
-        sameId.add(lrm.obtain("lrm_resources").add(history));
-    }
+    // ---- Transient attributes.
 
     /// Increases the fail count. A fatal failure sets it to INFINITY.
     ///
     /// @param log receives a line for each attribute that is written
-    void countFailure(OperationKey failed, boolean fatal, Instant now, Consumer<String> log) {
+    public void countFailure(
+            OperationKey failed, boolean fatal, Instant now, Consumer<String> log) {
         String suffix = failed.resource() + "#" + failed.task() + "_" + failed.intervalMillis();
         String count = "fail-count-" + suffix;
-        Score before = attribute(count).flatMap(Score::parse).orElse(Score.ZERO);
-        setAttribute(count, (fatal ? Score.INFINITY : before.plus(Score.ONE)).toString(), log);
-        setAttribute("last-failure-" + suffix, Long.toString(now.getEpochSecond()), log);
+        Score before =
+                attributes()
+                        .find("nvpair", "name", count)
+                        .flatMap(pair -> pair.attribute("value"))
+                        .flatMap(Score::parse)
+                        .orElse(Score.ZERO);
+        inject(count, (fatal ? Score.INFINITY : before.plus(Score.ONE)).toString(), log);
+        inject("last-failure-" + suffix, Long.toString(now.getEpochSecond()), log);
     }
 
-    Optional<String> attribute(String name) {
-        return state.find("transient_attributes")
-                .flatMap(all -> all.find("instance_attributes"))
-                .flatMap(set -> set.find("nvpair", "name", name))
-                .flatMap(pair -> pair.attribute("value"));
+    /// Removes the fail counts and the recorded failure of the resource.
+    public void removeFailures(String resource) {
+        String names = "(fail-count|last-failure)-" + Pattern.quote(resource) + "#.*";
+        attributes().children().removeIf(pair -> pair.attribute("name").orElse("").matches(names));
+        removeEntry(Element.of("lrm_resource", "id", resource), resource + "_last_failure_0");
     }
 
-    void setAttribute(String name, String value, Consumer<String> log) {
+    private void inject(String name, String value, Consumer<String> log) {
         log.accept("Injecting attribute %s=%s into /node_state '%s'".formatted(name, value, id()));
+        setAttribute(name, value);
+    }
+
+    public void setAttribute(String name, String value) {
+        var pair = attributes().find("nvpair", "name", name);
+        if (pair.isPresent()) pair.get().set("value", value);
+        else attributes().add(Element.pair(Edit.id(attributesId + "-" + name), name, value));
+    }
+
+    private MutableElement attributes() {
         var all =
                 state.find("transient_attributes")
                         .orElseGet(() -> state.add(Element.of("transient_attributes", "id", id())));
-        var set =
-                all.find("instance_attributes")
-                        .orElseGet(() -> all.add(Element.of("instance_attributes", "id", id())));
-        var pair = set.find("nvpair", "name", name);
-        if (pair.isPresent()) pair.get().set("value", value);
-        else set.add(Element.pair(xmlName(id() + "-" + name), name, value));
-    }
-
-    /// Replaces characters that are not allowed in an XML name by dots, and a wrong first character by an
-    /// underscore.
-    private static String xmlName(String text) {
-        var name = new StringBuilder(text.length());
-        for (int i = 0; i < text.length(); i++) {
-            char c = text.charAt(i);
-            boolean isValidFirst = Character.isLetter(c) || c == '_';
-            boolean isValid = isValidFirst || Character.isDigit(c) || c == '-' || c == '.';
-            if (i == 0) name.append(isValidFirst ? c : '_');
-            else name.append(isValid ? c : '.');
-        }
-        return name.toString();
+        return all.find("instance_attributes")
+                .orElseGet(() -> all.add(Element.of("instance_attributes", "id", attributesId)));
     }
 }

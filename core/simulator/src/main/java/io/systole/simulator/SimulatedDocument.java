@@ -87,24 +87,11 @@ final class SimulatedDocument {
                 .set("score", "INFINITY");
     }
 
-    /// Sets the membership of the node, in the terms of `node_state`.
-    void setMembership(String node, String inCcm, String crmd, String join) {
-        node(node, Optional.empty())
-                .state()
-                .set("in_ccm", inCcm)
-                .set("crmd", crmd)
-                .set("join", join)
-                .set("expected", join)
-                .set("crm-debug-origin", ORIGIN);
-    }
-
-    void setInCcm(String node, String inCcm) {
-        node(node, Optional.empty()).state().set("in_ccm", inCcm);
-    }
-
-    /// Deletes the node's histories and transient attributes.
-    void forgetHistory(String node) {
-        node(node, Optional.empty()).forget();
+    /// A node that goes offline loses its histories and transient attributes.
+    NodeRecord setOnline(String name, boolean isOnline) {
+        var node = node(name, Optional.empty());
+        if (!isOnline) node.forget();
+        return node.setOnline(isOnline).setExpected(isOnline).set("crm-debug-origin", ORIGIN);
     }
 
     /// The node's record, which is added if there is none.

@@ -108,8 +108,7 @@ final class SimulatedRun {
         log("Fencing " + node + " (" + action + ")");
         if (action.equals("on")) return;
         document.node(node, step.target().map(Step.Target::id));
-        document.setMembership(node, "false", "offline", "down");
-        document.forgetHistory(node);
+        document.setOnline(node, false);
     }
 
     private static String nodeOf(Step step) {

@@ -49,9 +49,9 @@ class SimulatedDocumentTest {
     @Test
     void onceANodeWasBroughtOnlineUnknownNodesAreAddedToTheConfiguration() {
         var document = new SimulatedDocument(ROOT);
-        document.setMembership("xen1", "true", "online", "member");
+        document.setOnline("xen1", true);
         document.adoptNodes();
-        document.setMembership("xen2", "true", "online", "member");
+        document.setOnline("xen2", true);
         assertEquals(
                 """
                 <cib>
@@ -73,9 +73,9 @@ class SimulatedDocumentTest {
     void attributesGetIdsThatAreXmlNames() {
         var document = new SimulatedDocument(ROOT);
         var node = document.node("xen1", Optional.of("1"));
-        node.setAttribute("fail-count-web#start_0", "1", _ -> {});
-        node.setAttribute("fail-count-web#start_0", "2", _ -> {});
-        assertEquals(Optional.of("2"), node.attribute("fail-count-web#start_0"));
+        node.setAttribute("fail-count-web#start_0", "1");
+        node.setAttribute("fail-count-web#start_0", "2");
+
         assertEquals(
                 """
                 <cib>

@@ -4,6 +4,7 @@ import io.systole.cib.document.Element;
 import io.systole.control.CibDocument;
 import io.systole.model.InstanceName;
 import io.systole.model.NodeName;
+import io.systole.simulator.NodeRecord;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -32,17 +33,10 @@ final class AgentAttributes {
                         .collect(Collectors.toSet());
     }
 
-    /// The CIB with the attributes of a node that has joined.
-    Element restored(Element document, NodeRef node) {
-        Element restored = document;
-        for (Element pair : of(node.name()))
-            restored =
-                    NodeStates.withAttribute(
-                            restored,
-                            node,
-                            pair.attribute("name", ""),
-                            pair.attribute("value", ""));
-        return restored;
+    /// Sets the attributes of a node that has joined.
+    void restore(NodeName host, NodeRecord state) {
+        for (Element pair : of(host))
+            state.setAttribute(pair.attribute("name", ""), pair.attribute("value", ""));
     }
 
     private List<Element> of(NodeName host) {

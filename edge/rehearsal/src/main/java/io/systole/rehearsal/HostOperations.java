@@ -10,11 +10,13 @@ import io.systole.control.ConfiguredResources;
 import io.systole.model.ExecutionStatus;
 import io.systole.model.LenientParser;
 import io.systole.model.NodeName;
+import io.systole.model.OperationKey;
 import io.systole.model.Policy;
 import io.systole.model.Task;
 import io.systole.scheduler.Scheduler;
 import io.systole.scheduler.observe.AlarmState;
 import io.systole.simulator.AgentResult;
+import io.systole.simulator.NodeRecord;
 import io.systole.simulator.RecordedOperation;
 import io.systole.transition.Step;
 import java.time.Duration;
@@ -87,7 +89,7 @@ final class HostOperations {
                 result -> {
                     if (result.isAsExpected(key.expectedExitCode()))
                         host.memory().remember(name(step), step);
-                    long number = NodeStates.nextCall(document.now(), node);
+                    long number = document.nextCall(node);
                     if (step.intervalMillis() > 0)
                         host.monitor(
                                 call,
@@ -111,24 +113,22 @@ final class HostOperations {
     }
 
     private void write(NodeRef node, TransitionKey key, Step step, AgentResult result) {
-        write(node, key, step, NodeStates.nextCall(document.now(), node), result);
+        write(node, key, step, document.nextCall(node), result);
     }
 
     private void write(NodeRef node, TransitionKey key, Step step, long call, AgentResult result) {
         var operation = RecordedOperation.of(step);
         var history = operation.emptyHistory();
-        var before = document.now();
-        document.write(
-                switch (step.operation()) {
-                    case Task.CANCEL ->
-                            NodeStates.withoutEntry(before, node, history, cancelled(step));
-                    case Task.DELETE -> NodeStates.withoutHistory(before, node, name(step));
-                    default -> {
-                        var entries = operation.entries(node.name().value(), key, call, result);
-                        remember(node, step, entries, key, result);
-                        yield NodeStates.recorded(before, node, history, entries);
-                    }
-                });
+        switch (step.operation()) {
+            case Task.CANCEL ->
+                    document.change(node, it -> it.removeEntry(history, cancelled(step)));
+            case Task.DELETE -> document.change(node, it -> it.removeHistory(name(step)));
+            default -> {
+                var entries = operation.entries(node.name().value(), key, call, result);
+                remember(node, step, entries, key, result);
+                document.change(node, it -> it.replaceEntries(history, entries));
+            }
+        }
     }
 
     private void remember(
@@ -145,11 +145,8 @@ final class HostOperations {
     /// Replaces the histories of a host by what its controller remembers. Pending operations and cancelled monitors
     /// vanish, and an entry that a failure has replaced comes back.
     void rewriteHistories(Host host) {
-        document.write(
-                NodeStates.withHistoriesRewritten(
-                        document.now(),
-                        document.node(host.name()),
-                        history -> remembered(host, history)));
+        document.change(
+                host.name(), it -> it.rewriteHistories(history -> remembered(host, history)));
     }
 
     private static List<Element> remembered(Host host, Element history) {
@@ -194,12 +191,11 @@ final class HostOperations {
     private void countFailure(NodeRef node, Step step) {
         boolean isProbe = step.operation().equals(Task.MONITOR) && step.intervalMillis() == 0;
         if (isProbe || step.operation().isMigration()) return;
-        String operation =
-                "%s#%s_%d".formatted(name(step), step.operation(), step.intervalMillis());
+        var operation = new OperationKey(name(step), step.operation(), step.intervalMillis());
         boolean isFatal =
                 step.operation().equals(Task.STOP)
                         || (step.operation().equals(Task.START) && isStartFailureFatal());
-        document.write(NodeStates.failed(document.now(), node, operation, isFatal, time.now()));
+        document.change(node, it -> it.countFailure(operation, isFatal, time.now(), _ -> {}));
     }
 
     private boolean isStartFailureFatal() {
@@ -210,16 +206,12 @@ final class HostOperations {
 
     private void setPromotionScore(NodeRef node, Step step) {
         String resource = name(step);
-        if (step.operation().equals(Task.START) && resources.promotable().contains(resource))
-            attributes
-                    .promotionScore(node.name(), resource)
-                    .ifPresent(it ->
-                            document.write(
-                                    NodeStates.withAttribute(
-                                            document.now(),
-                                            node,
-                                            AgentAttributes.SCORE + resource,
-                                            it)));
+        if (!step.operation().equals(Task.START) || !resources.promotable().contains(resource))
+            return;
+        String name = AgentAttributes.SCORE + resource;
+        attributes
+                .promotionScore(node.name(), resource)
+                .ifPresent(score -> document.change(node, it -> it.setAttribute(name, score)));
     }
 
     /// A remote node is online while its connection, the resource of the same name, runs.
@@ -228,11 +220,17 @@ final class HostOperations {
         if (!resource.provider().equals("pacemaker") || !resource.type().equals("remote")) return;
         var node = new NodeRef(new NodeName(resource.id()), resource.id());
         if (step.operation().equals(Task.START))
-            document.write(
-                    attributes.restored(NodeStates.remote(document.now(), node, true), node));
+            document.change(node, it -> attributes.restore(node.name(), connected(it, true)));
         // After a live migration of the connection its source is stopped, too.
         if (step.operation().equals(Task.STOP) && !runsElsewhere(resource.id()))
-            document.write(NodeStates.remote(document.now(), node, false));
+            document.change(node, it -> connected(it, false));
+    }
+
+    /// What the remote node runs is not known then.
+    private static NodeRecord connected(NodeRecord node, boolean isConnected) {
+        return node.forget()
+                .set("remote_node", "true")
+                .set("in_ccm", Boolean.toString(isConnected));
     }
 
     private boolean runsElsewhere(String connection) {
@@ -247,17 +245,14 @@ final class HostOperations {
             if (alarm instanceof AlarmState.Refuted refuted)
                 refuted.failCounts()
                         .forEach((name, count) ->
-                                document.write(
-                                        NodeStates.withAttribute(
-                                                document.now(),
-                                                document.node(alarm.node()),
-                                                name,
-                                                count.toString())));
+                                document.change(
+                                        alarm.node(),
+                                        it -> it.setAttribute(name, count.toString())));
     }
 
     void forgetFailures(Step step) {
         NodeRef node = document.node(new NodeName(step.target().orElseThrow().name()));
         if (step.router().isEmpty()) hosts.apply(node.name()).memory().forgetFailure(name(step));
-        document.write(NodeStates.withoutFailures(document.now(), node, name(step)));
+        document.change(node, it -> it.removeFailures(name(step)));
     }
 }

@@ -1,12 +1,16 @@
 package io.systole.rehearsal;
 
+import io.systole.cib.document.Edit;
 import io.systole.cib.document.Element;
+import io.systole.cib.status.ResourceHistory;
 import io.systole.control.CibDocument;
 import io.systole.model.LenientParser;
 import io.systole.model.NodeName;
+import io.systole.simulator.NodeRecord;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 
 /// The cluster's document. Each change increases its version and notifies the listeners.
 final class LiveDocument {
@@ -46,5 +50,34 @@ final class LiveDocument {
 
     NodeRef node(NodeName name) {
         return new NodeRef(name, CibDocument.hosts(present).getOrDefault(name, name.value()));
+    }
+
+    /// Changes the state of a node, which is added if there is none.
+    void change(NodeRef node, Consumer<NodeRecord> change) {
+        Element made = Element.of("node_state", "id", node.id(), "uname", node.name().value());
+        UnaryOperator<Element> changed =
+                state -> {
+                    var record = new NodeRecord(state);
+                    change.accept(record);
+                    return record.freeze();
+                };
+        write(present.changingChild("status", status -> Edit.childWithId(status, made, changed)));
+    }
+
+    void change(NodeName node, Consumer<NodeRecord> change) {
+        change(node(node), change);
+    }
+
+    long nextCall(NodeRef node) {
+        return present.children("status")
+                        .flatMap(status -> status.children("node_state"))
+                        .filter(state -> state.id().equals(node.id()))
+                        .flatMap(state -> ResourceHistory.elementsIn(state).stream())
+                        .flatMap(history -> history.children().stream())
+                        .mapToLong(entry ->
+                                LenientParser.integer(entry.attribute("call-id", "0")).orElse(0))
+                        .max()
+                        .orElse(0)
+                + 1;
     }
 }

@@ -22,6 +22,7 @@ import io.systole.model.ExitCode;
 import io.systole.model.NodeName;
 import io.systole.model.Policy;
 import io.systole.model.Task;
+import io.systole.simulator.NodeRecord;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -178,8 +179,7 @@ public final class RehearsedCluster implements Cluster {
     }
 
     void report(NodeName host, String attribute, String value) {
-        document.write(
-                NodeStates.withAttribute(document.now(), document.node(host), attribute, value));
+        document.change(host, it -> it.setAttribute(attribute, value));
         controller.changed();
     }
 
@@ -283,10 +283,8 @@ public final class RehearsedCluster implements Cluster {
 
     private void forget(String resource, NodeName host) {
         host(host).forget(resource);
-        document.write(NodeStates.withoutFailures(document.now(), document.node(host), resource));
-        if (isMember(host))
-            document.write(
-                    NodeStates.withoutHistory(document.now(), document.node(host), resource));
+        document.change(host, it -> it.removeFailures(resource));
+        if (isMember(host)) document.change(host, it -> it.removeHistory(resource));
     }
 
     /// It begins now, and ends while time passes.
@@ -301,7 +299,7 @@ public final class RehearsedCluster implements Cluster {
     public Optional<String> confirmOff(NodeName host) {
         if (isMember(host)) return Optional.of(host + " is online");
         fencings.add(new PastFencing(host, FenceAction.OFF, Optional.empty(), now(), true));
-        document.write(NodeStates.down(document.now(), document.node(host)));
+        document.change(host, it -> setDown(host, it));
         controller.changed();
         return Optional.empty();
     }
@@ -383,7 +381,7 @@ public final class RehearsedCluster implements Cluster {
 
     private void noticeLoss(NodeName name) {
         if (host(name).isUp() || !isMember(name)) return;
-        document.write(NodeStates.lost(document.now(), document.node(name)));
+        document.change(name, it -> setOnline(name, it, false));
         if (isRemote(name)) crash(name.value());
         updateQuorum();
         controller.lost(name);
@@ -420,17 +418,34 @@ public final class RehearsedCluster implements Cluster {
     }
 
     private void recordJoin(NodeName name) {
-        var node = document.node(name);
-        document.write(attributes.restored(NodeStates.joined(document.now(), node), node));
+        document.change(
+                name,
+                it ->
+                        attributes.restore(
+                                name, setOnline(name, it.forget(), true).setExpected(true)));
         controller.hostJoined();
+    }
+
+    private NodeRecord setDown(NodeName name, NodeRecord state) {
+        return setOnline(name, state.forget(), false).setExpected(false);
+    }
+
+    /// A remote node has no controller that joins.
+    private NodeRecord setOnline(NodeName name, NodeRecord state, boolean isOnline) {
+        boolean isRemote =
+                CibDocument.nodeState(document.now(), name)
+                        .flatMap(it -> it.attribute("remote_node"))
+                        .isPresent();
+        return isRemote
+                ? state.set("in_ccm", Boolean.toString(isOnline))
+                : state.setOnline(isOnline);
     }
 
     /// Requests a clean shutdown; the host is off after it has left the cluster.
     public void shutDown(NodeName host) {
         if (!isMember(host)) return;
         String now = Long.toString(time.now().getEpochSecond());
-        document.write(
-                NodeStates.withAttribute(document.now(), document.node(host), "shutdown", now));
+        document.change(host, it -> it.setAttribute("shutdown", now));
         controller.changed();
         if (isRemote(host)) leaveWhenDisconnected(host);
     }
@@ -459,7 +474,8 @@ public final class RehearsedCluster implements Cluster {
                     host(name).powerOff();
                     running.losePower(name, time.now());
                     orphans.notice();
-                    document.write(NodeStates.left(document.now(), document.node(name)));
+                    // Unlike after fencing, the section for its histories stays.
+                    document.change(name, it -> setDown(name, it).addHistorySection());
                     if (rebooting.remove(name)) boot(name);
                     updateQuorum();
                     if (controller.coordinator().filter(name::equals).isPresent()) {
@@ -544,7 +560,7 @@ public final class RehearsedCluster implements Cluster {
                         losePower(target);
                         if (!action.equals("off")) boot(target);
                     }
-                    document.write(NodeStates.down(document.now(), document.node(target)));
+                    document.change(target, it -> setDown(target, it));
                     updateQuorum();
                     whenEnded.accept(true);
                 });

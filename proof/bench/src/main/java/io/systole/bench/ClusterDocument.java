@@ -1,7 +1,14 @@
 package io.systole.bench;
 
 import io.systole.bench.ClusterLayout.Size;
-import java.io.IOException;
+import io.systole.cib.document.Edit;
+import io.systole.cib.document.Element;
+import io.systole.cib.xml.CibWriter;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
 
 /// Writes a generated cluster as a CIB that Pacemaker 2.1 can read too.
 ///
@@ -10,254 +17,177 @@ import java.io.IOException;
 public final class ClusterDocument {
     private final ClusterShape shape;
     private final ClusterLayout layout;
-    private final XmlOutput xml;
 
-    private ClusterDocument(ClusterShape shape, Appendable out) {
+    private ClusterDocument(ClusterShape shape) {
         this.shape = shape;
         this.layout = new ClusterLayout(shape);
-        this.xml = new XmlOutput(out);
     }
 
-    public static void write(ClusterShape shape, Appendable out) throws IOException {
-        new ClusterDocument(shape, out).write();
+    public static Element of(ClusterShape shape) {
+        return new ClusterDocument(shape).cib();
     }
 
     public static String text(ClusterShape shape) {
-        var text = new StringBuilder();
-        try {
-            write(shape, text);
-        } catch (IOException impossible) {
-            throw new IllegalStateException("a StringBuilder does not fail", impossible);
-        }
-        return text.toString();
+        return CibWriter.write(of(shape));
     }
 
-    private void write() throws IOException {
-        xml.open(
-                "cib",
-                "crm_feature_set",
-                StatusWriter.FEATURES,
-                "validate-with",
-                "pacemaker-3.9",
-                "epoch",
-                "1",
-                "num_updates",
-                "0",
-                "admin_epoch",
-                "0",
-                "have-quorum",
-                "1",
-                "dc-uuid",
-                "1",
-                "execution-date",
-                StatusWriter.NOW);
-        xml.open("configuration");
-        options();
-        nodes();
-        resources();
-        constraints();
-        xml.open("rsc_defaults").open("meta_attributes", "id", "rsc-defaults");
-        xml.pair("rsc-defaults", "resource-stickiness", "100").close().close();
-        xml.close();
-        new StatusWriter(shape, layout, xml).write();
-        xml.close();
+    private Element cib() {
+        var defaults =
+                pairs("meta_attributes", "rsc-defaults", Map.of("resource-stickiness", "100"));
+        var nodes = IntStream.range(0, shape.hosts()).mapToObj(this::node).toList();
+        var configuration =
+                Element.of("configuration")
+                        .adding(Element.of("crm_config").adding(options()))
+                        .adding(Element.of("nodes").withChildren(nodes))
+                        .adding(Element.of("resources").withChildren(resources()))
+                        .adding(Element.of("constraints").withChildren(constraints()))
+                        .adding(Element.of("rsc_defaults").adding(defaults));
+        return Element.of("cib", "crm_feature_set", StatusWriter.FEATURES)
+                .with("validate-with", "pacemaker-3.9")
+                .with("epoch", "1")
+                .with("num_updates", "0")
+                .with("admin_epoch", "0")
+                .with("have-quorum", "1")
+                .with("dc-uuid", "1")
+                .with("execution-date", StatusWriter.NOW)
+                .adding(configuration)
+                .adding(new StatusWriter(shape, layout).status());
     }
 
-    private void options() throws IOException {
-        xml.open("crm_config").open("cluster_property_set", "id", "options");
-        xml.pair("options", "stonith-enabled", "true");
-        xml.pair("options", "no-quorum-policy", "stop");
-        xml.pair("options", "placement-strategy", "balanced");
-        if (shape.history() == ClusterShape.History.SPARSE)
-            xml.pair("options", "enable-startup-probes", "false");
-        xml.close().close();
+    private Element options() {
+        var set = Element.of("cluster_property_set", "id", "options");
+        set = Edit.pair(set, "stonith-enabled", "true");
+        set = Edit.pair(set, "no-quorum-policy", "stop");
+        set = Edit.pair(set, "placement-strategy", "balanced");
+        boolean isSparse = shape.history() == ClusterShape.History.SPARSE;
+        return isSparse ? Edit.pair(set, "enable-startup-probes", "false") : set;
     }
 
-    private void nodes() throws IOException {
-        var capacity = layout.capacity();
-        xml.open("nodes");
+    private Element node(int host) {
+        String name = GeneratedNames.host(host);
+        var node = Element.of("node", "id", Integer.toString(host + 1), "uname", name);
+        if (host == layout.drained())
+            node =
+                    node.adding(
+                            pairs(
+                                    "instance_attributes",
+                                    name + "-attributes",
+                                    Map.of("standby", "on")));
+        return node.adding(utilization(name, layout.capacity()));
+    }
+
+    private static Element utilization(String owner, Size size) {
+        var values = Map.of("cpu", "" + size.cpu(), "memory", "" + size.memory());
+        return pairs("utilization", owner + "-utilization", values);
+    }
+
+    /// In the order of their names.
+    private static Element pairs(String kind, String id, Map<String, String> values) {
+        var pairs = new ArrayList<Element>();
+        new TreeMap<>(values)
+                .forEach((name, value) -> pairs.add(Element.pair(id + "-" + name, name, value)));
+        return Element.of(kind, "id", id).withChildren(pairs);
+    }
+
+    private List<Element> resources() {
+        var resources = new ArrayList<Element>();
+        for (int host = 0; host < shape.hosts(); host++)
+            resources.add(simple(GeneratedResource.fence(host)));
+        resources.add(
+                Element.of("clone", "id", GeneratedNames.STORAGE_CLONE)
+                        .adding(
+                                pairs(
+                                        "meta_attributes",
+                                        "storage-clone-meta",
+                                        Map.of("interleave", "true")))
+                        .adding(simple(GeneratedResource.STORAGE)));
+        for (int vm = 0; vm < shape.vms(); vm++) resources.add(vm(vm));
+        return resources;
+    }
+
+    private static Element simple(GeneratedResource resource) {
+        return primitive(resource).adding(parameters(resource)).adding(monitored(resource));
+    }
+
+    private Element vm(int number) {
+        var vm = GeneratedResource.vm(number);
+        return primitive(vm)
+                .adding(
+                        pairs(
+                                "meta_attributes",
+                                vm.id() + "-meta",
+                                Map.of("allow-migrate", "true")))
+                .adding(parameters(vm))
+                .adding(utilization(vm.id(), layout.size(number)))
+                .adding(
+                        monitored(vm)
+                                .adding(operation(vm, "start", "0", 90))
+                                .adding(operation(vm, "stop", "0", 90))
+                                .adding(operation(vm, "migrate_to", "0", 120))
+                                .adding(operation(vm, "migrate_from", "0", 60)));
+    }
+
+    private static Element primitive(GeneratedResource resource) {
+        var agent = resource.agent();
+        var primitive = Element.of("primitive", "id", resource.id(), "class", agent.standard());
+        if (agent.isOcf()) primitive = primitive.with("provider", agent.provider());
+        return primitive.with("type", agent.type());
+    }
+
+    private static Element parameters(GeneratedResource resource) {
+        return pairs("instance_attributes", resource.id() + "-parameters", resource.parameters());
+    }
+
+    private static Element monitored(GeneratedResource it) {
+        return Element.of("operations")
+                .adding(operation(it, "monitor", it.monitorSeconds() + "s", it.timeoutSeconds()));
+    }
+
+    private static Element operation(
+            GeneratedResource resource, String name, String interval, int timeoutSeconds) {
+        return Element.of("op", "id", resource.id() + "-" + name, "name", name)
+                .with("interval", interval)
+                .with("timeout", timeoutSeconds + "s");
+    }
+
+    private List<Element> constraints() {
+        var all = new ArrayList<Element>();
         for (int host = 0; host < shape.hosts(); host++) {
-            String name = GeneratedNames.host(host);
-            xml.open("node", "id", Integer.toString(host + 1), "uname", name);
-            if (host == layout.drained()) {
-                xml.open("instance_attributes", "id", name + "-attributes");
-                xml.pair(name + "-attributes", "standby", "on").close();
-            }
-            utilization(name, capacity);
-            xml.close();
+            String id = "not-by-itself-" + GeneratedNames.host(host);
+            all.add(location(id, GeneratedNames.fence(host), host, "-INFINITY"));
         }
-        xml.close();
+        for (int vm = 0; vm < shape.vms(); vm++) addConstraints(vm, all);
+        return all;
     }
 
-    private void utilization(String owner, Size size) throws IOException {
-        String id = owner + "-utilization";
-        xml.open("utilization", "id", id);
-        xml.pair(id, "cpu", Integer.toString(size.cpu()));
-        xml.pair(id, "memory", Integer.toString(size.memory()));
-        xml.close();
-    }
-
-    private void resources() throws IOException {
-        xml.open("resources");
-        for (int host = 0; host < shape.hosts(); host++) fence(host);
-        storage();
-        for (int vm = 0; vm < shape.vms(); vm++) vm(vm);
-        xml.close();
-    }
-
-    private void fence(int host) throws IOException {
-        String id = GeneratedNames.fence(host);
-        xml.open("primitive", "id", id, "class", "stonith", "type", "fence_ipmilan");
-        xml.open("instance_attributes", "id", id + "-parameters");
-        xml.pair(id + "-parameters", "ip", "ipmi-" + GeneratedNames.host(host));
-        xml.pair(id + "-parameters", "pcmk_host_list", GeneratedNames.host(host));
-        xml.close();
-        xml.open("operations")
-                .leaf(
-                        "op",
-                        "id",
-                        id + "-monitor",
-                        "name",
-                        "monitor",
-                        "interval",
-                        "60s",
-                        "timeout",
-                        "60s");
-        xml.close().close();
-    }
-
-    private void storage() throws IOException {
-        xml.open("clone", "id", GeneratedNames.STORAGE_CLONE);
-        xml.open("meta_attributes", "id", "storage-clone-meta");
-        xml.pair("storage-clone-meta", "interleave", "true").close();
-        xml.open(
-                "primitive",
-                "id",
-                GeneratedNames.STORAGE,
-                "class",
-                "ocf",
-                "provider",
-                "heartbeat",
-                "type",
-                "Filesystem");
-        xml.open("instance_attributes", "id", "storage-parameters");
-        xml.pair("storage-parameters", "device", "/dev/vg0/images");
-        xml.pair("storage-parameters", "directory", "/var/lib/images");
-        xml.pair("storage-parameters", "fstype", "gfs2");
-        xml.close();
-        xml.open("operations");
-        xml.leaf(
-                "op",
-                "id",
-                "storage-monitor",
-                "name",
-                "monitor",
-                "interval",
-                "20s",
-                "timeout",
-                "40s");
-        xml.close().close().close();
-    }
-
-    private void vm(int vm) throws IOException {
-        String id = GeneratedNames.vm(vm);
-        xml.open(
-                "primitive",
-                "id",
-                id,
-                "class",
-                "ocf",
-                "provider",
-                "heartbeat",
-                "type",
-                "VirtualDomain");
-        xml.open("meta_attributes", "id", id + "-meta");
-        xml.pair(id + "-meta", "allow-migrate", "true").close();
-        xml.open("instance_attributes", "id", id + "-parameters");
-        xml.pair(id + "-parameters", "config", "/etc/libvirt/qemu/" + id + ".xml");
-        xml.pair(id + "-parameters", "hypervisor", "qemu:///system");
-        xml.pair(id + "-parameters", "migration_transport", "ssh");
-        xml.close();
-        utilization(id, layout.size(vm));
-        xml.open("operations");
-        xml.leaf(
-                "op",
-                "id",
-                id + "-monitor",
-                "name",
-                "monitor",
-                "interval",
-                "10s",
-                "timeout",
-                "30s");
-        xml.leaf("op", "id", id + "-start", "name", "start", "interval", "0", "timeout", "90s");
-        xml.leaf("op", "id", id + "-stop", "name", "stop", "interval", "0", "timeout", "90s");
-        xml.leaf(
-                "op",
-                "id",
-                id + "-migrate_to",
-                "name",
-                "migrate_to",
-                "interval",
-                "0",
-                "timeout",
-                "120s");
-        xml.leaf(
-                "op",
-                "id",
-                id + "-migrate_from",
-                "name",
-                "migrate_from",
-                "interval",
-                "0",
-                "timeout",
-                "60s");
-        xml.close().close();
-    }
-
-    private void constraints() throws IOException {
-        xml.open("constraints");
-        for (int host = 0; host < shape.hosts(); host++) {
-            location(
-                    "not-by-itself-" + GeneratedNames.host(host),
-                    GeneratedNames.fence(host),
-                    host,
-                    "-INFINITY");
-        }
-        for (int vm = 0; vm < shape.vms(); vm++) constraints(vm);
-        xml.close();
-    }
-
-    private void constraints(int vm) throws IOException {
+    private void addConstraints(int vm, List<Element> all) {
         String id = GeneratedNames.vm(vm);
         if (layout.preferredHost(vm) >= 0)
-            location("wish-" + id, id, layout.preferredHost(vm), "50");
-        order("storage-" + id, GeneratedNames.STORAGE_CLONE, id);
-        colocation("with-storage-" + id, id, GeneratedNames.STORAGE_CLONE, "INFINITY");
-        if (vm % ClusterShape.STACK != 0) order("stack-" + id, GeneratedNames.vm(vm - 1), id);
+            all.add(location("wish-" + id, id, layout.preferredHost(vm), "50"));
+        all.add(order("storage-" + id, GeneratedNames.STORAGE_CLONE, id));
+        all.add(colocation("with-storage-" + id, id, GeneratedNames.STORAGE_CLONE, "INFINITY"));
+        if (vm % ClusterShape.STACK != 0)
+            all.add(order("stack-" + id, GeneratedNames.vm(vm - 1), id));
         if (layout.avoidedVm(vm) >= 0)
-            colocation("apart-" + id, id, GeneratedNames.vm(layout.avoidedVm(vm)), "-INFINITY");
+            all.add(
+                    colocation(
+                            "apart-" + id,
+                            id,
+                            GeneratedNames.vm(layout.avoidedVm(vm)),
+                            "-INFINITY"));
     }
 
-    private void location(String id, String resource, int host, String score) throws IOException {
-        xml.leaf(
-                "rsc_location",
-                "id",
-                id,
-                "rsc",
-                resource,
-                "node",
-                GeneratedNames.host(host),
-                "score",
-                score);
+    private static Element location(String id, String resource, int host, String score) {
+        String node = GeneratedNames.host(host);
+        return Element.of("rsc_location", "id", id, "rsc", resource, "node", node, "score", score);
     }
 
-    private void order(String id, String first, String then) throws IOException {
-        xml.leaf("rsc_order", "id", id, "first", first, "then", then, "kind", "Mandatory");
+    private static Element order(String id, String first, String then) {
+        return Element.of("rsc_order", "id", id, "first", first, "then", then, "kind", "Mandatory");
     }
 
-    private void colocation(String id, String resource, String with, String score)
-            throws IOException {
-        xml.leaf("rsc_colocation", "id", id, "rsc", resource, "with-rsc", with, "score", score);
+    private static Element colocation(String id, String resource, String with, String score) {
+        return Element.of(
+                "rsc_colocation", "id", id, "rsc", resource, "with-rsc", with, "score", score);
     }
 }

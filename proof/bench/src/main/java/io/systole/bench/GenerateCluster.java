@@ -1,5 +1,6 @@
 package io.systole.bench;
 
+import io.systole.cib.xml.CibWriter;
 import java.io.BufferedWriter;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -18,9 +19,9 @@ public final class GenerateCluster {
                 ClusterShape.of(Integer.parseInt(arguments[0]), Integer.parseInt(arguments[1]));
         long seed = arguments.length > 3 ? Long.parseLong(arguments[3]) : defaults.seed();
         var history = arguments.length > 4 ? history(arguments[4]) : defaults.history();
+        var shape = new ClusterShape(defaults.hosts(), defaults.vms(), seed, history);
         try (BufferedWriter out = Files.newBufferedWriter(Path.of(arguments[2]))) {
-            ClusterDocument.write(
-                    new ClusterShape(defaults.hosts(), defaults.vms(), seed, history), out);
+            CibWriter.write(ClusterDocument.of(shape), out);
         }
     }
 

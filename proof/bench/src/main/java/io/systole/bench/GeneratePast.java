@@ -3,9 +3,7 @@ package io.systole.bench;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.systole.cib.document.Element;
-import io.systole.cib.xml.CibReader;
 import io.systole.cib.xml.CibWriter;
-import io.systole.cib.xml.ReadResult;
 import io.systole.control.CibDocument;
 import io.systole.control.Drain;
 import io.systole.model.Policy;
@@ -39,9 +37,7 @@ public final class GeneratePast {
     private final RehearsedCluster cluster;
     private boolean failsNextMigration;
 
-    private GeneratePast() throws IOException {
-        var text = new StringBuilder();
-        ClusterDocument.write(ClusterShape.of(4, 50), text);
+    private GeneratePast() {
         var setup =
                 RehearsedCluster.Setup.usual(1)
                         .with((call, _) -> {
@@ -59,7 +55,7 @@ public final class GeneratePast {
                                                             Long.toString(now.getEpochSecond()))));
                             return SchedulerCall.live(Policy.PACEMAKER).decide(cib, now, number);
                         });
-        Element document = ((ReadResult.Read) CibReader.read(text, "generated")).cib().root();
+        Element document = ClusterDocument.of(ClusterShape.of(4, 50));
         cluster =
                 new RehearsedCluster(
                         Drain.endAlone(document, CibDocument.hosts(document).lastEntry().getKey()),

@@ -2,7 +2,7 @@ package io.systole.bench;
 
 /// Names in generated clusters. Hosts and VMs count from one.
 final class GeneratedNames {
-    static final String STORAGE = "storage";
+
     static final String STORAGE_CLONE = "storage-clone";
 
     private GeneratedNames() {}
