@@ -5,6 +5,7 @@ import io.systole.scheduler.Schedule;
 import io.systole.scheduler.explain.ResourceChange;
 import io.systole.transition.MigrationLimit;
 import io.systole.transition.Step;
+import io.systole.transition.TransitionGraph;
 import io.systole.transition.TransitionGraph.Synapse;
 import io.systole.transition.TransitionRun;
 import java.util.ArrayList;
@@ -24,16 +25,19 @@ final class PlanText {
     private final Map<Integer, Synapse> synapses = new HashMap<>();
     private final Map<Integer, Set<Integer>> realInputs = new HashMap<>();
 
-    private PlanText(Schedule schedule) {
-        for (Synapse synapse : schedule.graph().synapses())
-            synapses.put(synapse.step().id(), synapse);
+    private final List<String> shown;
+
+    private PlanText(TransitionGraph graph, List<String> shown) {
+        this.shown = shown;
+        for (Synapse synapse : graph.synapses()) synapses.put(synapse.step().id(), synapse);
     }
 
-    static String tell(Schedule schedule) {
-        var text = new PlanText(schedule);
+    /// @param shown the attributes to print for each action that has them
+    static String of(Schedule schedule, TransitionGraph graph, List<String> shown) {
+        var text = new PlanText(graph, shown);
         var lines = new ArrayList<String>();
-        var run = TransitionRun.of(schedule.graph());
-        var limit = MigrationLimit.of(schedule.graph());
+        var run = TransitionRun.of(graph);
+        var limit = MigrationLimit.of(graph);
         for (var next = run.next(limit::admits); next.isPresent(); next = run.next(limit::admits)) {
             limit.take(next.get());
             limit.ended(next.get(), true);
@@ -59,6 +63,9 @@ final class PlanText {
         String place = step.target().map(Step.Target::name).orElse("-");
         String what = step.resource().map(PlanText::resource).orElse("");
         String line = "%-6s %-10s %-14s".formatted(place, what, operation(step));
+        for (String name : shown)
+            if (step.attributes().containsKey(name))
+                line += " " + name + "=" + step.attributes().get(name);
         return (after.isEmpty() ? line : line + " after " + String.join(", ", after))
                 .stripTrailing();
     }

@@ -1,5 +1,6 @@
 package io.systole.scenarios;
 
+import io.systole.model.Behavior;
 import io.systole.model.Policy;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -27,11 +28,11 @@ import java.util.Set;
 /// | `locate A on NODE SCORE` | |
 /// | `constraint XML` | any other constraint |
 /// | `memory NAME AMOUNT` | what a node has, or a resource needs; used with `option placement-strategy=…` |
-/// | `set NODE standby`, `set NODE maintenance`, `set NODE NAME=VALUE` | a node attribute |
+/// | `set NODE standby`, `set NODE maintenance`, `set NODE NAME=VALUE` | a node attribute; the value may have blanks |
 /// | `needs NAME memory=4096` | what a resource needs of its node |
 /// | `promoted NAME on NODE …` | promoted there, with the best promotion score |
 /// | `offline NODE`, `lost NODE`, `joining NODE` | shut down cleanly; lost without notice; not ready yet |
-/// | `failed NAME OPERATION on NODE answering CODE` | `answering nothing`: the executor ended meanwhile |
+/// | `failed NAME OPERATION on NODE answering CODE [SECONDS]` | that long ago (default: two hours); `answering nothing`: the executor ended meanwhile |
 /// | `migrated NAME from NODE to NODE [SECONDS]` | `migrate_to` succeeded, nothing is known of `migrate_from` |
 /// | `arrived NAME from NODE to NODE` | `migrate_from` succeeded too, the source is not cleaned up yet |
 /// | `stranded NAME from NODE to NODE [SECONDS [times N]]` | `migrate_to` failed that long ago (default: an hour), for the Nth time in a row |
@@ -46,6 +47,9 @@ import java.util.Set;
 /// | `removed NAME` | no longer configured |
 /// | `forgotten NAME on NODE` | the node has no history of it |
 /// | `option NAME=VALUE`, `default META=VALUE`, `op-default META=VALUE`, `no quorum`, `fencing [META=VALUE …]`, `policy continuity` | |
+/// | `without BEHAVIOR` | after `policy`: one of its behaviors is switched off |
+/// | `live` | the plan is the graph that Pacemaker's controller gets, after the plan check |
+/// | `show ATTRIBUTE …` | the plan shows these attributes of its actions |
 final class ScenarioCluster {
     /// A primitive, and the nodes it runs on.
     static final class Resource {
@@ -67,7 +71,7 @@ final class ScenarioCluster {
 
     record Collective(String kind, String name, List<String> members, Map<String, String> meta) {}
 
-    record Failure(String resource, String operation, String node, String exitCode) {}
+    record Failure(String resource, String operation, String node, String exitCode, long ago) {}
 
     /// @param ago   seconds since the operation
     /// @param times number of failures in a row
@@ -113,7 +117,9 @@ final class ScenarioCluster {
     final Set<String> removed = new LinkedHashSet<>();
     final Set<String> forgotten = new LinkedHashSet<>();
     final Map<String, String> options = new LinkedHashMap<>(Map.of("stonith-enabled", "false"));
+    final List<String> shown = new ArrayList<>();
     boolean quorum = true;
+    boolean isLive;
     private Policy policy = Policy.PACEMAKER;
 
     private ScenarioCluster() {}
@@ -170,13 +176,18 @@ final class ScenarioCluster {
                             "<rsc_location id=\"%s-on-%s\" rsc=\"%1$s\" node=\"%2$s\" score=\"%3$s\"/>"
                                     .formatted(words.get(0), words.get(2), words.get(3)));
             case "memory" -> memory.put(words.get(0), words.get(1));
-            case "set" -> set(words.get(0), words.get(1));
+            case "set" -> set(words.removeFirst(), String.join(" ", words));
             case "offline" -> offline.add(words.getFirst());
             case "lost" -> lost.add(words.getFirst());
             case "joining" -> joining.add(words.getFirst());
             case "failed" ->
                     failures.add(
-                            new Failure(words.get(0), words.get(1), words.get(3), words.get(5)));
+                            new Failure(
+                                    words.get(0),
+                                    words.get(1),
+                                    words.get(3),
+                                    words.get(5),
+                                    words.size() > 6 ? Long.parseLong(words.get(6)) : 7200));
             case "migrated" -> move(words, Stage.LEFT);
             case "arrived" -> move(words, Stage.ARRIVED);
             case "stranded" -> move(words, Stage.STRANDED);
@@ -207,6 +218,9 @@ final class ScenarioCluster {
             case "no" -> quorum = false;
             case "fencing" -> fencing(words);
             case "policy" -> policy = Policy.named(words.getFirst()).orElseThrow();
+            case "without" -> policy = policy.without(Behavior.valueOf(words.getFirst()));
+            case "live" -> isLive = true;
+            case "show" -> shown.addAll(words);
             default -> throw new IllegalArgumentException("there is no statement '" + first + "'");
         }
     }

@@ -236,6 +236,7 @@ final class ScenarioClusterXml {
             long millis = recurs ? Interval.parse(resource.interval).orElseThrow().millis() : 0;
             boolean isUnanswered = failure.exitCode().equals("nothing");
             int from = out.length();
+            time = PRESENT - failure.ago();
             entry(
                     resource,
                     resource.name + "_last_failure_0",
@@ -245,6 +246,7 @@ final class ScenarioClusterXml {
                     isUnanswered ? 1 : Integer.parseInt(failure.exitCode()),
                     0,
                     "");
+            time = EARLIER;
             if (isUnanswered) out.replace(from, out.length(), withoutAnswer(out.substring(from)));
         }
         for (var move : cluster.migrations)

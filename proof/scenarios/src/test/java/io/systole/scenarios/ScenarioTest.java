@@ -7,12 +7,14 @@ import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 import io.systole.cib.xml.CibReader;
 import io.systole.cib.xml.ReadResult;
 import io.systole.model.Policy;
+import io.systole.scheduler.LiveScheduler;
 import io.systole.scheduler.Scheduler;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
@@ -29,9 +31,12 @@ class ScenarioTest {
                         dynamicTest(file.getFileName().toString(), file.toUri(), () -> play(file)));
     }
 
+    static Path directory() {
+        return ProjectFolder.path().resolve("proof/scenarios/src/test/resources/scenarios");
+    }
+
     private static List<Path> files() throws IOException {
-        var folder = ProjectFolder.path().resolve("proof/scenarios/src/test/resources/scenarios");
-        try (var found = Files.list(folder)) {
+        try (var found = Files.list(directory())) {
             return found.filter(file -> file.toString().endsWith(".txt")).sorted().toList();
         }
     }
@@ -53,18 +58,29 @@ class ScenarioTest {
     }
 
     private static String planOf(Scenario scenario) {
-        return planOf(scenario, ScenarioCluster.of(scenario.statements()).policy());
+        return planOf(scenario, UnaryOperator.identity());
     }
 
-    static String planOf(Scenario scenario, Policy policy) {
+    /// @param change makes the policy to use from that of the scenario
+    static String planOf(Scenario scenario, UnaryOperator<Policy> change) {
         var cluster = ScenarioCluster.of(scenario.statements());
+        Policy policy = change.apply(cluster.policy());
         return switch (CibReader.read(cluster.document(), scenario.name())) {
             case ReadResult.Refused(var problems) -> throw new AssertionError(problems.toString());
+            case ReadResult.Read(var cib) when cluster.isLive -> {
+                var decision = LiveScheduler.decide(cib, NOW, policy, 1, "3.20.5");
+                var prevented =
+                        decision.prevented().stream().map(it -> "\nprevented: " + it.words());
+                yield PlanText.of(decision.schedule(), decision.graph(), cluster.shown)
+                        + prevented.collect(joining());
+            }
             case ReadResult.Read(var cib) -> {
                 var schedule = Scheduler.schedule(cib, NOW, policy);
                 var harm = schedule.breaches().stream().map(it -> "\nharm: " + it.words());
                 var warning = schedule.warning().map("\nwarning: "::concat).orElse("");
-                yield PlanText.tell(schedule) + harm.collect(joining()) + warning;
+                yield PlanText.of(schedule, schedule.graph(), cluster.shown)
+                        + harm.collect(joining())
+                        + warning;
             }
         };
     }
