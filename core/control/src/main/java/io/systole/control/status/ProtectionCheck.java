@@ -36,7 +36,7 @@ final class ProtectionCheck {
     private final Observation observed;
     private final List<HostStatus> hosts;
     private final List<PlacedResource> resources;
-    private final List<PlacedResource> clones;
+
     private final List<HostFencing> fencing;
 
     ProtectionCheck(
@@ -52,8 +52,6 @@ final class ProtectionCheck {
                 resources.stream()
                         .filter(it -> it.isMachine() || it.kind() == PlacedResource.Kind.SERVICE)
                         .toList();
-        this.clones =
-                resources.stream().filter(it -> it.kind() == PlacedResource.Kind.CLONE).toList();
         this.fencing =
                 HostFencing.of(snapshot, observed.primitives(), snapshot.reports().fenceHistory());
     }
@@ -75,7 +73,7 @@ final class ProtectionCheck {
     }
 
     List<HostLoss> losses() {
-        return new LossTrials(view, fencing, hosts, resources, clones).all();
+        return new HostLosses(view, fencing, hosts, resources).all();
     }
 
     // ---- What is wrong now.
@@ -232,7 +230,7 @@ final class ProtectionCheck {
     // ---- What would be wrong after the loss of a host.
 
     private Protection afterLosses() {
-        var trials = new LossTrials(view, fencing, hosts, resources, clones);
+        var trials = new HostLosses(view, fencing, hosts, resources);
         List<HostLoss> losses = trials.all();
         List<NodeName> drained = drained();
         List<NodeName> mayLose =

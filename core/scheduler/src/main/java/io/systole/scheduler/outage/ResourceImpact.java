@@ -65,6 +65,21 @@ public sealed interface ResourceImpact {
                     ways);
         }
 
+        public Outage endingOn(Optional<NodeName> node) {
+            return new Outage(
+                    resource,
+                    canMigrate,
+                    from,
+                    node,
+                    root,
+                    kind,
+                    justification,
+                    because,
+                    rules,
+                    promotedOn,
+                    avoidableBy);
+        }
+
         /// Whether it has another cause than a failure or loss.
         public boolean isPlanned() {
             return justification != Justification.FORCED;

@@ -4,30 +4,28 @@ import io.systole.cib.Cib;
 import io.systole.model.InstanceName;
 import io.systole.model.NodeName;
 import io.systole.model.Policy;
-import io.systole.model.Role;
 import io.systole.scheduler.Schedule;
-import io.systole.scheduler.Scheduler;
 import io.systole.scheduler.explain.Cause;
+import io.systole.scheduler.explain.Explanation;
 import io.systole.scheduler.explain.Outcome;
 import io.systole.scheduler.explain.Why;
 import io.systole.scheduler.observe.NodeStatus;
+import io.systole.scheduler.observe.Observation;
 import io.systole.scheduler.observe.PrimitiveState;
 import io.systole.scheduler.outage.HeldResource;
 import io.systole.scheduler.outage.ImpactReport;
-import io.systole.scheduler.outage.InterruptionCause;
-import io.systole.scheduler.outage.Justification;
 import io.systole.scheduler.outage.ResourceImpact.Outage;
+import io.systole.simulator.Forecast;
 import io.systole.simulator.Simulation;
 import io.systole.simulator.SmallerDocument;
-import io.systole.simulator.remedy.Goal;
+import io.systole.simulator.audit.LossTrial.Reach;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -37,19 +35,31 @@ final class EventTrials {
     private final Instant present;
 
     /// What happens without an event. Resources that are interrupted even then don't count.
-    private final Map<Policy, List<Outcome>> anyway = new HashMap<>();
+    private final Map<Policy, Baseline> anyway = new HashMap<>();
 
     private final Set<String> fenceDevices = new HashSet<>();
+
+    private record Baseline(Observation state, List<Outcome> outcomes, List<String> promoted) {
+        /// Those that the event on this host causes.
+        List<Outage> additional(List<Outage> outages, NodeName host) {
+            var known =
+                    outcomes.stream()
+                            .filter(it ->
+                                    it.disturbed() && !(it.well() && it.before().contains(host)))
+                            .map(Outcome::resource)
+                            .collect(Collectors.toSet());
+            return outages.stream().filter(it -> !known.contains(it.resource())).toList();
+        }
+    }
 
     EventTrials(Cib cib, Instant present) {
         this.cib = SmallerDocument.of(cib);
         this.present = present;
-        for (Policy policy : Policy.values())
-            anyway.put(
-                    policy,
-                    Simulation.schedule(this.cib, List.of(), policy, present)
-                            .explanation()
-                            .outcomes());
+        for (Policy policy : Policy.values()) {
+            Explanation plan =
+                    Simulation.schedule(this.cib, List.of(), policy, present).explanation();
+            anyway.put(policy, new Baseline(plan.observation(), plan.outcomes(), plan.promoted()));
+        }
         cib.root()
                 .child("configuration")
                 .ifPresent(all ->
@@ -59,14 +69,19 @@ final class EventTrials {
                         }));
     }
 
+    private Baseline anyway(Policy policy) {
+        return Objects.requireNonNull(anyway.get(policy));
+    }
+
     /// What should run, and has no copy that runs both now and after the plan that is due.
     List<String> down(Policy policy) {
+        Observation state = anyway(policy).state();
         var up =
-                anyway.getOrDefault(policy, List.of()).stream()
+                anyway(policy).outcomes().stream()
                         .filter(it -> it.well() && !it.before().isEmpty())
                         .map(it -> InstanceName.base(it.name()))
                         .collect(Collectors.toSet());
-        return Scheduler.observe(cib, present, policy).primitives().stream()
+        return state.primitives().stream()
                 .filter(it -> !it.disabled())
                 .map(PrimitiveState::id)
                 .distinct()
@@ -76,7 +91,7 @@ final class EventTrials {
 
     /// The cluster nodes and remote nodes that are in service, or the others.
     List<NodeName> hosts(Policy policy, boolean inService) {
-        return Scheduler.observe(cib, present, policy).status().nodes().stream()
+        return anyway(policy).state().status().nodes().stream()
                 .filter(node -> node.kind() != NodeStatus.Kind.GUEST)
                 .filter(node -> inService == (node.state() == NodeStatus.State.ONLINE))
                 .map(NodeStatus::name)
@@ -111,79 +126,45 @@ final class EventTrials {
         return trial(host, event, schedule(host, event, policy));
     }
 
-    private Trial trial(NodeName host, HostEvent event, Schedule schedule) {
-        Policy policy = schedule.input().policy();
-        ImpactReport impact = schedule.impact();
-        List<Outcome> before =
-                event == HostEvent.RETURNED ? List.of() : anyway.getOrDefault(policy, List.of());
-        var known =
-                before.stream()
-                        .filter(it -> it.disturbed() && !(it.well() && it.before().contains(host)))
-                        .map(Outcome::resource)
-                        .collect(Collectors.toSet());
-        var outages = new LinkedHashMap<String, Outage>();
-        for (Outage outage : impact.outages()) outages.put(outage.resource(), outage);
-        if (event == HostEvent.LOST)
-            for (Outcome it : before)
-                if (it.before().contains(host)
-                        && it.resource().equals(it.name())
-                        && !outages.containsKey(it.resource())
-                        && !fenceDevices.contains(it.name()))
-                    for (Why why : schedule.explanation().why(it.resource()))
-                        outages.put(it.resource(), lost(why, host));
-        outages.keySet().removeAll(known);
-        return new Trial(
-                host,
-                event,
-                policy,
-                List.copyOf(outages.values()),
-                new Surprises(host, event, schedule.explanation()).among(outages.values()),
-                event == HostEvent.DRAINED ? remaining(schedule, impact, host) : List.of(),
-                unpromoted(schedule, before));
+    private Trial trial(NodeName host, HostEvent event, Schedule plan) {
+        Baseline before = anyway(plan.input().policy());
+        return switch (event) {
+            case DRAINED -> {
+                ImpactReport impact = plan.impact();
+                yield trial(
+                        host,
+                        event,
+                        plan,
+                        before.additional(impact.outages(), host),
+                        remaining(plan, impact, host),
+                        Trial.Unpromoted.among(before.promoted(), new Forecast(plan)));
+            }
+            case LOST -> {
+                var loss =
+                        LossTrial.of(
+                                host, plan, before.state(), before.promoted(), Reach.UNTIL_AT_REST);
+                yield trial(
+                        host,
+                        event,
+                        plan,
+                        before.additional(loss.outages(), host),
+                        List.of(),
+                        loss.unpromoted());
+            }
+            case RETURNED ->
+                    trial(host, event, plan, plan.impact().outages(), List.of(), List.of());
+        };
     }
 
-    /// A promotion may come only in the transition after this one.
-    private static List<Trial.Unpromoted> unpromoted(Schedule schedule, List<Outcome> before) {
-        var lost =
-                new ArrayList<>(
-                        before.stream()
-                                .filter(it -> it.role() == Role.PROMOTED)
-                                .map(Outcome::name)
-                                .distinct()
-                                .toList());
-        if (!lost.isEmpty()) lost.removeAll(schedule.explanation().promoted());
-        if (!lost.isEmpty())
-            lost.removeAll(
-                    schedule.input()
-                            .with(Simulation.after(schedule))
-                            .schedule()
-                            .explanation()
-                            .promoted());
-        return lost.stream()
-                .map(it ->
-                        new Trial.Unpromoted(
-                                it,
-                                Cause.inBrief(
-                                        new Goal.Promoted(it).causes(schedule.explanation()))))
-                .toList();
-    }
-
-    /// Without fencing the plan takes what ran on a lost host for stopped, and has no step that interrupts it.
-    private static Outage lost(Why why, NodeName host) {
-        Outcome it = why.outcome();
-        String because = Cause.inBrief(why.causes());
-        return new Outage(
-                it.resource(),
-                it.canMigrate(),
-                host,
-                it.after().stream().findFirst().filter(_ -> it.well()),
-                new Outage.Root(it.resource(), because),
-                InterruptionCause.HOST_LOST,
-                Justification.FORCED,
-                because,
-                List.of(),
-                Optional.empty(),
-                List.of());
+    private static Trial trial(
+            NodeName host,
+            HostEvent event,
+            Schedule plan,
+            List<Outage> outages,
+            List<HeldResource> stays,
+            List<Trial.Unpromoted> unpromoted) {
+        List<Outage> surprises = new Surprises(host, event, plan.explanation()).among(outages);
+        return new Trial(host, event, plan.input().policy(), outages, surprises, stays, unpromoted);
     }
 
     /// What is held there, and what is blocked or unmanaged.

@@ -2,8 +2,13 @@ package io.systole.simulator.audit;
 
 import io.systole.model.NodeName;
 import io.systole.model.Policy;
+import io.systole.scheduler.explain.Cause;
+import io.systole.scheduler.explain.Explanation;
 import io.systole.scheduler.outage.HeldResource;
 import io.systole.scheduler.outage.ResourceImpact.Outage;
+import io.systole.simulator.Forecast;
+import io.systole.simulator.remedy.Goal;
+import java.util.ArrayList;
 import java.util.List;
 
 /// What one event would interrupt under one policy.
@@ -20,7 +25,20 @@ public record Trial(
         List<Outage> surprises,
         List<HeldResource> stays,
         List<Unpromoted> unpromoted) {
-    public record Unpromoted(String resource, String because) {}
+    public record Unpromoted(String resource, String because) {
+        /// A promotion may come only in a later transition.
+        static List<Unpromoted> among(List<String> promoted, Forecast forecast) {
+            if (promoted.isEmpty()) return List.of();
+            Explanation plan = forecast.first().explanation();
+            var lost = new ArrayList<>(promoted);
+            lost.removeAll(plan.promoted());
+            if (!lost.isEmpty()) lost.removeAll(forecast.last().explanation().promoted());
+            return lost.stream()
+                    .map(it ->
+                            new Unpromoted(it, Cause.inBrief(new Goal.Promoted(it).causes(plan))))
+                    .toList();
+        }
+    }
 
     public Trial {
         outages = List.copyOf(outages);

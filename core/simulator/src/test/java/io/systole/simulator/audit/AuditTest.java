@@ -1,6 +1,7 @@
 package io.systole.simulator.audit;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.cib.Cib;
@@ -11,6 +12,7 @@ import io.systole.model.NodeName;
 import io.systole.model.Policy;
 import io.systole.scheduler.Schedule;
 import io.systole.scheduler.outage.ResourceImpact.Outage;
+import io.systole.simulator.Forecast;
 import io.systole.simulator.RunOutcome;
 import io.systole.simulator.Simulation;
 import io.systole.simulator.SimulationRequest;
@@ -61,6 +63,40 @@ class AuditTest {
         assertEquals(
                 "systole scheduler policy continuity && pcs resource meta shop on-move=keep && pcs resource meta wiki on-move=keep",
                 worst.remedies().getLast().remedy().commands().get(1));
+    }
+
+    @Test
+    void whatStartsInALaterTransitionDoesNotStayDown() throws IOException {
+        var host = new NodeName("xen1");
+        Cib failed =
+                Simulation.play(
+                                new SimulationRequest(
+                                        example("founding/cib"),
+                                        SimulationRequest.Depth.EXECUTION,
+                                        new SimulationRequest.EffectiveTime.OfDocument(),
+                                        List.of(HostEvent.DRAINED.to(host)),
+                                        List.of("domU1_migrate_to_0@xen1=1"),
+                                        Policy.CONTINUITY,
+                                        PRESENT))
+                        .output();
+        Schedule waiting =
+                new Forecast(Simulation.schedule(failed, List.of(), Policy.CONTINUITY, PRESENT))
+                        .last();
+        var events = new EventTrials(waiting.input().cib(), PRESENT);
+
+        // The first plan still avoids the target of the failed migration.
+        assertTrue(
+                staysDown(
+                        "domU1",
+                        events.schedule(host, HostEvent.LOST, Policy.CONTINUITY)
+                                .impact()
+                                .outages()));
+        assertFalse(
+                staysDown("domU1", events.play(host, HostEvent.LOST, Policy.CONTINUITY).outages()));
+    }
+
+    private static boolean staysDown(String resource, List<Outage> outages) {
+        return outages.stream().anyMatch(it -> it.resource().equals(resource) && it.to().isEmpty());
     }
 
     /// Simulates each event and compares the resources that are stopped. Clone instances don't count, because

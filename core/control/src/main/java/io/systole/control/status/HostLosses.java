@@ -8,18 +8,17 @@ import io.systole.control.Snapshot;
 import io.systole.control.quorum.QuorumLoss;
 import io.systole.control.quorum.Votes;
 import io.systole.model.NodeName;
-import io.systole.scheduler.Schedule;
-import io.systole.scheduler.observe.PrimitiveState;
-import io.systole.scheduler.outage.ImpactReport;
+import io.systole.simulator.audit.LossTrial;
+import io.systole.simulator.audit.LossTrial.Reach;
+import io.systole.simulator.audit.Trial.Unpromoted;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
-/// Tries the loss of each host that is online.
-final class LossTrials {
+/// Judges the loss of each host that is online: first by quorum, fencing and memory, then by a [LossTrial].
+final class HostLosses {
     /// Hosts times resources up to which the scheduler is asked about each host. Beyond, it is asked about the fullest ones.
     private static final int MOST_TRIED = 2000;
 
@@ -29,9 +28,6 @@ final class LossTrials {
     private final Snapshot snapshot;
     private final boolean isSettled;
 
-    /// Whether a VM may use an instance on another host: it is stopped only after that host has been fenced.
-    private final boolean usesOtherHosts;
-
     private final List<NodeName> online;
     private final List<PlacedResource> running;
     private final List<HostFencing> fencing;
@@ -40,12 +36,11 @@ final class LossTrials {
     private final List<String> promoted;
 
     /// @param resources those that must survive
-    LossTrials(
+    HostLosses(
             ClusterView view,
             List<HostFencing> fencing,
             List<HostStatus> hosts,
-            List<PlacedResource> resources,
-            List<PlacedResource> clones) {
+            List<PlacedResource> resources) {
         this.snapshot = view.snapshot();
         this.isSettled = view.isSettled();
 
@@ -55,8 +50,6 @@ final class LossTrials {
                         .filter(host -> CibDocument.isOnline(snapshot.document(), host))
                         .toList();
         boolean isPromotable = !ConfiguredResources.of(snapshot.cib()).promotable().isEmpty();
-        usesOtherHosts =
-                isPromotable || clones.stream().anyMatch(it -> !it.hosts().containsAll(online));
         running = resources.stream().filter(it -> !it.hosts().isEmpty()).toList();
         shortages =
                 MemoryShortage.of(
@@ -141,43 +134,27 @@ final class LossTrials {
     }
 
     private HostLoss planned(NodeName host) {
-        Schedule schedule = snapshot.scheduleWithout(host);
-        ImpactReport impact = schedule.impact();
-        var doubtful = new HashSet<>(on(host));
-        impact.live().forEach(move -> doubtful.remove(move.resource()));
-        for (var outage : impact.outages())
-            if (outage.to().isEmpty()) doubtful.add(outage.resource());
-            else doubtful.remove(outage.resource());
-        // What the first transition leaves down may come up in a later one.
-        if ((usesOtherHosts || !among(doubtful).isEmpty())
-                && isSettled
-                && running.size() * online.size() <= MOST_TRIED)
-            for (PrimitiveState state :
-                    snapshot.withLost(List.of(host)).atRest().observe().primitives())
-                if (state.nodes().isEmpty()
-                        || (!state.managed() && on(host).contains(state.id()))
-                        || state.nodes().contains(host)) doubtful.add(state.id());
-                else doubtful.remove(state.id());
-        doubtful.remove(host.value()); // The connection to a remote node.
-        List<String> down = among(doubtful);
-        // After a migration that is cut short the hosts are asked first, and no plan tells what
+        Reach reach =
+                isSettled && running.size() * online.size() <= MOST_TRIED
+                        ? Reach.UNTIL_AT_REST
+                        : Reach.FIRST_TRANSITION;
+        var trial =
+                LossTrial.of(
+                        host, snapshot.scheduleWithout(host), snapshot.observe(), promoted, reach);
+        var lost = new HashSet<>(trial.down());
+        lost.remove(host.value()); // The connection to a remote node.
+        List<String> down =
+                running.stream().map(PlacedResource::id).filter(lost::contains).toList();
+        // After a migration that is cut short the hosts are probed first, and no plan shows what
         // follows.
         if (!down.isEmpty()
                 && !isSettled
                 && running.stream().anyMatch(it -> it.state() == PlacedResource.State.MIGRATING))
             return new HostLoss.Untried(host);
         if (!down.isEmpty()) return new HostLoss.StayDown(host, down);
-        var unpromoted = new ArrayList<>(promoted);
-        if (!unpromoted.isEmpty()) unpromoted.removeAll(schedule.explanation().promoted());
-        if (!unpromoted.isEmpty())
-            unpromoted.removeAll(
-                    snapshot.withLost(List.of(host)).atRest().schedule().explanation().promoted());
-        return unpromoted.isEmpty()
+        return trial.unpromoted().isEmpty()
                 ? new HostLoss.Survived(host)
-                : new HostLoss.NoPrimary(host, unpromoted);
-    }
-
-    private List<String> among(Set<String> names) {
-        return running.stream().map(PlacedResource::id).filter(names::contains).toList();
+                : new HostLoss.NoPrimary(
+                        host, trial.unpromoted().stream().map(Unpromoted::resource).toList());
     }
 }

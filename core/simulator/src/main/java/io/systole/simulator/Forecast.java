@@ -1,0 +1,40 @@
+package io.systole.simulator;
+
+import io.systole.scheduler.Schedule;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/// A plan and those that follow it if nothing fails, because one transition may make way for the next. Each is made on first use.
+public final class Forecast {
+    /// A cluster that is still busy after this many transitions may never come to rest.
+    public static final int MOST_TRANSITIONS = 8;
+
+    private final List<Schedule> plans = new ArrayList<>();
+
+    public Forecast(Schedule first) {
+        plans.add(first);
+    }
+
+    public Schedule first() {
+        return plans.getFirst();
+    }
+
+    /// Up to the first one that has nothing to do, or up to the limit.
+    public Stream<Schedule> plans() {
+        return IntStream.iterate(0, this::reaches, index -> index + 1).mapToObj(plans::get);
+    }
+
+    /// Its input is the cluster at rest. It has something to do only if the limit was reached.
+    public Schedule last() {
+        return plans().toList().getLast();
+    }
+
+    private boolean reaches(int index) {
+        Schedule latest = plans.getLast();
+        if (index == plans.size() && index <= MOST_TRANSITIONS && latest.graph().hasWork())
+            plans.add(latest.input().with(Simulation.after(latest)).schedule());
+        return index < plans.size();
+    }
+}
