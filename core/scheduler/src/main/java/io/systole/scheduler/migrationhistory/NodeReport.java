@@ -64,13 +64,6 @@ final class NodeReport {
                                         && isLater(entry));
     }
 
-    boolean hasMigratedOn() {
-        for (HistoryEntry entry : entries)
-            if (entry.task().equals(Task.MIGRATE_TO) && entry.succeeded() && isLater(entry))
-                return true;
-        return false;
-    }
-
     boolean hasStopped() {
         for (HistoryEntry entry : entries)
             if (entry.task().equals(Task.STOP) && entry.succeeded() && isLater(entry)) return true;

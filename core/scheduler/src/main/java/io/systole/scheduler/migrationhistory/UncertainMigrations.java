@@ -141,24 +141,27 @@ public final class UncertainMigrations {
         return latest == null ? migratedOn(attempts, subject) : decide(latest, subject, resource);
     }
 
-    /// The resource left the source, its arrival is not on record as a success, but it has migrated on from the target since.
-    /// So it was there, and no node needs to be probed. What may be left on the source is stopped.
+    /// The resource left the source, its arrival is not on record as a success, but it has migrated on or was started since.
+    /// So no node needs to be probed. What may be left on the source is stopped.
     private Optional<MigrationConclusion> migratedOn(
             List<RecordedMigration> attempts, MigratedResource subject) {
         return attempts.stream()
                 .filter(it -> hasLeft(it) && !nodeReport(it, it.source(), subject).hasNewerResult())
                 .filter(it ->
-                        hasLeftDespiteFailure(it, subject)
-                                || hasArrivedFromTarget(it, attempts, subject))
+                        isSuperseded(it, subject) || hasArrivedFromTarget(it, attempts, subject))
                 .flatMap(it -> inventoryBuilder.node(it.source()).stream())
                 .findFirst()
                 .map(source -> new MigrationConclusion(Map.of(source, Place.LEFTOVER)));
     }
 
-    private boolean hasLeftDespiteFailure(RecordedMigration departure, MigratedResource subject) {
-        return reachOf(departure.source()) != NodeReachability.DOWN
-                && status.arrivalOf(departure).filter(HistoryEntry::hasFailed).isPresent()
-                && nodeReport(departure, departure.target(), subject).hasMigratedOn();
+    /// The source may look as if it had never stopped: a pending probe replaces the record of that stop.
+    private boolean isSuperseded(RecordedMigration departure, MigratedResource subject) {
+        String target = departure.target();
+        return status.arrivalOf(departure).filter(HistoryEntry::succeeded).isEmpty()
+                && !nodeReport(departure, departure.source(), subject).isSettled()
+                && isSettled(departure, subject)
+                && (reachOf(target) == NodeReachability.DOWN
+                        || nodeReport(departure, target, subject).hasNewerResult());
     }
 
     /// Both ends are gone, the target with its history. A third host has recorded a later arrival from there.
