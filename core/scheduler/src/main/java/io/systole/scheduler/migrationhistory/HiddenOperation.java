@@ -1,6 +1,8 @@
 package io.systole.scheduler.migrationhistory;
 
 import io.systole.cib.status.HistoryEntry;
+import io.systole.cib.status.HistoryOrder;
+import io.systole.model.Task;
 import java.util.List;
 
 /// A new DC replaces each history by the results that the node's controller remembers, and any DC replaces its own when a host
@@ -18,5 +20,13 @@ public final class HiddenOperation {
             if (!entry.isRewritten() || isRunningMonitor) return false;
         }
         return !entries.isEmpty();
+    }
+
+    /// Whether that operation may be a `migrate_to`. Nothing leaves a node whose last probe or stop has left it without the resource.
+    public static boolean mayBeDeparture(List<HistoryEntry> entries) {
+        if (!isPossible(entries)) return false;
+        HistoryEntry last = HistoryOrder.sorted(entries).getLast();
+        return !(last.isProbe() || last.task().equals(Task.STOP))
+                || NodeReport.meaning(last) != ProbeAnswer.ABSENT;
     }
 }

@@ -292,7 +292,7 @@ final class MigrationStates {
                 || activity.halfDone.isPresent()) return Optional.empty();
         for (Node host : activity.active)
             if (builder.of(host).isClean()
-                    && HiddenOperation.isPossible(
+                    && HiddenOperation.mayBeDeparture(
                             status.entries(host.name().value(), activity.name()))
                     && isWorthAProbe(resource))
                 return Optional.of(
