@@ -7,6 +7,7 @@ import static io.systole.hosts.cluster.Software.GUESTS;
 import static io.systole.hosts.cluster.Software.LIBVIRT;
 import static io.systole.hosts.cluster.Software.SYSTEMD;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.hosts.cluster.Cluster;
@@ -33,9 +34,11 @@ class BalanceTrial {
             xen1.run(
                     "crm_attribute --type rsc_defaults --name resource-stickiness --update 100; crm_attribute --name balance-memory --update 100; crm_attribute --name cluster-recheck-interval --update 1h");
             cluster.standby(xen2);
+            // Each uses a core. Lighter guests would both have to move, to offset the DC's own
+            // load.
             cluster.add(
-                    domain("busy1").withParameter("force_stop", "true"),
-                    domain("busy2").withParameter("force_stop", "true"));
+                    domain("spinning1").withParameter("force_stop", "true"),
+                    domain("spinning2").withParameter("force_stop", "true"));
             cluster.endStandby(xen2);
             cluster.untilIdle();
             var watch = cluster.watch();
@@ -61,8 +64,7 @@ class BalanceTrial {
                 String moves = second.systole("balance");
                 System.out.println(moves);
                 assertTrue(moves.contains(": xen1 CPU "), moves);
-                assertTrue(
-                        List.of(cluster.where("busy1"), cluster.where("busy2")).contains("xen2"));
+                assertNotEquals(cluster.where("spinning1"), cluster.where("spinning2"), moves);
             }
             assertEquals(List.of(), watch.interruptionsOfGuests());
         }

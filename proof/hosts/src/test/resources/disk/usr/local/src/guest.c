@@ -53,7 +53,13 @@ static void tell(unsigned tick, char end) {
 }
 
 static void sleep(unsigned sweeps) {
+#ifdef SPINNING
+    volatile unsigned *const clock = (unsigned *)0x46c; /* where the BIOS counts its ticks */
+    __asm__ volatile("sti");
+    for (unsigned before = *clock; *clock == before;) {}
+#else
     __asm__ volatile("sti; hlt"); /* the clock of the BIOS ticks 18 times a second */
+#endif
 #ifdef BUSY
     /* A change of CR0.WP flushes the emulator's TLB, without which a migration misses writes. It checks no segment limits. */
 #define FLUSH __asm__ volatile("mov %%cr0, %%eax; btc $16, %%eax; mov %%eax, %%cr0" ::: "eax", "memory")
