@@ -82,48 +82,33 @@ public record ClusterStatus(
 
     /// The same with another name of the cluster.
     public ClusterStatus named(String name) {
-        return new ClusterStatus(
-                index,
-                at,
-                name,
-                dc,
-                quorum,
-                settled,
-                policy,
-                protection,
-                hosts,
-                resources,
-                troubles,
-                strays,
-                unhealthy,
-                loads,
-                failures);
+        return with(name, protection, troubles, failures);
     }
 
-    /// The same with what the hosts tell of their hypervisors.
-    public ClusterStatus with(List<DomainTrouble> told) {
-        return new ClusterStatus(
-                index,
-                at,
+    /// The same with what the hosts report of their hypervisors.
+    public ClusterStatus with(List<DomainTrouble> reported) {
+        boolean runsTwice = strays.stream().anyMatch(StrayGuest::runsTwice);
+        return with(
                 cluster,
-                dc,
-                quorum,
-                settled,
-                policy,
-                strays.stream().anyMatch(StrayGuest::runsTwice)
-                        ? protection
-                        : DomainRisk.of(protection, told),
-                hosts,
-                resources,
-                told,
-                strays,
-                unhealthy,
-                loads,
+                runsTwice ? protection : DomainRisk.of(protection, reported),
+                reported,
                 failures);
     }
 
     /// The same with one more failure.
     public ClusterStatus with(TaskFailure failure) {
+        return with(
+                cluster,
+                protection,
+                troubles,
+                Stream.concat(Stream.of(failure), failures.stream()).toList());
+    }
+
+    private ClusterStatus with(
+            String cluster,
+            Protection protection,
+            List<DomainTrouble> troubles,
+            List<TaskFailure> failures) {
         return new ClusterStatus(
                 index,
                 at,
@@ -139,7 +124,7 @@ public record ClusterStatus(
                 strays,
                 unhealthy,
                 loads,
-                Stream.concat(Stream.of(failure), failures.stream()).toList());
+                failures);
     }
 
     /// The virtual machines; in a cluster without any, the services.
