@@ -22,11 +22,14 @@ import {suppose} from './whatif.js';
 let asked = null;
 
 /**
- * The migrations whose cancel has been requested here: by VM, when each began.
+ * The migrations whose cancel has been requested here, by VM: when each began, and whether its abort is overdue.
  *
- * @type {!Map<string, string>}
+ * @type {!Map<string, {began: string, isOverdue: boolean}>}
  */
 const cancelling = new Map();
+
+/** How long an abort may take, in milliseconds. */
+const ABORT_LIMIT = 15000;
 
 /**
  * Why a VM is where it is, what depends on it, and what can be done.
@@ -59,8 +62,12 @@ export function vmPanel(vm, cluster, needs) {
  * @return {!Object}
  */
 function lead({id, state, host, hosts, migration, memory: size, since, home, kind, note}) {
-    if (migration && cancelling.get(id) === migration.began)
-        return html`<span class="move">Cancelling the migration to ${migration.to}.</span> This takes a few seconds.`;
+    const request = cancelling.get(id);
+    if (migration && request && request.began === migration.began)
+        return request.isOverdue
+            ? html`<span class="warn">The migration to ${migration.to} continues, although it was cancelled.</span>
+                It is about to end, or systoled on ${migration.from} has not aborted it.`
+            : html`<span class="move">Cancelling the migration to ${migration.to}.</span> This takes a few seconds.`;
     if (migration)
         return html`<span class="move">Runs on ${migration.from} and migrates to ${migration.to}.</span> It may be slower meanwhile,
             and pauses briefly at the end.${migration.limit === undefined ? '' : ` This attempt times out after ${clock(migration.limit)}.`}`;
@@ -125,7 +132,7 @@ function actions(vm, cluster) {
     if (runs) for (const action of ['restart', 'stop'])
         rows.push(line(smallAction(`${action === 'stop' ? 'Stop' : 'Restart'} it…`, () => consider(id, action)), commandLine(action, id)));
     const began = vm.migration?.began;
-    if (began && cancelling.get(id) !== began)
+    if (began && cancelling.get(id)?.began !== began)
         rows.push(line(smallAction('Cancel the migration', () => cancel(id, began)), commandLine('cancel', id)));
     if (state === 'disabled') rows.push(line(smallAction('Start it', () => operate(id, 'start')), commandLine('start', id)));
     if (state === 'unhealthy')
@@ -144,10 +151,13 @@ function actions(vm, cluster) {
  * @param {string} began
  */
 async function cancel(id, began) {
-    cancelling.set(id, began);
+    const request = {began, isOverdue: false};
+    cancelling.set(id, request);
     draw();
-    if (await operate(id, 'cancel')) return;
-    cancelling.delete(id);
+    if (await operate(id, 'cancel')) {
+        await new Promise((resume) => setTimeout(resume, ABORT_LIMIT));
+        request.isOverdue = true;
+    } else cancelling.delete(id);
     draw();
 }
 

@@ -28,14 +28,32 @@ class MaintenanceTest extends PageTest {
         text(page, "Everything is back").waitFor();
     }
 
-    @Test
-    void aMigrationIsCancelled() {
-        String withLibvirt =
+    /// Slow, so that a migration lasts until a button is pressed.
+    private static Rehearsal withLibvirt() {
+        return Rehearsal.ofDocument(
                 Rehearsal.document("founding")
                         .replace("type=\"Xen\"", "type=\"VirtualDomain\"")
-                        .replace("score=\"100\"", "score=\"5\"");
-        // Slowly, so that the migration lasts until the button is pressed.
-        try (var cluster = Rehearsal.ofDocument(withLibvirt, 2)) {
+                        .replace("score=\"100\"", "score=\"5\""),
+                2);
+    }
+
+    @Test
+    void aCancelWithoutAnAbortIsNotShownAsUnderWayForEver() {
+        try (var cluster = withLibvirt()) {
+            var page = open(cluster);
+            cluster.type("slow domU1 200");
+            page.locator("[data-place=domU1]").click();
+            assertEquals(0, cluster.run("systole migrate domU1 xen2 --no-wait"));
+            page.route("**/cancel", it -> it.fulfill(new Route.FulfillOptions().setStatus(204)));
+            click(page.locator("body"), BUTTON, "Cancel the migration");
+            page.getByText("systoled on xen1 has not aborted it").waitFor();
+            assertThat(page.getByText("Cancelling the migration")).hasCount(0);
+        }
+    }
+
+    @Test
+    void aMigrationIsCancelled() {
+        try (var cluster = withLibvirt()) {
             var page = open(cluster);
             cluster.type("slow domU1 200");
             page.locator("[data-place=domU1]").click();
