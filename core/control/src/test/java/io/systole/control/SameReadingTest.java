@@ -114,7 +114,7 @@ class SameReadingTest {
                                 status(snapshot),
                                 List.of(),
                                 Optional.empty(),
-                                List.of(),
+                                new Reported.Known<>(List.of()),
                                 Optional.empty()));
 
         assertTrue(

@@ -58,7 +58,7 @@ class SchedulerNoticeTest {
                                 status,
                                 List.of(),
                                 Optional.empty(),
-                                List.of(),
+                                new Reported.Known<>(List.of()),
                                 Optional.empty()));
         assertTrue(
                 findings.stream().anyMatch(it -> it.what().contains(words)), findings.toString());

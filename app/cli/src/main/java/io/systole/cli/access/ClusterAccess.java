@@ -2,6 +2,7 @@ package io.systole.cli.access;
 
 import io.systole.cib.document.Element;
 import io.systole.control.PastFencing;
+import io.systole.control.Reported;
 import io.systole.control.checkup.HostScheduler;
 import io.systole.control.request.OperatedCluster;
 import io.systole.http.client.OutputRequest;
@@ -25,9 +26,9 @@ public interface ClusterAccess {
         return connect().document();
     }
 
-    /// The schedulers of the hosts that are online, as far as that is known.
-    default List<HostScheduler> schedulers() {
-        return List.of();
+    /// The schedulers of the hosts that are online. Only a command on a host can ask for them.
+    default Reported<List<HostScheduler>> schedulers() {
+        return new Reported.Known<>(List.of());
     }
 
     /// Whether the controller of the DC answers, and is idle. True if it can't be asked from here.
@@ -40,8 +41,8 @@ public interface ClusterAccess {
         return Optional.empty();
     }
 
-    /// What the fencer of this host remembers; nothing if it does not run.
-    default List<PastFencing> fencings() {
-        return List.of();
+    /// What the fencer of this host remembers.
+    default Reported<List<PastFencing>> fencings() {
+        return new Reported.Known<>(List.of());
     }
 }

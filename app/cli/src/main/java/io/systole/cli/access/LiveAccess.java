@@ -4,6 +4,7 @@ import io.systole.cib.document.Element;
 import io.systole.cli.command.Failure;
 import io.systole.cli.scheduler.SchedulerCommand;
 import io.systole.control.PastFencing;
+import io.systole.control.Reported;
 import io.systole.control.checkup.HostScheduler;
 import io.systole.control.request.ClusterTime;
 import io.systole.control.request.OperatedCluster;
@@ -70,11 +71,11 @@ public final class LiveAccess implements ClusterAccess {
     }
 
     @Override
-    public List<PastFencing> fencings() {
+    public Reported<List<PastFencing>> fencings() {
         try {
-            return tools.fencings();
+            return new Reported.Known<>(tools.fencings());
         } catch (ToolException unknown) {
-            return List.of();
+            return new Reported.Unknown<>(unknown.getMessage());
         }
     }
 
@@ -88,18 +89,19 @@ public final class LiveAccess implements ClusterAccess {
     }
 
     @Override
-    public List<HostScheduler> schedulers() {
+    public Reported<List<HostScheduler>> schedulers() {
         try {
             var versions = tools.attribute(Handover.ATTRIBUTE);
-            return tools.nodes().stream()
-                    .filter(ClusterNode::isOnline)
-                    .map(node ->
-                            new HostScheduler(
-                                    new NodeName(node.name()),
-                                    Optional.ofNullable(versions.get(node.name()))))
-                    .toList();
+            return new Reported.Known<>(
+                    tools.nodes().stream()
+                            .filter(ClusterNode::isOnline)
+                            .map(node ->
+                                    new HostScheduler(
+                                            new NodeName(node.name()),
+                                            Optional.ofNullable(versions.get(node.name()))))
+                            .toList());
         } catch (ToolException unknown) {
-            return List.of();
+            return new Reported.Unknown<>(unknown.getMessage());
         }
     }
 

@@ -71,7 +71,8 @@ public final class HistoryCommand extends ClusterCommand {
         ExplainedHistory history =
                 past.about(
                         name.given().map(it -> concerning(it, past.document())).orElse(Set.of()),
-                        from);
+                        from,
+                        HistoryOptions.fencings(past, this));
         boolean isEmpty =
                 history.decisions().isEmpty()
                         && history.hosts().isEmpty()

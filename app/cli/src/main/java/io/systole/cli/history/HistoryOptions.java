@@ -7,6 +7,7 @@ import io.systole.cli.command.Layout;
 import io.systole.cli.command.Options;
 import io.systole.cli.command.Options.Value;
 import io.systole.control.PastFencing;
+import io.systole.control.Reported;
 import io.systole.control.access.AccessRights;
 import io.systole.control.history.PastDecisions;
 import io.systole.control.secret.Disclosure;
@@ -55,11 +56,11 @@ final class HistoryOptions {
     }
 
     JournalHistory journal() {
-        return journal(List::of);
+        return journal(() -> new Reported.Known<>(List.of()));
     }
 
     /// Only root and hacluster can read this host's files. Others ask its daemon, which knows their rights.
-    private JournalHistory journal(Supplier<List<PastFencing>> fencer) {
+    private JournalHistory journal(Supplier<Reported<List<PastFencing>>> fencer) {
         Path folder = journal.given().orElse(Journal.USUAL_FOLDER).toAbsolutePath();
         boolean isRead =
                 isJournalNamed() || AccessRights.isAlmighty(System.getProperty("user.name"));
@@ -85,6 +86,17 @@ final class HistoryOptions {
         boolean isServed = !isJournalNamed() && command.access() instanceof RemoteAccess;
         return isServed && command.connect().cluster() instanceof RemoteCluster remote
                 ? remote.past(disclosure())
-                : journal(isJournalNamed() ? List::of : command.access()::fencings);
+                : isJournalNamed() ? journal() : journal(command.access()::fencings);
+    }
+
+    /// Warns if they are unknown.
+    static List<PastFencing> fencings(PastDecisions past, ClusterCommand command) {
+        Reported<List<PastFencing>> fencings = past.fencings();
+        fencings.whyUnknown()
+                .map(
+                        "Warning: the fencing history can't be read (%s), so fencings may be missing."
+                                ::formatted)
+                .ifPresent(command.err()::println);
+        return fencings.orElse(List.of());
     }
 }

@@ -40,7 +40,8 @@ final class HistoryShowCommand extends ClusterCommand {
         String wanted = number.given().orElseThrow();
         PastDecisions past = source.decisions(this);
         List<ExplainedDecision> decisions = past.find(wanted);
-        List<HostEvent> hosts = past.hostEvents(wanted, decisions);
+        List<HostEvent> hosts =
+                past.hostEvents(wanted, decisions, HistoryOptions.fencings(past, this));
         if (decisions.isEmpty() && hosts.isEmpty())
             throw new Failure(
                     Failure.NO_INPUT,

@@ -3,6 +3,7 @@ package io.systole.cli.history;
 import io.systole.cib.document.Element;
 import io.systole.cli.command.Failure;
 import io.systole.control.PastFencing;
+import io.systole.control.Reported;
 import io.systole.control.history.ClusterHistory;
 import io.systole.control.history.ConfigurationHistory;
 import io.systole.control.history.ExplainedDecision;
@@ -35,13 +36,13 @@ final class JournalHistory implements PastDecisions {
     private final Path folder;
     private final PastDocuments journal;
     private final Disclosure disclosure;
-    private final Supplier<List<PastFencing>> fencer;
+    private final Supplier<Reported<List<PastFencing>>> fencer;
 
     JournalHistory(
             Path folder,
             PastDocuments journal,
             Disclosure disclosure,
-            Supplier<List<PastFencing>> fencer) {
+            Supplier<Reported<List<PastFencing>>> fencer) {
         this.fencer = fencer;
         this.folder = folder;
         this.journal = journal;
@@ -54,7 +55,7 @@ final class JournalHistory implements PastDecisions {
     }
 
     @Override
-    public List<PastFencing> fencings() {
+    public Reported<List<PastFencing>> fencings() {
         return fencer.get();
     }
 

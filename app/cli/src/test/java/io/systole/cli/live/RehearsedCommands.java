@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.systole.cib.document.Edit;
 import io.systole.cib.document.Element;
 import io.systole.cli.Output;
+import io.systole.cli.access.ClusterAccess;
 import io.systole.cli.command.Failure;
 import io.systole.cli.dev.Documents;
 import io.systole.cli.dev.Example;
@@ -79,6 +80,11 @@ abstract class RehearsedCommands {
         return cluster;
     }
 
+    /// The way to it.
+    ClusterAccess access(ClusterAccess rehearsed) {
+        return rehearsed;
+    }
+
     /// Returns the exit code.
     int type(String line) {
         return type(line, new RehearsedTime(cluster));
@@ -87,9 +93,10 @@ abstract class RehearsedCommands {
     private int type(String line, ClusterTime time) {
         String[] words = line.split(" ");
         var commands =
-                ClusterCommands.all(() ->
-                        new OperatedCluster(
-                                asked(), time, named -> named.orElse(Policy.CONTINUITY)));
+                ClusterCommands.all(
+                        access(() ->
+                                new OperatedCluster(
+                                        asked(), time, named -> named.orElse(Policy.CONTINUITY))));
         var command = new CommandLine(Objects.requireNonNull(commands.get(words[0])).get());
         var output = new StringWriter();
         var errors = new StringWriter();

@@ -5,14 +5,27 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.systole.cli.access.ClusterAccess;
+import io.systole.cli.access.LiveAccess;
 import io.systole.control.Cluster;
 import io.systole.control.DaemonReports;
 import io.systole.control.HostChecks;
 import io.systole.control.LoadReport;
+import io.systole.control.MissedCheck;
 import io.systole.control.Reported;
 import io.systole.control.RunCommand;
+import io.systole.http.ApiServer;
+import io.systole.http.Listener;
+import io.systole.http.ServedCluster;
+import io.systole.http.SignIn;
+import io.systole.model.Policy;
+import io.systole.pacemaker.journal.JournalReader;
+import io.systole.pacemaker.tools.Programs;
+import java.io.IOException;
 import java.lang.reflect.Proxy;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,6 +34,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /// What can't be asked is shown as unknown, never as fine.
 class UnknownReportsTest extends RehearsedCommands {
@@ -41,6 +55,29 @@ class UnknownReportsTest extends RehearsedCommands {
                         });
     }
 
+    private boolean areToolsBroken;
+
+    @Override
+    ClusterAccess access(ClusterAccess rehearsed) {
+        if (!areToolsBroken) return rehearsed;
+        var live = new LiveAccess((_, _) -> new Programs.Result(1, "", "broken"));
+        return (ClusterAccess)
+                Proxy.newProxyInstance(
+                        ClusterAccess.class.getClassLoader(),
+                        new Class<?>[] {ClusterAccess.class},
+                        (_, method, arguments) ->
+                                method.invoke(
+                                        method.getName().equals("schedulers") ? live : rehearsed,
+                                        arguments));
+    }
+
+    @Test
+    void unreadableSchedulersAreNotTakenForEqualOnes() {
+        areToolsBroken = true;
+        assertNotEquals(0, type("doctor"));
+        assertTold("The schedulers of the hosts can't be read");
+    }
+
     @Test
     void anUnreadableFencingHistoryIsNotAnEmptyOne() {
         answers.put("fencings", () -> new Reported.Unknown<>("no fencer"));
@@ -59,6 +96,24 @@ class UnknownReportsTest extends RehearsedCommands {
             type(command);
             assertTold("The fencing history can't be read (no fencer).");
             assertFalse(out.contains("since the cluster started"), out);
+        }
+    }
+
+    @Test
+    void historyWarnsIfFencingsMayBeMissing(@TempDir Path journal) throws IOException {
+        answers.put("fencings", () -> new Reported.Unknown<>("no fencer"));
+        var served =
+                new ServedCluster(
+                        asked(),
+                        cluster::now,
+                        _ -> Policy.CONTINUITY,
+                        new JournalReader(journal),
+                        "test",
+                        Optional::empty);
+        try (var server =
+                ApiServer.start(served, List.of(new Listener.Loopback(0)), SignIn.NOBODY)) {
+            assertEquals(0, type("history --server http://127.0.0.1:" + server.port()), () -> err);
+            assertTrue(err.contains("the fencing history can't be read (no fencer)"), err);
         }
     }
 
@@ -128,5 +183,28 @@ class UnknownReportsTest extends RehearsedCommands {
         reportLoads(now + load);
         type("doctor");
         assertTold("There is no report from systoled on xen2.");
+    }
+
+    @Test
+    void doctorNamesASilentDaemonOnce() {
+        long now = cluster.now().getEpochSecond();
+        for (var reason : List.of(MissedCheck.Reason.NO_REPORT, MissedCheck.Reason.ENDED)) {
+            var loads = new ArrayList<LoadReport>();
+            loads.add(LoadReport.parse(XEN1, now + " 30 16.00 65536 0.00 0").orElseThrow());
+            if (reason == MissedCheck.Reason.ENDED)
+                loads.add(
+                        LoadReport.parse(XEN2, (now - 600) + " 30 16.00 65536 0.00 0")
+                                .orElseThrow());
+            var missed = List.of(MissedCheck.of(reason, XEN2, ""));
+            var checks = new HostChecks(List.of(), Map.of(), List.of(), loads, missed, List.of());
+            answers.put("reports", () -> new DaemonReports(cluster.votes(), List.of(), checks));
+            type("doctor");
+            assertEquals(
+                    1,
+                    out.lines()
+                            .filter(it -> it.contains("systoled") && it.contains("on xen2"))
+                            .count(),
+                    out);
+        }
     }
 }

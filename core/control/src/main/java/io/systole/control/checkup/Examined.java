@@ -1,6 +1,7 @@
 package io.systole.control.checkup;
 
 import io.systole.cib.document.Element;
+import io.systole.control.Reported;
 import io.systole.control.Snapshot;
 import io.systole.control.status.ClusterStatus;
 import io.systole.control.status.HostFencing;
@@ -11,14 +12,14 @@ import java.util.Optional;
 /// What a checkup looks at.
 ///
 /// @param audit      missing if it would take too long
-/// @param schedulers of the hosts that are online, as far as that is known
+/// @param schedulers of the hosts that are online
 /// @param isRecorded whether `systoled` starts with the host on which this is asked, if that is known
 public record Examined(
         Snapshot snapshot,
         ClusterStatus status,
         List<HostFencing> fencing,
         Optional<Audit> audit,
-        List<HostScheduler> schedulers,
+        Reported<List<HostScheduler>> schedulers,
         Optional<Boolean> isRecorded) {
 
     Element document() {

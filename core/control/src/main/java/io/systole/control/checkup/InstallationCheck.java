@@ -42,7 +42,16 @@ final class InstallationCheck {
     }
 
     private static void schedulers(Examined cluster, Consumer<Finding> found) {
-        List<HostScheduler> schedulers = cluster.schedulers();
+        cluster.schedulers()
+                .whyUnknown()
+                .ifPresent(cause ->
+                        found.accept(
+                                Finding.warning(
+                                        "The schedulers of the hosts can't be read (%s)."
+                                                .formatted(cause),
+                                        "It is not known whether all hosts run Systole, and the same version.",
+                                        "systole scheduler status")));
+        List<HostScheduler> schedulers = cluster.schedulers().orElse(List.of());
         List<NodeName> stock =
                 schedulers.stream()
                         .filter(host -> host.systole().isEmpty())

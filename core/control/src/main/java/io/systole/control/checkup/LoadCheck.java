@@ -3,9 +3,12 @@ package io.systole.control.checkup;
 import io.systole.control.CibDocument;
 import io.systole.control.Drain;
 import io.systole.control.LoadReport;
+import io.systole.control.TaskFailure;
 import io.systole.control.load.LoadLimits;
 import io.systole.control.load.Loads;
 import io.systole.model.NameList;
+import io.systole.model.NodeName;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -32,20 +35,33 @@ final class LoadCheck {
                                 "systole balance --plan"));
     }
 
+    /// The hosts of which a finding says that `systoled` has no load report, or an old one.
+    static List<NodeName> silentHosts(Examined cluster) {
+        var hosts = new ArrayList<>(withoutReport(cluster));
+        for (TaskFailure failure : cluster.status().failures())
+            if (!cluster.snapshot().reports().failures().contains(failure))
+                failure.host().ifPresent(hosts::add);
+        return hosts;
+    }
+
     /// Without any report this is a saved or simulated cluster.
-    private static void missingReports(Examined cluster, Consumer<Finding> found) {
+    private static List<NodeName> withoutReport(Examined cluster) {
         var reporting =
                 cluster.snapshot().reports().checks().loads().stream()
                         .map(LoadReport::host)
                         .toList();
+        if (reporting.isEmpty()) return List.of();
         var failing =
                 cluster.status().failures().stream().flatMap(it -> it.host().stream()).toList();
-        var missing =
-                cluster.snapshot().clusterNodes().stream()
-                        .filter(it -> CibDocument.isOnline(cluster.document(), it))
-                        .filter(it -> !reporting.contains(it) && !failing.contains(it))
-                        .toList();
-        if (!reporting.isEmpty() && !missing.isEmpty())
+        return cluster.snapshot().clusterNodes().stream()
+                .filter(it -> CibDocument.isOnline(cluster.document(), it))
+                .filter(it -> !reporting.contains(it) && !failing.contains(it))
+                .toList();
+    }
+
+    private static void missingReports(Examined cluster, Consumer<Finding> found) {
+        List<NodeName> missing = withoutReport(cluster);
+        if (!missing.isEmpty())
             found.accept(
                     Finding.advice(
                             "There is no report from systoled on %s."

@@ -35,10 +35,12 @@ final class MigrationCheck {
                                     .formatted(problems.size() - MAX_TRIALS),
                             "`systole drain HOST --plan` shows those that matter for a host."));
         if (Preflight.vms(now.cib()).isEmpty()) return;
-        // Storage that follows its VM is no fault.
+        // Storage that follows its VM is no fault, and a silent host has a finding of its own.
+        var silent = LoadCheck.silentHosts(cluster);
         var missed =
                 now.reports().checks().missed().stream()
                         .filter(it -> it.reason() != MissedCheck.Reason.NOT_READY)
+                        .filter(it -> it.host().filter(silent::contains).isEmpty())
                         .toList();
         for (var warning : MissedCheck.warnings(missed))
             found.accept(finding(Finding.Severity.ADVICE, warning.sentence(), warning.advice()));

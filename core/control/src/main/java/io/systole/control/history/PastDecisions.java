@@ -2,6 +2,7 @@ package io.systole.control.history;
 
 import io.systole.cib.document.Element;
 import io.systole.control.PastFencing;
+import io.systole.control.Reported;
 import io.systole.model.NodeName;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -20,8 +21,8 @@ public interface PastDecisions {
     /// The newest document that is known.
     Element document();
 
-    /// What the fencer remembers, if it can be asked.
-    List<PastFencing> fencings();
+    /// What the fencer remembers.
+    Reported<List<PastFencing>> fencings();
 
     /// The decisions since a moment, with the movements that are meant.
     ExplainedHistory since(Instant from, Predicate<Movement> isMeant);
@@ -32,14 +33,14 @@ public interface PastDecisions {
     /// With what the fencer knows, and only about the resources and hosts that are meant.
     ///
     /// @param names none for all
-    default ExplainedHistory about(Set<String> names, Instant from) {
+    default ExplainedHistory about(Set<String> names, Instant from, List<PastFencing> fencings) {
         ExplainedHistory history =
                 since(from, it -> names.isEmpty() || names.stream().anyMatch(it::concerns));
-        var fencings = fencings().stream().filter(it -> !it.at().isBefore(from)).toList();
+        var recent = fencings.stream().filter(it -> !it.at().isBefore(from)).toList();
         var hosts = new ArrayList<HostEvent>();
         // The fencing of a host concerns what was lost with it.
         var lost = new HashSet<NodeName>();
-        for (HostEvent event : HostEvent.withFencings(history.hosts(), fencings)) {
+        for (HostEvent event : HostEvent.withFencings(history.hosts(), recent)) {
             if (event.what() == HostEvent.Kind.JOINED) lost.remove(event.host());
             if (!names.isEmpty()
                     && names.stream().noneMatch(event::concerns)
@@ -59,7 +60,8 @@ public interface PastDecisions {
     }
 
     /// The events of hosts that have this number, or that have led to these decisions: each from the loss of a host to its return.
-    default List<HostEvent> hostEvents(String number, List<ExplainedDecision> decisions) {
+    default List<HostEvent> hostEvents(
+            String number, List<ExplainedDecision> decisions, List<PastFencing> fencings) {
         var recoveries =
                 decisions.stream()
                         .flatMap(it -> it.movements().stream())
@@ -70,7 +72,7 @@ public interface PastDecisions {
         var absences = new ArrayList<List<HostEvent>>();
         var open = new HashMap<NodeName, List<HostEvent>>();
         for (HostEvent event :
-                HostEvent.withFencings(since(Instant.EPOCH, _ -> false).hosts(), fencings())) {
+                HostEvent.withFencings(since(Instant.EPOCH, _ -> false).hosts(), fencings)) {
             List<HostEvent> absence = open.computeIfAbsent(event.host(), _ -> new ArrayList<>());
             if (absence.isEmpty()) absences.add(absence);
             absence.add(event);

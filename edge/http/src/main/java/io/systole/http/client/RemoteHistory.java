@@ -3,6 +3,7 @@ package io.systole.http.client;
 import io.systole.cib.document.Element;
 import io.systole.cib.status.FailedCheck;
 import io.systole.control.PastFencing;
+import io.systole.control.Reported;
 import io.systole.control.history.ClusterHistory.Gap;
 import io.systole.control.history.ExplainedDecision;
 import io.systole.control.history.ExplainedDecision.ExplainedMovement;
@@ -42,8 +43,8 @@ record RemoteHistory(RemoteCluster cluster, RemoteServer server, Disclosure disc
     }
 
     @Override
-    public List<PastFencing> fencings() {
-        return cluster.fencings().orElse(List.of());
+    public Reported<List<PastFencing>> fencings() {
+        return cluster.fencings();
     }
 
     @Override

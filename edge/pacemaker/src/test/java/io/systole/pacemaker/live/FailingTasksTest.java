@@ -129,7 +129,12 @@ class FailingTasksTest {
         assertTrue(text.contains("systoled on kvm1: The disk is full. See df."), text);
         var examined =
                 new Examined(
-                        snapshot, status, List.of(), Optional.empty(), List.of(), Optional.empty());
+                        snapshot,
+                        status,
+                        List.of(),
+                        Optional.empty(),
+                        new Reported.Known<>(List.of()),
+                        Optional.empty());
         assertTrue(
                 Checkup.of(examined).stream()
                         .map(it -> it.what() + " " + it.why())
