@@ -27,8 +27,14 @@ public final class RunningResources {
         int stops;
         int crashes;
         int twice;
+        int outages;
         Duration interrupted = Duration.ZERO;
         @Nullable Instant downSince;
+
+        void down(Instant at) {
+            outages++;
+            downSince = at;
+        }
 
         void up(Instant at) {
             if (downSince != null) interrupted = interrupted.plus(Duration.between(downSince, at));
@@ -94,6 +100,7 @@ public final class RunningResources {
                 measure.stops,
                 measure.crashes,
                 measure.twice,
+                measure.outages,
                 measure.interrupted.plus(open));
     }
 
@@ -128,7 +135,7 @@ public final class RunningResources {
         if (!(copies(resource).remove(host) instanceof Copy.Running)) return;
         Measure measure = measure(resource);
         measure.stops++;
-        if (hosts(resource).isEmpty()) measure.downSince = at;
+        if (hosts(resource).isEmpty()) measure.down(at);
     }
 
     void crash(String resource, NodeName host, Instant at) {
@@ -136,7 +143,7 @@ public final class RunningResources {
         if (!(copies(resource).remove(host) instanceof Copy.Running)) return;
         Measure measure = measure(resource);
         measure.crashes++;
-        if (hosts(resource).isEmpty()) measure.downSince = at;
+        if (hosts(resource).isEmpty()) measure.down(at);
     }
 
     void losePower(NodeName host, Instant at) {

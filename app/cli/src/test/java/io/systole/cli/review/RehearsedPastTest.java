@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.systole.cib.document.Element;
 import io.systole.cli.dev.Documents;
 import io.systole.cli.dev.Example;
 import io.systole.control.CibDocument;
@@ -51,7 +50,7 @@ class RehearsedPastTest {
             var cluster =
                     new RehearsedCluster(
                             CibDocument.withOption(
-                                    symmetrical(Documents.read(Example.OFFICE).root()),
+                                    Documents.read(Example.OFFICE).root(),
                                     "scheduling-policy",
                                     policy.toString()),
                             setup);
@@ -75,18 +74,11 @@ class RehearsedPastTest {
                                 .filter(it -> it.resource().equals(resource))
                                 .toList();
                 assertEquals(
-                        counted.stops() + counted.crashes(),
+                        counted.outages(),
                         told.size(),
                         "seed %d, %s: %s".formatted(seed, resource, told));
             }
         }
-    }
-
-    /// With orderings that pass each restart on.
-    private static Element symmetrical(Element element) {
-        return element.without("symmetrical")
-                .withChildren(
-                        element.children().stream().map(RehearsedPastTest::symmetrical).toList());
     }
 
     private static void disturb(RehearsedCluster cluster, Random random) {

@@ -65,6 +65,17 @@ final class Histories {
                 .findFirst();
     }
 
+    /// The target of a successful `migrate_to` from this host, if the target's last record is an earlier stop.
+    Optional<NodeName> staleTarget(String resource, NodeName source) {
+        return latest(resource, source)
+                .filter(it -> it.is(Task.MIGRATE_TO) && it.hasWorked())
+                .flatMap(departure ->
+                        latest(resource, departure.target())
+                                .filter(it ->
+                                        it.is(Task.STOP) && it.began().isBefore(departure.began())))
+                .map(PastOperation::host);
+    }
+
     Optional<PastOperation> latest(String resource, NodeName host) {
         return histories.entries(host.value(), resource).stream()
                 .map(entry -> new PastOperation(resource, host, entry))

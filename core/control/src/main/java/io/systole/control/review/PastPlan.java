@@ -124,6 +124,16 @@ final class PastPlan {
                 .anyMatch(it -> it.is(Verb.RELOAD) && !it.disturbed());
     }
 
+    /// The target of a migration that was cut short, if the plan overlooks that the resource runs there. Pacemaker's rules can take
+    /// the target's records of an earlier migration for the end of this one. They then start the resource a second time.
+    Optional<NodeName> overlookedTarget(String resource, NodeName source) {
+        return histories
+                .staleTarget(resource, source)
+                .filter(_ -> has(resource, Task.STOP, source) && underOwnPolicy().isEmpty())
+                .filter(it ->
+                        !has(resource, Task.STOP, it) && !has(resource, Task.MIGRATE_FROM, it));
+    }
+
     private boolean has(String resource, Task task, NodeName host) {
         return made().schedule().graph().steps().stream()
                 .anyMatch(step ->

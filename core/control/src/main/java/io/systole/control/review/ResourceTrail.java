@@ -35,6 +35,9 @@ final class ResourceTrail {
 
     private record Up(NodeName host) implements State {}
 
+    /// It runs on a host whose history says that it is stopped.
+    private record Overlooked(NodeName host) implements State {}
+
     /// @param isPresumed only its host is out of sight, and may return with it
     private record Down(PastInterruption interruption, boolean isPresumed) implements State {}
 
@@ -62,8 +65,15 @@ final class ResourceTrail {
 
     /// Within one step it may be restarted, and then go down with its host.
     void follow(Step step) {
+        if (state instanceof Up(var host))
+            step.plan()
+                    .overlookedTarget(resource, host)
+                    .ifPresent(it -> state = new Overlooked(it));
         if (state instanceof NeverRan) {
             state = firstSeen(step);
+        } else if (state instanceof Overlooked(var host)) {
+            boolean hasNews = !step.histories().isMember(host) || isOnlyProbed(step, host);
+            state = hasNews ? new Up(host) : firstSeen(step);
         } else if (state instanceof Up(var host) && isRestarted(step)) {
             state = stopped(step, host);
         }
