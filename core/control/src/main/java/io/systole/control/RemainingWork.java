@@ -9,6 +9,7 @@ import io.systole.model.Task;
 import io.systole.model.TaskName;
 import io.systole.scheduler.Schedule;
 import io.systole.scheduler.observe.PrimitiveState;
+import io.systole.simulator.TransitionForecast;
 import io.systole.transition.Step;
 import java.util.HashSet;
 import java.util.List;
@@ -27,7 +28,7 @@ final class RemainingWork {
     private final Set<String> migrating = new HashSet<>();
     private boolean concernsAll;
     private boolean hasQueuedMigration;
-    private Schedule last;
+    private final Schedule last;
 
     /// Empty if nothing counts as settled: while something is started, promoted or fenced, or the end is not in sight.
     static Optional<RemainingWork> of(Snapshot cluster) {
@@ -37,18 +38,19 @@ final class RemainingWork {
     private RemainingWork(Snapshot cluster) {
         histories = new OperationHistories(cluster.cib().status());
         addPending(cluster);
-        last = cluster.schedule();
-        Snapshot later = cluster;
-        for (int round = 0; last.graph().hasWork(); round++) {
-            last.graph().steps().forEach(this::add);
-            concernsAll |= round == Snapshot.ROUNDS;
-            if (concernsAll) return;
-            later = later.afterTransition(List.of());
-            last = later.schedule();
+        var forecast = new TransitionForecast(cluster.schedule());
+        for (Schedule plan : forecast) {
+            if (plan.graph().hasWork()) plan.graph().steps().forEach(this::add);
+            if (concernsAll) break;
         }
+        last = concernsAll ? forecast.first() : forecast.last();
         // With nothing to do here, histories are being cleaned up. What is still pending was not
         // simulated.
-        concernsAll |= resources.isEmpty() || later.active().isAnyOperationPending();
+        concernsAll =
+                concernsAll
+                        || last.graph().hasWork()
+                        || resources.isEmpty()
+                        || cluster.at(last).active().isAnyOperationPending();
         addEndsOfMigrations();
     }
 

@@ -14,10 +14,7 @@ import io.systole.scheduler.Scheduler;
 import io.systole.scheduler.observe.Observation;
 import io.systole.simulator.Modification;
 import io.systole.simulator.Simulation;
-import io.systole.simulator.SimulationReport;
-import io.systole.simulator.SimulationRequest;
-import io.systole.simulator.SimulationRequest.Depth;
-import io.systole.simulator.SimulationRequest.EffectiveTime;
+import io.systole.simulator.TransitionForecast;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -26,8 +23,6 @@ import org.jspecify.annotations.Nullable;
 
 /// A cluster's document at a moment, and the scheduler's answers about it. The document is read once, on first use.
 public final class Snapshot {
-
-    static final int ROUNDS = 6;
 
     private final Element document;
     private final Instant now;
@@ -113,10 +108,12 @@ public final class Snapshot {
 
     /// After the transitions that are due, of which one may make way for the next.
     public Snapshot atRest() {
-        Snapshot cluster = this;
-        for (int round = 0; round < ROUNDS && cluster.schedule().graph().hasWork(); round++)
-            cluster = cluster.afterTransition(List.of());
-        return cluster;
+        return at(new TransitionForecast(schedule()).last());
+    }
+
+    /// The cluster from which a later plan starts.
+    Snapshot at(Schedule plan) {
+        return plan.input().cib() == cib() ? this : with(plan.input().cib().root());
     }
 
     public QuorumLoss quorumLoss() {
@@ -176,32 +173,17 @@ public final class Snapshot {
                 hosts.stream()
                         .<Modification>map(host -> new Modification.NodeFail(host.value()))
                         .toList();
-        return with(simulated(Depth.STATUS, losses, List.of()).input().root());
+        return with(Simulation.modified(cib(), losses, now).root());
     }
 
     /// As if this host had joined the cluster.
     public Snapshot withJoined(NodeName host) {
         List<Modification> join = List.of(new Modification.NodeUp(host.value()));
-        return with(simulated(Depth.STATUS, join, List.of()).input().root());
+        return with(Simulation.modified(cib(), join, now).root());
     }
 
     /// After the transition that is due, as if it were carried out now.
-    ///
-    /// @param failures operations that fail in it, as `RSC_TASK_INTERVAL@NODE=RC`
-    public Snapshot afterTransition(List<String> failures) {
-        return with(simulated(Depth.EXECUTION, List.of(), failures).output().root());
-    }
-
-    private SimulationReport simulated(
-            Depth depth, List<Modification> modifications, List<String> failures) {
-        return Simulation.play(
-                new SimulationRequest(
-                        cib(),
-                        depth,
-                        new EffectiveTime.OfDocument(),
-                        modifications,
-                        failures,
-                        policy(),
-                        now));
+    public Snapshot afterTransition() {
+        return with(Simulation.after(schedule()).root());
     }
 }

@@ -92,7 +92,7 @@ class ResourceRequestsTest {
         Element stopping = after(new RestartResource("web"), Documents.settled());
         assertTrue(FollowUp.isAwaited(stopping));
         assertEquals(Optional.empty(), FollowUp.due(view(stopping, NOW)), "it still runs");
-        Element down = cluster(stopping).afterTransition(List.of()).document();
+        Element down = cluster(stopping).afterTransition().document();
         assertTrue(
                 CibDocument.isSame(
                         Documents.settled(), FollowUp.due(view(down, NOW)).orElseThrow()));
@@ -101,7 +101,7 @@ class ResourceRequestsTest {
     @Test
     void aRestartedResourceStartsAgainByItselfIfNobodyFollowsTheRequestUp() {
         Element stopping = after(new RestartResource("web"), Documents.settled());
-        Element down = cluster(stopping).afterTransition(List.of()).document();
+        Element down = cluster(stopping).afterTransition().document();
         assertFalse(cluster(down).schedule().graph().hasWork());
         var later = NOW.plus(Duration.ofMinutes(11));
         assertTrue(new Snapshot(down, later, _ -> Policy.PACEMAKER).schedule().graph().hasWork());

@@ -69,7 +69,7 @@ class WhyReportTest {
     @Test
     void whatGoesBackAfterADrainRanThereBefore() {
         Element drained = Drain.begin(Documents.settled(), XEN1, NOW);
-        Element left = cluster(drained).afterTransition(List.of()).document();
+        Element left = cluster(drained).afterTransition().document();
         assertEquals(
                 List.of("web ran on xen1 before the drain"),
                 why(Drain.end(left, XEN1, NOW)).because());

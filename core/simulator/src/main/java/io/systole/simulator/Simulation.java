@@ -37,6 +37,11 @@ public final class Simulation {
 
     /// The document when the plan has been carried out without a failure.
     public static Cib after(Schedule schedule) {
+        return after(schedule, List.of());
+    }
+
+    /// @param failures operations that fail, as `RSC_TASK_INTERVAL@NODE=RC`
+    public static Cib after(Schedule schedule, List<String> failures) {
         var input = schedule.input();
         var document = new SimulatedDocument(input.cib().root());
         new SimulatedRun(
@@ -44,7 +49,7 @@ public final class Simulation {
                         document,
                         schedule.explanation().observation(),
                         input.now(),
-                        List.of(),
+                        failures,
                         input.policy())
                 .run();
         return document.read(input.cib().pacemaker());

@@ -361,7 +361,7 @@ public record ChangePlan(Snapshot before, Element changed, Schedule schedule, Im
     Optional<String> whyNotStartedOn(String resource, NodeName host) {
         Snapshot down = RequestedStop.down(before.with(changed), resource);
         return whyNotThere(down, resource, host)
-                .or(() -> whyNotStaying(down.afterTransition(List.of()), resource, host));
+                .or(() -> whyNotStaying(down.afterTransition(), resource, host));
     }
 
     /// Why a resource would leave the host to which it has been moved as soon as the temporary rule is removed.

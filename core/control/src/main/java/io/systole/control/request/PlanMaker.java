@@ -1,5 +1,6 @@
 package io.systole.control.request;
 
+import io.systole.cib.Cib;
 import io.systole.cib.document.Element;
 import io.systole.control.ActiveOnHost;
 import io.systole.control.CibDocument;
@@ -23,6 +24,8 @@ import io.systole.scheduler.outage.Fix;
 import io.systole.scheduler.outage.HeldResource;
 import io.systole.scheduler.outage.ImpactReport;
 import io.systole.scheduler.outage.ResourceImpact.Outage;
+import io.systole.simulator.Simulation;
+import io.systole.simulator.TransitionForecast;
 import io.systole.simulator.remedy.Advisor;
 import java.time.Duration;
 import java.time.Instant;
@@ -37,9 +40,6 @@ import java.util.stream.Stream;
 
 /// Follows a supposition through all transitions that it leads to.
 final class PlanMaker {
-    /// The scheduler is asked again after each transition, but not without end.
-    private static final int ROUNDS = 8;
-
     private final Snapshot before;
     private final Supposition what;
     private final List<Request> accepted = new ArrayList<>();
@@ -82,14 +82,15 @@ final class PlanMaker {
         boolean isChange = !CibDocument.isSame(before.document(), cluster.document());
         Schedule schedule = cluster.schedule();
         var first = new ChangePlan(before, cluster.document(), schedule, schedule.impact());
-        for (int round = 0; round < ROUNDS; round++) {
+        // No plain forecast: migrations fail, time passes and requests end on the way.
+        for (int round = 0; round < TransitionForecast.MOST_TRANSITIONS; round++) {
             Optional<Instant> retry = schedule.nextRetry().filter(_ -> isAnyToRetry());
             if (schedule.graph().hasWork()) {
                 Set<String> failing = yetToFail();
                 add(schedule, cluster, failing);
-                Snapshot after =
-                        cluster.afterTransition(Supposition.failures(cluster.hosts(), failing));
-                cluster = later(withoutStops(after.document()));
+                Cib after =
+                        Simulation.after(schedule, Supposition.failures(cluster.hosts(), failing));
+                cluster = later(withoutStops(after.root()));
             } else if (retry.isPresent()) {
                 now = Duration.between(before.now(), retry.get());
                 cluster = later(cluster.document());

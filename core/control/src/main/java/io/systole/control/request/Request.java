@@ -414,9 +414,7 @@ public sealed interface Request
                                     parts.contains(live.resource()) && live.to().equals(target));
             if (comes)
                 return ChangePlan.whyNotStaying(
-                        plan.before().with(plan.changed()).afterTransition(List.of()),
-                        resource,
-                        target);
+                        plan.before().with(plan.changed()).afterTransition(), resource, target);
             // A pin keeps the request from being made.
             if (!Migration.isUnderWay(plan.changed(), resource))
                 return Optional.of(

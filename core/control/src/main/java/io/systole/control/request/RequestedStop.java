@@ -37,7 +37,7 @@ final class RequestedStop {
 
     /// The cluster when the resource is down and may start again.
     static Snapshot down(Snapshot changed, String resource) {
-        Snapshot down = changed.afterTransition(List.of());
+        Snapshot down = changed.afterTransition();
         return down.with(Restart.end(down.document(), resource));
     }
 

@@ -9,7 +9,7 @@ import io.systole.control.review.Alternative.Verdict;
 import io.systole.model.InstanceName;
 import io.systole.model.Policy;
 import io.systole.scheduler.Schedule;
-import io.systole.simulator.Simulation;
+import io.systole.simulator.TransitionForecast;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -19,7 +19,6 @@ import java.util.Set;
 /// Plays a saved input under `continuity`. The first plan often only asks the hosts, so the following ones are played too, and each
 /// question gets the good answer.
 final class ContinuityTrial {
-    private static final int MOST_PLANS = 4;
 
     private record Result(Set<String> interrupted, Set<String> held) {}
 
@@ -60,16 +59,13 @@ final class ContinuityTrial {
 
     private Result play(Cib cib) {
         var interrupted = new HashSet<String>();
-        Schedule plan = input.with(cib).schedule();
-        for (int count = 1; ; count++) {
+        var forecast = new TransitionForecast(input.with(cib).schedule());
+        for (Schedule plan : forecast)
             plan.impact()
                     .outages()
                     .forEach(it -> interrupted.add(InstanceName.base(it.resource())));
-            if (count == MOST_PLANS || !plan.graph().hasWork()) break;
-            plan = input.with(Simulation.after(plan)).schedule();
-        }
         var held = new HashSet<String>();
-        plan.stays().forEach(it -> held.add(it.resource()));
+        forecast.last().stays().forEach(it -> held.add(it.resource()));
         return new Result(interrupted, held);
     }
 

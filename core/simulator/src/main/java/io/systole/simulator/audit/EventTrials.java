@@ -15,9 +15,9 @@ import io.systole.scheduler.observe.PrimitiveState;
 import io.systole.scheduler.outage.HeldResource;
 import io.systole.scheduler.outage.ImpactReport;
 import io.systole.scheduler.outage.ResourceImpact.Outage;
-import io.systole.simulator.Forecast;
 import io.systole.simulator.Simulation;
 import io.systole.simulator.SmallerDocument;
+import io.systole.simulator.TransitionForecast;
 import io.systole.simulator.audit.LossTrial.Reach;
 import java.time.Instant;
 import java.util.HashMap;
@@ -137,7 +137,7 @@ final class EventTrials {
                         plan,
                         before.additional(impact.outages(), host),
                         remaining(plan, impact, host),
-                        Trial.Unpromoted.among(before.promoted(), new Forecast(plan)));
+                        Trial.Unpromoted.among(before.promoted(), new TransitionForecast(plan)));
             }
             case LOST -> {
                 var loss =

@@ -13,7 +13,7 @@ import io.systole.scheduler.outage.ImpactReport;
 import io.systole.scheduler.outage.InterruptionCause;
 import io.systole.scheduler.outage.Justification;
 import io.systole.scheduler.outage.ResourceImpact.Outage;
-import io.systole.simulator.Forecast;
+import io.systole.simulator.TransitionForecast;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -40,7 +40,7 @@ public record LossTrial(List<Outage> outages, List<Trial.Unpromoted> unpromoted)
     /// @param promoted the resources that would have a promoted instance without the loss
     public static LossTrial of(
             NodeName host, Schedule plan, Observation before, List<String> promoted, Reach reach) {
-        var forecast = new Forecast(plan);
+        var forecast = new TransitionForecast(plan);
         Map<String, Outage> outages = firstOutages(host, plan, before);
         // What the first transition leaves down may come up in a later one. And what uses an
         // instance on another host is stopped only after that host has been fenced.
@@ -109,7 +109,8 @@ public record LossTrial(List<Outage> outages, List<Trial.Unpromoted> unpromoted)
 
     /// Corrects where each resource ends, and adds those that stop later for good. Leaves instances as they are, because their
     /// numbers change from plan to plan.
-    private static void follow(NodeName host, Forecast forecast, Map<String, Outage> outages) {
+    private static void follow(
+            NodeName host, TransitionForecast forecast, Map<String, Outage> outages) {
         var later = new HashMap<String, Outage>();
         forecast.plans()
                 .skip(1)

@@ -6,7 +6,7 @@ import io.systole.scheduler.explain.Cause;
 import io.systole.scheduler.explain.Explanation;
 import io.systole.scheduler.outage.HeldResource;
 import io.systole.scheduler.outage.ResourceImpact.Outage;
-import io.systole.simulator.Forecast;
+import io.systole.simulator.TransitionForecast;
 import io.systole.simulator.remedy.Goal;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,7 +27,7 @@ public record Trial(
         List<Unpromoted> unpromoted) {
     public record Unpromoted(String resource, String because) {
         /// A promotion may come only in a later transition.
-        static List<Unpromoted> among(List<String> promoted, Forecast forecast) {
+        static List<Unpromoted> among(List<String> promoted, TransitionForecast forecast) {
             if (promoted.isEmpty()) return List.of();
             Explanation plan = forecast.first().explanation();
             var lost = new ArrayList<>(promoted);

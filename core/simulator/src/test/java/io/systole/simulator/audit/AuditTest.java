@@ -12,10 +12,10 @@ import io.systole.model.NodeName;
 import io.systole.model.Policy;
 import io.systole.scheduler.Schedule;
 import io.systole.scheduler.outage.ResourceImpact.Outage;
-import io.systole.simulator.Forecast;
 import io.systole.simulator.RunOutcome;
 import io.systole.simulator.Simulation;
 import io.systole.simulator.SimulationRequest;
+import io.systole.simulator.TransitionForecast;
 import io.systole.simulator.remedy.Remedy;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -80,7 +80,8 @@ class AuditTest {
                                         PRESENT))
                         .output();
         Schedule waiting =
-                new Forecast(Simulation.schedule(failed, List.of(), Policy.CONTINUITY, PRESENT))
+                new TransitionForecast(
+                                Simulation.schedule(failed, List.of(), Policy.CONTINUITY, PRESENT))
                         .last();
         var events = new EventTrials(waiting.input().cib(), PRESENT);
 

@@ -2,18 +2,19 @@ package io.systole.simulator;
 
 import io.systole.scheduler.Schedule;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /// A plan and those that follow it if nothing fails, because one transition may make way for the next. Each is made on first use.
-public final class Forecast {
+public final class TransitionForecast implements Iterable<Schedule> {
     /// A cluster that is still busy after this many transitions may never come to rest.
     public static final int MOST_TRANSITIONS = 8;
 
     private final List<Schedule> plans = new ArrayList<>();
 
-    public Forecast(Schedule first) {
+    public TransitionForecast(Schedule first) {
         plans.add(first);
     }
 
@@ -24,6 +25,11 @@ public final class Forecast {
     /// Up to the first one that has nothing to do, or up to the limit.
     public Stream<Schedule> plans() {
         return IntStream.iterate(0, this::reaches, index -> index + 1).mapToObj(plans::get);
+    }
+
+    @Override
+    public Iterator<Schedule> iterator() {
+        return plans().iterator();
     }
 
     /// Its input is the cluster at rest. It has something to do only if the limit was reached.
