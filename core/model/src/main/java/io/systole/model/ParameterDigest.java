@@ -69,9 +69,11 @@ public final class ParameterDigest {
 
     public static Either either(NavigableMap<String, String> parameters) {
         String text = text(parameters, XmlText::appendEscaped);
-        String old = text(parameters, XmlText::appendOldEscaped);
         String digest = md5(text);
-        return new Either(digest, old.equals(text) ? digest : md5(old));
+        // Both rules differ only in apostrophes, and in what the present one escapes.
+        boolean mayDiffer = text.indexOf('&') >= 0 || text.indexOf('\'') >= 0;
+        return new Either(
+                digest, mayDiffer ? md5(text(parameters, XmlText::appendOldEscaped)) : digest);
     }
 
     private static String text(

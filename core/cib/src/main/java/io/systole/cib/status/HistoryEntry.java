@@ -34,7 +34,9 @@ public final class HistoryEntry implements Attributed {
     private final int expectedExitCode;
     private final long callId;
     private final long lastChange;
-    private final Optional<TransitionKey> transitionKey;
+    private final long step;
+    private final StepNumber.Note note;
+    private final boolean isLastFailure;
     private final Optional<MigrationReport> report;
 
     public HistoryEntry(Map<String, String> attributes) {
@@ -53,10 +55,13 @@ public final class HistoryEntry implements Attributed {
                         Integer.MIN_VALUE,
                         Integer.MAX_VALUE);
         this.exitCode = Math.clamp(number("rc-code", -1), Integer.MIN_VALUE, Integer.MAX_VALUE);
-        this.transitionKey = TransitionKey.parse(attributes.getOrDefault("transition-key", ""));
-        this.expectedExitCode = transitionKey.map(TransitionKey::expectedExitCode).orElse(-1);
+        TransitionKey key = transitionKey().orElse(null);
+        this.step = key == null ? 0 : key.action();
+        this.expectedExitCode = key == null ? -1 : key.expectedExitCode();
         this.callId = number("call-id", -1);
         this.lastChange = number("last-rc-change", -1);
+        this.isLastFailure = id.endsWith("_last_failure_0");
+        this.note = readNote();
     }
 
     private long number(String name, long fallback) {
@@ -87,7 +92,7 @@ public final class HistoryEntry implements Attributed {
 
     /// Whether this records the last failure rather than the last result.
     public boolean isLastFailure() {
-        return id.endsWith("_last_failure_0");
+        return isLastFailure;
     }
 
     /// Whether a DC has written it anew from the memory of the node's controller, as after each election.
@@ -175,26 +180,26 @@ public final class HistoryEntry implements Attributed {
 
     /// What the plan that ordered the operation has noted for later ones.
     public StepNumber.Note note() {
-        if (interval.isRecurring()) return StepNumber.noteInRecurring(step());
+        return note;
+    }
+
+    private StepNumber.Note readNote() {
+        if (interval.isRecurring()) return StepNumber.noteInRecurring(step);
         // Files that earlier versions of `simulate` have saved have notes as attributes.
         if (isProbe() && attributes.containsKey("change-check"))
             return new StepNumber.Note.ChangeCheck((int) number("change-check", 0));
         if (attributes.containsKey("migration-check"))
             return new StepNumber.Note.ArrivalCheck((int) number("migration-check", 0));
-        return StepNumber.noteIn(step());
+        return StepNumber.noteIn(step);
     }
 
     /// Whether the operation was made after a change of parameters, and before the next start.
     public boolean isAfterKeptChange() {
-        return StepNumber.isKept(step()) || attributes.containsKey("change-kept");
-    }
-
-    private long step() {
-        return transitionKey.isPresent() ? transitionKey.get().action() : 0;
+        return StepNumber.isKept(step) || attributes.containsKey("change-kept");
     }
 
     public Optional<TransitionKey> transitionKey() {
-        return transitionKey;
+        return TransitionKey.parse(attributes.getOrDefault("transition-key", ""));
     }
 
     /// With the report about it, if there is one. That of a failure replaces the agent's exit reason.

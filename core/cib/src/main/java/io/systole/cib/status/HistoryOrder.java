@@ -16,7 +16,7 @@ public final class HistoryOrder {
 
     /// Oldest first. Entries that compare equal end up in *reverse* document order.
     public static List<HistoryEntry> sorted(List<HistoryEntry> inDocumentOrder) {
-        return sort(inDocumentOrder.reversed());
+        return inDocumentOrder.size() < 2 ? inDocumentOrder : sort(inDocumentOrder.reversed());
     }
 
     /// A recurring monitor keeps the number of its first call. So its failure would come before probes and monitors that

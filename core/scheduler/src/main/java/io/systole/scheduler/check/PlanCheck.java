@@ -78,8 +78,8 @@ public final class PlanCheck {
 
     /// It counts as promoted so that it gets demoted, but it has never served anyone in that role.
     private boolean isFailedPromotion(Copy copy) {
-        return situation.histories().stream()
-                .filter(it -> it.resource() == copy.resource && it.node() == copy.node)
+        return situation.histories(copy.resource).stream()
+                .filter(it -> it.node() == copy.node)
                 .flatMap(it -> it.entries().reversed().stream())
                 .filter(it -> !it.task().equals(Task.NOTIFY))
                 .findFirst()

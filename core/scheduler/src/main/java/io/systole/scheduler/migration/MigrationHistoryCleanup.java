@@ -1,7 +1,5 @@
 package io.systole.scheduler.migration;
 
-import static java.util.stream.Collectors.groupingBy;
-
 import io.systole.cib.status.HistoryEntry;
 import io.systole.cib.status.HistoryOrder;
 import io.systole.model.Task;
@@ -34,24 +32,14 @@ public final class MigrationHistoryCleanup {
     public static List<Action> planDeletions(PlanDraft draft, Discovery discovery) {
         Situation situation = discovery.situation();
         var deletions = new ArrayList<Action>();
-        var histories =
-                situation.histories().stream().collect(groupingBy(OperationHistory::resource));
         for (Resource resource : situation.inventory().topLevel())
-            resource.forEachPrimitive(primitive ->
-                    deletions.addAll(
-                            planDeletions(
-                                    draft,
-                                    discovery,
-                                    primitive,
-                                    histories.getOrDefault(primitive, List.of()))));
+            resource.forEachPrimitive(
+                    primitive -> deletions.addAll(planDeletions(draft, discovery, primitive)));
         return List.copyOf(deletions);
     }
 
     private static List<Action> planDeletions(
-            PlanDraft draft,
-            Discovery discovery,
-            Primitive resource,
-            List<OperationHistory> histories) {
+            PlanDraft draft, Discovery discovery, Primitive resource) {
         Situation situation = discovery.situation();
         var activity = situation.of(resource);
         boolean isSettled =
@@ -62,6 +50,7 @@ public final class MigrationHistoryCleanup {
                         && activity.requiredNode().isEmpty()
                         && activity.migrations().avoided().isEmpty();
         if (!isSettled || resource.isRemoved()) return List.of();
+        var histories = situation.histories(resource);
         var remembered = new RememberedParameters(situation, resource, histories);
         var actions = new ArrayList<Action>();
         // It is unknown which of several anonymous instances has migrated.
@@ -83,8 +72,7 @@ public final class MigrationHistoryCleanup {
         boolean isOutdated = !withFormerParameters.isEmpty();
         var nodes = new LinkedHashSet<>(withFormerParameters);
         for (OperationHistory history : histories) {
-            if (history.entries().stream().noneMatch(MigrationHistoryCleanup::isMigration))
-                continue;
+            if (!hasMigration(history)) continue;
             nodes.add(history.node());
             isOutdated |=
                     hasBrokenMigration(history.entries()) || isArrivalMissing(history, histories);
@@ -96,13 +84,14 @@ public final class MigrationHistoryCleanup {
         return isOutdated && canAllDelete ? List.copyOf(nodes) : List.of();
     }
 
-    private static boolean isMigration(HistoryEntry entry) {
-        return entry.task().isMigration();
+    private static boolean hasMigration(OperationHistory history) {
+        for (HistoryEntry entry : history.entries()) if (entry.task().isMigration()) return true;
+        return false;
     }
 
     private static boolean hasBrokenMigration(List<HistoryEntry> entries) {
         for (HistoryEntry entry : entries) {
-            if (!isMigration(entry) || entry.isPending()) continue;
+            if (!entry.task().isMigration() || entry.isPending()) continue;
             if (!entry.succeeded()) return true;
             if (entry.task().equals(Task.MIGRATE_TO) && !isFinished(entry, entries)) return true;
         }

@@ -42,6 +42,13 @@ public final class ChangeCheck {
         return entry.isProbe() && entry.note() instanceof Note.ChangeCheck;
     }
 
+    /// Whether any entry is the result of a check, or of its confirmation ([ChangeDoubt]).
+    public static boolean isAmong(List<HistoryEntry> entries) {
+        for (HistoryEntry entry : entries)
+            if (entry.note() instanceof Note.ChangeCheck) return true;
+        return false;
+    }
+
     /// A failed check stays as the last failure, also when a probe has replaced the restart that followed it.
     public static List<HistoryEntry> withoutOutdated(List<HistoryEntry> entries) {
         for (HistoryEntry entry : entries)

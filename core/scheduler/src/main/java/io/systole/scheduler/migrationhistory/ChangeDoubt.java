@@ -100,7 +100,6 @@ public record ChangeDoubt(Stage stage, int question, String answer) {
     /// The entries that show the state of the VM. In doubt the error or timeout of a monitor does not count: with these
     /// parameters it could not be repeated.
     public static List<HistoryEntry> counted(List<HistoryEntry> entries, boolean isInDoubt) {
-        if (!isInDoubt && entries.stream().noneMatch(ChangeDoubt::isConfirmation)) return entries;
         return entries.stream()
                 .filter(it -> !isConfirmation(it))
                 .filter(it -> !(isInDoubt && isFailedMonitor(it)))

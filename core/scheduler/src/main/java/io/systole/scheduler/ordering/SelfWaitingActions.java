@@ -23,7 +23,7 @@ record SelfWaitingActions(
         var suspects = new HashSet<Action>();
         for (Action then : draft.actions())
             for (Relation relation : then.before())
-                if (relation.has(OrderFlag.YIELDS) || relation.has(OrderFlag.LEAVES_FIRST))
+                if (relation.has(OrderFlag.YIELDS) || departs(relation))
                     suspects.add(relation.other());
         for (Action first : List.copyOf(draft.actions()))
             if (suspects.contains(first) || isBehindConnection(first))
@@ -34,7 +34,7 @@ record SelfWaitingActions(
         boolean isProbe = first.isProbe() && isBehindConnection(first);
         for (Relation relation : List.copyOf(then.before())) {
             if (relation.other() != first) continue;
-            boolean departs = relation.has(OrderFlag.LEAVES_FIRST) && first.isMigratable();
+            boolean departs = departs(relation);
             boolean yields = isProbe || relation.has(OrderFlag.YIELDS);
             if (!yields && !departs) continue;
             if (!inputs.accepts(relation, then)) continue;
@@ -42,6 +42,10 @@ record SelfWaitingActions(
             else if (departs && inputs.waitsFor(first, then, SelfWaitingActions::isCertain))
                 forbidLiveMove(first, then);
         }
+    }
+
+    private static boolean departs(Relation relation) {
+        return relation.has(OrderFlag.LEAVES_FIRST) && relation.other().isMigratable();
     }
 
     private void forbidLiveMove(Action stop, Action because) {

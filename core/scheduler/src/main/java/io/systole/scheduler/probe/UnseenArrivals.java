@@ -12,10 +12,7 @@ import io.systole.scheduler.migrationhistory.Transfer;
 import io.systole.scheduler.placement.Assignment;
 import io.systole.scheduler.situation.OperationHistory;
 import io.systole.scheduler.situation.Situation;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /// Finds nodes where a VM may run although it seems to run nowhere. Only the `continuity` policy looks for them.
@@ -27,13 +24,10 @@ import java.util.Optional;
 final class UnseenArrivals {
     private final Situation situation;
     private final Assignment assignment;
-    private final Map<Primitive, List<OperationHistory>> histories = new HashMap<>();
 
     UnseenArrivals(Situation situation, Assignment assignment) {
         this.situation = situation;
         this.assignment = assignment;
-        for (OperationHistory history : situation.histories())
-            histories.computeIfAbsent(history.resource(), _ -> new ArrayList<>()).add(history);
     }
 
     /// Nodes to probe before the resource is started.
@@ -42,7 +36,7 @@ final class UnseenArrivals {
                 (seemsStopped(resource) || seemsFailed(resource))
                         && assignment.node(resource).isPresent();
         if (!isConcerned) return List.of();
-        List<OperationHistory> known = histories.getOrDefault(resource, List.of());
+        List<OperationHistory> known = situation.histories(resource);
         long newestProbe =
                 seemsFailed(resource) || hostsWithoutHistory(resource).isEmpty()
                         ? newestSign(resource, known)
@@ -84,20 +78,17 @@ final class UnseenArrivals {
         if (!isVm(resource) || resource.targetRole() == Role.STOPPED || resource.isRemoved())
             return List.of();
         var active = situation.of(resource).active();
-        return histories.getOrDefault(resource, List.of()).stream()
-                        .filter(it -> active.contains(it.node()))
-                        .flatMap(it -> it.entries().stream())
-                        .noneMatch(it ->
-                                it.task().equals(Task.START) || it.task().equals(Task.MIGRATE_FROM))
-                ? hostsWithoutHistory(resource)
-                : List.of();
+        for (OperationHistory history : situation.histories(resource)) {
+            if (!active.contains(history.node())) continue;
+            for (HistoryEntry entry : history.entries())
+                if (entry.task().equals(Task.START) || entry.task().equals(Task.MIGRATE_FROM))
+                    return List.of();
+        }
+        return hostsWithoutHistory(resource);
     }
 
     List<Node> hostsWithoutHistory(Primitive resource) {
-        var known =
-                histories.getOrDefault(resource, List.of()).stream()
-                        .map(OperationHistory::node)
-                        .toList();
+        var known = situation.histories(resource).stream().map(OperationHistory::node).toList();
         return situation.inventory().nodes().stream()
                 .filter(node -> node.isClusterNode() && canBeProbed(node) && !known.contains(node))
                 .toList();

@@ -159,8 +159,8 @@ public final class RecurringMonitors {
     private boolean isOnlyFailure(Primitive resource, OperationDefinition operation, Node node) {
         return situation.inventory().policy().has(Behavior.RETRY_FAILED_MONITOR)
                 && !assignment.isManaged(resource)
-                && situation.histories().stream()
-                        .filter(it -> it.resource() == resource && it.node() == node)
+                && situation.histories(resource).stream()
+                        .filter(it -> it.node() == node)
                         .flatMap(it -> it.entries().stream())
                         .filter(it -> it.interval().equals(operation.interval()))
                         .allMatch(HistoryEntry::isLastFailure);

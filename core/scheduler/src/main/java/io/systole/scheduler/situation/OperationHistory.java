@@ -59,12 +59,21 @@ public record OperationHistory(
             }
         }
         if (start == -1) start = implied != -1 ? implied : seenRunning;
-        return new OperationHistory(resource, node, record, entries, start, stop, rescheduled);
+        return new OperationHistory(
+                resource,
+                node,
+                record,
+                entries,
+                start,
+                stop,
+                rescheduled.isEmpty() ? Set.of() : rescheduled);
     }
 
     /// Entries since the last start on this node; empty if the resource was stopped after that.
     public List<HistoryEntry> sinceStart() {
         int from = Math.max(startIndex, startIndex < stopIndex ? stopIndex + 1 : 0);
-        return entries.subList(Math.min(from, entries.size()), entries.size());
+        return from == 0
+                ? entries
+                : entries.subList(Math.min(from, entries.size()), entries.size());
     }
 }

@@ -70,6 +70,9 @@ public interface Situation {
     /// Histories by node in natural name order, for each node in document order.
     List<OperationHistory> histories();
 
+    /// Those of one resource, in the same order.
+    List<OperationHistory> histories(Primitive resource);
+
     /// Every primitive that has this id or is known to a node by it, in tree order.
     List<Primitive> knownAs(String historyId);
 

@@ -61,10 +61,13 @@ final class HistoryReader {
         Role before = activity.role;
         activity.role = Role.UNKNOWN;
         var entries = HistoryOrder.sorted(context.migrations().relevant(history.entries()));
-        entries = ChangeCheck.withoutOutdated(entries);
-        var doubt = ChangeDoubt.read(builder.inventoryBuilder, resource, node.node, entries);
-        if (doubt.isPresent()) activity.changeDoubt = doubt;
-        entries = ChangeDoubt.counted(entries, doubt.isPresent());
+        Optional<ChangeDoubt> doubt = Optional.empty();
+        if (ChangeCheck.isAmong(entries)) {
+            entries = ChangeCheck.withoutOutdated(entries);
+            doubt = ChangeDoubt.read(builder.inventoryBuilder, resource, node.node, entries);
+            if (doubt.isPresent()) activity.changeDoubt = doubt;
+            entries = ChangeDoubt.counted(entries, doubt.isPresent());
+        }
         if (builder.inventoryBuilder.policy().has(Behavior.READ_HIDDEN_FAILURES))
             entries = HistoryOrder.withLateFailureLast(entries);
         Optional<Alarm> alarm =

@@ -21,6 +21,7 @@ import io.systole.scheduler.situation.RecoveryNeed;
 import io.systole.scheduler.situation.ScoreChange;
 import io.systole.scheduler.situation.Situation;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -40,6 +41,7 @@ public final class InterpretedStatus implements Situation {
     private final List<NodeCondition> conditions;
     private final List<Activity> activities;
     private final List<OperationHistory> histories;
+    private final List<List<OperationHistory>> historiesByResource = new ArrayList<>();
     private final Map<String, TicketState> tickets;
     private final Map<Resource, Integer> positions;
     private final Map<String, List<Primitive>> knownAs = new HashMap<>();
@@ -64,6 +66,9 @@ public final class InterpretedStatus implements Situation {
                 inventory.nodes().stream()
                         .flatMap(node -> builder.of(node).histories.stream())
                         .toList();
+        for (int i = 0; i < inventory.all().size(); i++) historiesByResource.add(new ArrayList<>());
+        for (OperationHistory history : histories)
+            historiesByResource.get(history.resource().index()).add(history);
         var states = new LinkedHashMap<String, TicketState>();
         for (TicketState ticket : inventoryBuilder.cib().status().tickets())
             states.put(ticket.id(), ticket);
@@ -182,6 +187,11 @@ public final class InterpretedStatus implements Situation {
     @Override
     public List<OperationHistory> histories() {
         return histories;
+    }
+
+    @Override
+    public List<OperationHistory> histories(Primitive resource) {
+        return Collections.unmodifiableList(historiesByResource.get(resource.index()));
     }
 
     @Override

@@ -121,7 +121,7 @@ final class ProbedMigrations {
     /// If the first run of a recurring monitor fails, it is recorded both as failed and as pending. The pending
     /// entry remains even when the resource has been found stopped since.
     List<HistoryEntry> relevant(List<HistoryEntry> entries) {
-        if (!isEnabled) return entries;
+        if (!isEnabled || !hasPending(entries)) return entries;
         long stopped = 0;
         for (HistoryEntry entry : entries)
             if (saysStopped(entry)) stopped = Math.max(stopped, entry.lastChange());
@@ -134,6 +134,11 @@ final class ProbedMigrations {
             if (!isForgotten) relevant.add(entry);
         }
         return relevant;
+    }
+
+    private static boolean hasPending(List<HistoryEntry> entries) {
+        for (HistoryEntry entry : entries) if (entry.isPending()) return true;
+        return false;
     }
 
     private static boolean saysStopped(HistoryEntry entry) {
@@ -162,6 +167,7 @@ final class ProbedMigrations {
     ///
     /// @return the consequence of the failures that still count
     OnFail apply(Primitive resource, NodeConditionBuilder node, OnFail found) {
+        if (resource.isUnique() && status.isUneventful(resource.id())) return found;
         var place = outcome(resource, node.node).flatMap(it -> it.at(node.node));
         var activity = builder.of(resource);
         if (place.isEmpty()) {
