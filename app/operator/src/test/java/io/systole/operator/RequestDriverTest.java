@@ -74,7 +74,7 @@ class RequestDriverTest {
         for (NodeName host : hosts) {
             settle();
             assertEquals(State.WORKING, state(host));
-            cluster.coordinator().ifPresent(cluster::killController);
+            cluster.coordinator().ifPresent(cluster.membership()::killController);
             settle();
             document = cluster.document();
             cluster.change(document, MaintenanceRun.worked(document, host, cluster.now()));

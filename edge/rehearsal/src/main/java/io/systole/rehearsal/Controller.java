@@ -214,12 +214,13 @@ final class Controller {
             case Task.FENCE -> {
                 if (step.isUnfencing()) whenDone.run();
                 else
-                    cluster.fence(
-                            node,
-                            step.meta("stonith_action").orElse("reboot"),
-                            worked -> ended(running.key, step, worked));
+                    cluster.membership()
+                            .fence(
+                                    node,
+                                    step.meta("stonith_action").orElse("reboot"),
+                                    worked -> ended(running.key, step, worked));
             }
-            case Task.SHUTDOWN -> cluster.leave(node, whenDone);
+            case Task.SHUTDOWN -> cluster.membership().leave(node, whenDone);
             case Task.CLEAR_FAILCOUNT -> {
                 operations.forgetFailures(step);
                 whenDone.run();

@@ -78,12 +78,12 @@ class FailedMigrationTest {
 
         cluster.reboot(N1);
         pass(300);
-        cluster.killController(N3);
+        cluster.membership().killController(N3);
         pass(60);
 
         assertEquals(1, view().doubts("db").size());
         assertUntouchedOn(N2);
-        cluster.restoreDefinition("db", N2);
+        cluster.resourceFaults().restoreDefinition("db", N2);
         cluster.cleanUp("db");
         pass(60);
         assertEquals(List.of(), view().doubts("db"));
@@ -94,7 +94,7 @@ class FailedMigrationTest {
     @ParameterizedTest
     @ValueSource(strings = {"stop", "crash", "fence"})
     void aVmThatHasArrivedLongAgoIsStartedAgain(String event) {
-        cluster.shutDown(N1);
+        cluster.membership().shutDown(N1);
         pass(3600);
         assertUntouchedOn(N2);
         assertStartsAgainAfter(event);
@@ -104,7 +104,7 @@ class FailedMigrationTest {
     @ValueSource(strings = {"stop", "crash", "fence"})
     void soIsOneThatDiedOnArrival(String event) {
         arrivals.add(new Fault.Fails(Fault.Done.CRASHED));
-        cluster.shutDown(N1);
+        cluster.membership().shutDown(N1);
         pass(3600);
         assertTrue(arrivals.isEmpty());
         assertStartsAgainAfter(event);
@@ -114,11 +114,11 @@ class FailedMigrationTest {
         NodeName host = cluster.running().host("db").orElseThrow();
         switch (event) {
             case "stop" -> setRole("Stopped");
-            case "crash" -> cluster.crash("db");
-            default -> cluster.fence(host, "reboot", _ -> {});
+            case "crash" -> cluster.resourceFaults().crash("db");
+            default -> cluster.membership().fence(host, "reboot", _ -> {});
         }
         pass(120);
-        cluster.killController(cluster.coordinator().orElseThrow());
+        cluster.membership().killController(cluster.coordinator().orElseThrow());
         pass(60);
         setRole("Started");
         pass(120);
@@ -132,7 +132,7 @@ class FailedMigrationTest {
     @Test
     void aRefusedPostCopyMigrationLeavesTheGuestRunning() {
         cluster = cluster(POST_COPY);
-        cluster.removeDisk("db", N2);
+        cluster.resourceFaults().removeDisk("db", N2);
 
         assertSays(migrate(), "db stays where it is");
         pass(120);
@@ -157,7 +157,7 @@ class FailedMigrationTest {
 
     @Test
     void theCauseOutlastsTheBackoffButIsNoLongerTheReasonForStaying() {
-        cluster.removeDisk("db", N2);
+        cluster.resourceFaults().removeDisk("db", N2);
         migrate();
         assertSays(why(), "because the migration of db to n2 has failed once");
         assertSays(why(), "Cannot access storage file");
@@ -170,10 +170,10 @@ class FailedMigrationTest {
 
     @Test
     void aLaterFailureDoesNotInheritTheCause() {
-        cluster.removeDisk("db", N2);
+        cluster.resourceFaults().removeDisk("db", N2);
         migrate();
         pass(600);
-        cluster.restoreDisk("db", N2);
+        cluster.resourceFaults().restoreDisk("db", N2);
         departures.add(new Fault.Fails(Fault.Done.NOTHING));
         migrate();
         pass(600);
@@ -184,7 +184,7 @@ class FailedMigrationTest {
     @Test
     void eachTargetKeepsItsCause() {
         cluster.facts().freeze(N2);
-        cluster.removeDisk("db", N2);
+        cluster.resourceFaults().removeDisk("db", N2);
         for (int i = 0; i < 9; i++) departures.add(new Fault.Fails(Fault.Done.NOTHING));
         cluster.change(cluster.document(), Drain.begin(cluster.document(), N1, cluster.now()));
         for (int i = 0; i < 120 && !why().contains("db to n3 has failed"); i++) pass(1);
@@ -215,7 +215,7 @@ class FailedMigrationTest {
     /// As `pcs node standby` does: without a note of what ran there. The target reports no facts, so only the histories count.
     private void drainToBlindTarget() {
         cluster.facts().freeze(N2);
-        cluster.removeDefinition("db", N2);
+        cluster.resourceFaults().removeDefinition("db", N2);
         var drained = Drain.begin(cluster.document(), N1, cluster.now());
         cluster.change(cluster.document(), withoutNotes(drained));
         pass(120);

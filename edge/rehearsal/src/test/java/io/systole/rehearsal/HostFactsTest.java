@@ -80,7 +80,7 @@ class HostFactsTest {
         lacksDefinition(N2);
         switch (cause) {
             case "standby" -> standby(N1);
-            case "shutdown" -> cluster.shutDown(N1);
+            case "shutdown" -> cluster.membership().shutDown(N1);
             default -> make(Request.drain(N1), true);
         }
         pass(120);
@@ -90,12 +90,12 @@ class HostFactsTest {
 
     @Test
     void aPreferenceForAnUnfitHostWaitsUntilItIsFit() {
-        cluster.removeDisk("db", N2);
+        cluster.resourceFaults().removeDisk("db", N2);
         pass(5);
         change(it -> edited(it, "score=\"20\"", "score=\"1000\""));
         pass(120);
         assertEquals(List.of(), calls);
-        cluster.restoreDisk("db", N2);
+        cluster.resourceFaults().restoreDisk("db", N2);
         pass(120);
         assertRunsOn(N2);
     }
@@ -109,7 +109,7 @@ class HostFactsTest {
         pass(600);
         assertEquals(List.of(), calls);
         assertSays(view().host(N1), "its definition /etc/vms/db is missing on n2");
-        cluster.restoreDefinition("db", N3);
+        cluster.resourceFaults().restoreDefinition("db", N3);
         pass(120);
         assertRunsOn(N3);
     }
@@ -134,7 +134,7 @@ class HostFactsTest {
                         .replace("<primitive id='web'", "</group><primitive id='web'");
         cluster = cluster(grouped, Policy.CONTINUITY);
         lacksDefinition(N2);
-        cluster.breakDown(N1);
+        cluster.membership().breakDown(N1);
         pass(120);
         assertEquals(
                 List.of("start db n3"), calls.stream().filter(it -> it.contains("db")).toList());
@@ -145,8 +145,8 @@ class HostFactsTest {
         lacksDefinition(N2, N3);
         cluster.facts().freeze(N2);
         cluster.facts().freeze(N3);
-        cluster.restoreDefinition("db", N2);
-        cluster.breakDown(N1);
+        cluster.resourceFaults().restoreDefinition("db", N2);
+        cluster.membership().breakDown(N1);
         pass(60);
         assertEquals(List.of(N2), cluster.running().hosts("db"));
     }
@@ -155,8 +155,8 @@ class HostFactsTest {
     void aShutdownWaitsForAFitHostOnlyUntilItsDeadline() {
         lacksDefinition(N2, N3);
         cluster.facts().freeze(N2);
-        cluster.restoreDefinition("db", N2);
-        cluster.shutDown(N1);
+        cluster.resourceFaults().restoreDefinition("db", N2);
+        cluster.membership().shutDown(N1);
         pass(590);
         assertEquals(List.of(), calls);
         pass(120);
@@ -166,8 +166,8 @@ class HostFactsTest {
 
     @Test
     void aDiskThatItRunsWithoutIsNoDefect() {
-        cluster.removeDisk("db", N1);
-        cluster.removeDisk("db", N2);
+        cluster.resourceFaults().removeDisk("db", N1);
+        cluster.resourceFaults().removeDisk("db", N2);
         pass(5);
         assertEquals(Optional.empty(), plan(MIGRATE, false).refusal(MIGRATE, false));
     }
@@ -177,7 +177,7 @@ class HostFactsTest {
         lacksDefinition(N2);
         assertSays(plan(MIGRATE, false).refusal(MIGRATE, false), "To migrate anyway, add --force.");
         cluster.facts().freeze(N2);
-        cluster.restoreDefinition("db", N2);
+        cluster.resourceFaults().restoreDefinition("db", N2);
         make(MIGRATE, true);
         pass(120);
         assertRunsOn(N2);
@@ -224,15 +224,15 @@ class HostFactsTest {
         hideOnN2();
         cluster.cleanUp("db");
         pass(30);
-        cluster.killController(N1);
+        cluster.membership().killController(N1);
         pass(30);
-        cluster.killController(N2);
-        cluster.breakDown(N1);
+        cluster.membership().killController(N2);
+        cluster.membership().breakDown(N1);
         pass(3600);
         assertSays(
                 status().protection().sentence(),
                 "At risk: db runs on n2, where its agent can't find it.");
-        cluster.restoreDefinition("db", N2);
+        cluster.resourceFaults().restoreDefinition("db", N2);
         pass(30);
         assertUnderControlOn(N2);
     }
@@ -244,7 +244,7 @@ class HostFactsTest {
         standby(N2);
         pass(60);
         assertInstanceOf(HostState.Blocked.class, view().host(N2));
-        cluster.shutDown(N2);
+        cluster.membership().shutDown(N2);
         pass(900);
         assertEquals(
                 List.of("db", "disks"),
@@ -252,7 +252,7 @@ class HostFactsTest {
                         .filter(it -> !it.equals("fence"))
                         .sorted()
                         .toList());
-        cluster.restoreDefinition("db", N2);
+        cluster.resourceFaults().restoreDefinition("db", N2);
         pass(120);
         assertRunsOn(N1);
         assertFalse(cluster.host(N2).isUp());
@@ -263,7 +263,7 @@ class HostFactsTest {
         lacksDefinition(N1);
         pass(600);
         assertEquals(List.of(), calls);
-        cluster.restoreDefinition("db", N1);
+        cluster.resourceFaults().restoreDefinition("db", N1);
         pass(120);
         assertEquals(List.of(), now().observe().strays());
         assertRunsOn(cluster.running().host("db").orElseThrow());
@@ -271,11 +271,11 @@ class HostFactsTest {
 
     @Test
     void aSecondCopyIsTheFirstLineAndNeitherIsStopped() {
-        cluster.startByHand("db", N2);
+        cluster.resourceFaults().startByHand("db", N2);
         pass(10);
         change(it -> ResourceSettings.withParameter(it, "db", "migration_speed", "5"));
-        cluster.breakDown(N3);
-        cluster.breakFencing();
+        cluster.membership().breakDown(N3);
+        cluster.membership().breakFencing();
         pass(600);
         assertSays(status().protection().sentence(), "At risk: db runs twice, on n1 and n2.");
         assertEquals(List.of(), calls);
@@ -283,15 +283,15 @@ class HostFactsTest {
 
     @Test
     void whicheverCopyIsEndedTheOtherIsKept() {
-        cluster.startByHand("db", N2);
+        cluster.resourceFaults().startByHand("db", N2);
         pass(10);
-        cluster.crash("db", N2);
+        cluster.resourceFaults().crash("db", N2);
         pass(10);
         assertUnderControlOn(N1);
 
-        cluster.startByHand("db", N2);
+        cluster.resourceFaults().startByHand("db", N2);
         pass(10);
-        cluster.crash("db", N1);
+        cluster.resourceFaults().crash("db", N1);
         pass(120);
         assertEquals(List.of(), now().observe().strays());
         assertRunsOn(N2);
@@ -299,9 +299,9 @@ class HostFactsTest {
 
     @Test
     void theLossOfTheRecordedHostStartsNoThirdCopy() {
-        cluster.startByHand("db", N2);
+        cluster.resourceFaults().startByHand("db", N2);
         pass(10);
-        cluster.breakDown(N1);
+        cluster.membership().breakDown(N1);
         pass(120);
         assertUnderControlOn(N2);
     }
@@ -311,7 +311,7 @@ class HostFactsTest {
         change(it -> ResourceSettings.with(it, "db", "target-role", "Stopped"));
         pass(60);
         calls.clear();
-        cluster.startByHand("db", N2);
+        cluster.resourceFaults().startByHand("db", N2);
         pass(600);
         assertEquals(List.of(), calls);
         assertSays(
@@ -325,7 +325,7 @@ class HostFactsTest {
         change(it -> ResourceSettings.with(it, "db", "target-role", "Stopped"));
         pass(60);
         assertEquals(List.of(N2), cluster.running().hosts("db"));
-        cluster.restoreDefinition("db", N2);
+        cluster.resourceFaults().restoreDefinition("db", N2);
         pass(10);
         assertSays(status().protection().sentence(), "run `systole cleanup db`");
         cluster.cleanUp("db");
@@ -336,11 +336,11 @@ class HostFactsTest {
     @Test
     void underPacemakersPolicyTheFactsAreShownAndIgnored() {
         cluster = cluster(DOCUMENT, Policy.PACEMAKER);
-        cluster.startByHand("db", N2);
+        cluster.resourceFaults().startByHand("db", N2);
         pass(10);
         var snapshot = new Snapshot(cluster.document(), cluster.now(), _ -> Policy.PACEMAKER);
         assertSays(snapshot.observe().strays().getFirst().finding(), "runs twice, on n1 and n2");
-        cluster.crash("db", N1);
+        cluster.resourceFaults().crash("db", N1);
         pass(60);
         assertTrue(calls.contains("start db n1"), calls::toString);
     }
@@ -353,7 +353,7 @@ class HostFactsTest {
         cluster.cleanUp("db");
         pass(30);
         cluster.facts().freeze(N2);
-        cluster.crash("db");
+        cluster.resourceFaults().crash("db");
         assertSays(
                 status().protection().sentence(), "If it does not run there, stop systoled on n2.");
         pass((int) HostFact.Running.LIFETIME.toSeconds() + 10);
@@ -365,7 +365,7 @@ class HostFactsTest {
         hideOnN2();
         cluster.cleanUp("db");
         pass(30);
-        cluster.crash("db");
+        cluster.resourceFaults().crash("db");
         pass(15);
         assertEquals(List.of(N1), cluster.running().hosts("db"));
     }
@@ -385,7 +385,7 @@ class HostFactsTest {
     void aMalformedReportChangesNothing(String value) {
         cluster.facts().freeze(N2);
         cluster.report(N2, HostFact.ATTRIBUTE, value);
-        cluster.crash("db");
+        cluster.resourceFaults().crash("db");
         pass(60);
         assertEquals(List.of(N1), cluster.running().hosts("db"));
         assertEquals(List.of(), now().observe().strays());
@@ -395,11 +395,11 @@ class HostFactsTest {
     void aHealthyClusterHasNoFactsAndRecoversAsFastAsWithout() {
         List<Consumer<RehearsedCluster>> events =
                 List.of(
-                        it -> it.crash("db"),
+                        it -> it.resourceFaults().crash("db"),
                         it -> it.cleanUp("db"),
                         it -> it.change(it.document(), Drain.begin(it.document(), N1, it.now())),
-                        it -> it.killController(N1),
-                        it -> it.losePower(N2));
+                        it -> it.membership().killController(N1),
+                        it -> it.membership().losePower(N2));
         var with = cluster;
         var without = started(DOCUMENT, Policy.CONTINUITY, false);
         with.watch(it -> assertFalse(CibWriter.write(it).contains(HostFact.ATTRIBUTE)));
@@ -446,7 +446,7 @@ class HostFactsTest {
     }
 
     private void lacksDefinition(NodeName... hosts) {
-        for (NodeName host : hosts) cluster.removeDefinition("db", host);
+        for (NodeName host : hosts) cluster.resourceFaults().removeDefinition("db", host);
         pass(5);
     }
 

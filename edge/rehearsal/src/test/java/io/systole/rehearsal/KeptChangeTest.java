@@ -88,8 +88,8 @@ class KeptChangeTest {
                 for (Host other : cluster.hosts()) changed = Drain.endAlone(changed, other.name());
                 cluster.change(document, Drain.begin(changed, host, cluster.now()));
             }
-            case FALSE_ALARM -> cluster.falseAlarm("db");
-            case RECOVERY -> cluster.crash("db");
+            case FALSE_ALARM -> cluster.resourceFaults().falseAlarm("db");
+            case RECOVERY -> cluster.resourceFaults().crash("db");
             case HARMLESS_CHANGE, OTHER_GUEST ->
                     cluster.change(
                             document,
@@ -99,7 +99,7 @@ class KeptChangeTest {
                                     event == Event.OTHER_GUEST ? "config" : "migration_speed",
                                     Integer.toString(++changes)));
             case CLEAN_UP -> cluster.cleanUp("db");
-            case NEW_CONTROLLER -> cluster.killController(host);
+            case NEW_CONTROLLER -> cluster.membership().killController(host);
         }
     }
 
@@ -212,7 +212,7 @@ class KeptChangeTest {
         play(event);
         set("migration_downtime", "500ms");
         pass(900);
-        if (event == Event.FALSE_ALARM) cluster.hangMonitor("db", 1);
+        if (event == Event.FALSE_ALARM) cluster.resourceFaults().hangMonitor("db", 1);
         else begin(event);
         pass(900);
         set("migration_downtime", "0.5");

@@ -243,7 +243,7 @@ class LongMigrationTest {
     private RehearsedCluster withNewDcDuringMigration() {
         var cluster = cluster(true, "");
         besideBig(cluster, document -> document);
-        cluster.killController(cluster.coordinator().orElseThrow());
+        cluster.membership().killController(cluster.coordinator().orElseThrow());
         follow(cluster, 30, () -> {});
         return cluster;
     }
@@ -282,12 +282,12 @@ class LongMigrationTest {
     @Test
     void aJoinErasesAMigrationFromTheDcWhichStillWaitsForIt() {
         var cluster = cluster(true, "");
-        cluster.shutDown(N1);
+        cluster.membership().shutDown(N1);
         runUntil(cluster, () -> cluster.coordinator().equals(Optional.of(N2)));
         besideBig(cluster, document -> document);
         int transitions = cluster.transitions();
 
-        cluster.boot(N1);
+        cluster.membership().boot(N1);
         follow(cluster, 60, () -> {});
 
         assertEquals(Optional.of(N2), cluster.coordinator());

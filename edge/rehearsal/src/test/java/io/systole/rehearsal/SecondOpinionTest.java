@@ -80,7 +80,7 @@ class SecondOpinionTest {
 
     private static void falseAlarms(RehearsedCluster cluster, int count, int secondsApart) {
         for (int i = 0; i < count; i++) {
-            cluster.falseAlarm("db");
+            cluster.resourceFaults().falseAlarm("db");
             pass(cluster, secondsApart);
         }
     }
@@ -102,7 +102,7 @@ class SecondOpinionTest {
     void aDeadVmIsRecoveredSecondsLaterAndCountsOnceAlsoAfterAFalseAlarm() {
         var cluster = cluster("migration-threshold", "2");
         falseAlarms(cluster, 1, 60);
-        cluster.crash("db");
+        cluster.resourceFaults().crash("db");
         pass(cluster, 19);
         assertEquals(List.of(HOME), cluster.running().hosts("db"));
     }
@@ -110,7 +110,7 @@ class SecondOpinionTest {
     @Test
     void aFalseAlarmNeitherAddsToRealFailuresNorErasesThem() {
         var cluster = cluster("migration-threshold", "2");
-        cluster.crash("db");
+        cluster.resourceFaults().crash("db");
         pass(cluster, 60);
         falseAlarms(cluster, 2, 100);
         assertEquals(List.of(HOME), cluster.running().hosts("db"));
@@ -121,7 +121,7 @@ class SecondOpinionTest {
                                 Policy.PACEMAKER)
                         .graph()
                         .hasWork());
-        cluster.crash("db");
+        cluster.resourceFaults().crash("db");
         pass(cluster, 60);
         assertNotEquals(HOME, cluster.running().host("db").orElseThrow());
         assertTrue(
@@ -132,7 +132,7 @@ class SecondOpinionTest {
     @Test
     void theThirdQuestionMayStillSaveTheVm() {
         var cluster = cluster("priority", "0");
-        cluster.hangMonitor("db", 3);
+        cluster.resourceFaults().hangMonitor("db", 3);
         pass(cluster, 300);
         assertEquals(List.of(), started());
     }
@@ -140,9 +140,9 @@ class SecondOpinionTest {
     @Test
     void threeUnansweredQuestionsAreAFailureWhoeverIsTheDc() {
         var cluster = cluster("priority", "0");
-        cluster.hangMonitor("db", 99);
+        cluster.resourceFaults().hangMonitor("db", 99);
         pass(cluster, 72);
-        cluster.killController(new NodeName("n1"));
+        cluster.membership().killController(new NodeName("n1"));
         while (calls.stream().noneMatch(it -> it.is(Task.STOP)) && calls.size() < 99)
             cluster.step();
         assertEquals(3, calls.stream().filter(AgentCall::recurs).count());
@@ -168,7 +168,7 @@ class SecondOpinionTest {
         String deep =
                 "<op id='d' name='monitor' interval='60s'><instance_attributes id='i'><nvpair id='l' name='OCF_CHECK_LEVEL' value='10'/></instance_attributes></op>";
         var cluster = cluster("VirtualDomain", MONITOR + deep, "priority", "0");
-        cluster.sicken("db");
+        cluster.resourceFaults().sicken("db");
         pass(cluster, 100);
         assertEquals(
                 List.of(0, 10),
@@ -218,9 +218,9 @@ class SecondOpinionTest {
     @Test
     void noMigrationComesBetweenTheQuestionAndTheRecovery() {
         var cluster = cluster("priority", "0");
-        cluster.hangMonitor("db", 2);
+        cluster.resourceFaults().hangMonitor("db", 2);
         pass(cluster, 20);
-        cluster.crash("db");
+        cluster.resourceFaults().crash("db");
         cluster.change(
                 cluster.document(),
                 Drain.begin(cluster.document(), new NodeName("n3"), cluster.now()));
@@ -253,7 +253,7 @@ class SecondOpinionTest {
                         "priority",
                         "1");
         pass(cluster, 3700);
-        cluster.falseAlarm("db");
+        cluster.resourceFaults().falseAlarm("db");
         calls.clear();
         pass(cluster, 5 * 3600);
         assertEquals(List.of(), started());

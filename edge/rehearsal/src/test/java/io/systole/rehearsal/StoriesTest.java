@@ -80,7 +80,7 @@ class StoriesTest {
         move(cluster, "target");
         if (parts[0].contains("the coordinator dies")) {
             cluster.runTo(cluster.now().plusSeconds(3));
-            cluster.killController(cluster.coordinator().orElseThrow());
+            cluster.membership().killController(cluster.coordinator().orElseThrow());
         }
         settle(cluster);
         assertEquals(parts[1].strip(), String.join("\n", operations));

@@ -82,7 +82,7 @@ class SupervisedMigrationTest {
     @Test
     void aLostHostIsRecoveredAtOnceAndTheMigrationIsRepeatedWithoutBackoff() {
         migrate();
-        cluster.losePower(N3);
+        cluster.membership().losePower(N3);
         pass(30);
         assertTrue(cluster.running().host("small").isPresent(), "small runs again");
         assertEquals(2, attempts.size());
@@ -107,7 +107,7 @@ class SupervisedMigrationTest {
 
     private void assertRecoversFromACrash() {
         migrate();
-        cluster.crash("small");
+        cluster.resourceFaults().crash("small");
         pass(30);
         assertEquals(Optional.of(N3), cluster.running().host("small"));
         assertArrivesIn(2);
@@ -117,12 +117,12 @@ class SupervisedMigrationTest {
     void afterTwoAbortsOnlyAFencingAbortsIt() {
         migrate();
         for (int i = 0; i < 3; i++) {
-            cluster.crash("small");
+            cluster.resourceFaults().crash("small");
             pass(60);
         }
         assertEquals(3, attempts.size());
         assertEquals(Optional.empty(), cluster.running().host("small"));
-        cluster.losePower(N3);
+        cluster.membership().losePower(N3);
         pass(30);
         assertTrue(cluster.running().host("small").isPresent(), "small runs again");
         assertArrivesIn(4);
@@ -136,7 +136,7 @@ class SupervisedMigrationTest {
         pass(200);
         assertEquals(2, attempts.size());
         firstAttempts.add(FAILS);
-        cluster.crash("small");
+        cluster.resourceFaults().crash("small");
         pass(60);
         assertEquals(3, attempts.size());
         assertEquals(
@@ -183,7 +183,7 @@ class SupervisedMigrationTest {
 
     private void assertDelaysAFencing(String remedy) {
         migrate();
-        cluster.losePower(N3);
+        cluster.membership().losePower(N3);
         pass(60);
         assertEquals(List.of(), cluster.reports().fencings());
         String sentence =
@@ -197,8 +197,8 @@ class SupervisedMigrationTest {
     @Test
     void aMigrationFromAHostThatShutsDownIsNeverAborted() {
         migrate();
-        cluster.shutDown(N1);
-        cluster.crash("small");
+        cluster.membership().shutDown(N1);
+        cluster.resourceFaults().crash("small");
         assertArrivesIn(1);
     }
 
@@ -206,7 +206,7 @@ class SupervisedMigrationTest {
     void aMigrationThatIsAboutToEndIsNotAborted() {
         migrate();
         cluster.runTo(cluster.host(N1).calls().getFirst().due().minusMillis(4500));
-        cluster.losePower(N3);
+        cluster.membership().losePower(N3);
         assertArrivesIn(1);
     }
 
@@ -221,10 +221,10 @@ class SupervisedMigrationTest {
                                         "<op id='bm' name='monitor' interval='10s'/><op id='to'"),
                         true);
         var joining = new NodeName("n4");
-        cluster.shutDown(joining);
+        cluster.membership().shutDown(joining);
         pass(60);
         migrate();
-        cluster.boot(joining);
+        cluster.membership().boot(joining);
         pass(60);
         assertEquals(List.of(), OperationHistories.of(cluster.document()).migrations("big"));
         assertTrue(cluster.migrations().containsKey("big"), "big is still migrating");
@@ -233,7 +233,7 @@ class SupervisedMigrationTest {
     @Test
     void afterAJoinARecoveryStillAbortsIt() {
         migrateAndJoin();
-        cluster.crash("small");
+        cluster.resourceFaults().crash("small");
         pass(30);
         assertEquals(Optional.of(N3), cluster.running().host("small"));
         assertArrivesIn(2);
@@ -265,8 +265,8 @@ class SupervisedMigrationTest {
     @Test
     void afterAJoinAMigrationFromAHostThatShutsDownIsStillNeverAborted() {
         migrateAndJoin();
-        cluster.shutDown(N1);
-        cluster.crash("small");
+        cluster.membership().shutDown(N1);
+        cluster.resourceFaults().crash("small");
         assertArrivesIn(1);
     }
 

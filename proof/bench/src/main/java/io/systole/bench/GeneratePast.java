@@ -95,7 +95,7 @@ public final class GeneratePast {
         machines.forEach(cluster::cleanUp);
         settle();
         inputs.clear();
-        cluster.crash(machines.getLast());
+        cluster.resourceFaults().crash(machines.getLast());
         settle();
         failsNextMigration = true;
         for (Host host : cluster.hosts()) {

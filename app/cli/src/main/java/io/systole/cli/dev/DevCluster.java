@@ -123,12 +123,12 @@ final class DevCluster {
                     change(document -> MaintenanceRun.worked(document, host.get(), now()));
                 else {
                     tell("Work on " + host.get() + " begins.");
-                    cluster.shutDown(host.get());
+                    cluster.membership().shutDown(host.get());
                 }
             }
             case HostState.Off _ -> {
                 rebooted.add(host.get());
-                cluster.boot(host.get());
+                cluster.membership().boot(host.get());
             }
             default -> {
                 return false;

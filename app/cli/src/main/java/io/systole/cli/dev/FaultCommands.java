@@ -88,10 +88,12 @@ final class FaultCommands {
                             busy(words.size() > 2 ? LenientParser.atLeast(words.get(2), 1) : 800);
                     case "load" -> load(name(1, "VM", cluster.resources().machines()));
                     case "remove-disk" ->
-                            onHost(cluster::removeDisk, "The disk of %s is missing on %s.");
+                            onHost(
+                                    cluster.resourceFaults()::removeDisk,
+                                    "The disk of %s is missing on %s.");
                     case "remove-definition" ->
                             onHost(
-                                    cluster::removeDefinition,
+                                    cluster.resourceFaults()::removeDefinition,
                                     "The definition of %s is missing on %s.");
                     case "restore" ->
                             onHost(this::restore, "%s has its definition and disk on %s.");
@@ -100,10 +102,15 @@ final class FaultCommands {
                     case "destroy" ->
                             destroy(name(1, "VM", cluster.resources().machines()), host(2));
                     case "false-alarm" ->
-                            monitor(cluster::falseAlarm, "say once that it does not run");
+                            monitor(
+                                    cluster.resourceFaults()::falseAlarm,
+                                    "say once that it does not run");
                     case "stall-monitor" ->
-                            monitor(it -> cluster.hangMonitor(it, times(2)), "time out");
-                    case "sicken" -> monitor(cluster::sicken, "fail until it is restarted");
+                            monitor(
+                                    it -> cluster.resourceFaults().hangMonitor(it, times(2)),
+                                    "time out");
+                    case "sicken" ->
+                            monitor(cluster.resourceFaults()::sicken, "fail until it is restarted");
                     case "lose-service" ->
                             service(
                                     cluster.services()::killInMigration,
@@ -141,24 +148,24 @@ final class FaultCommands {
 
     private String kill(NodeName host) {
         if (!cluster.host(host).isUp()) return host + " is down already.";
-        cluster.breakDown(host);
+        cluster.membership().breakDown(host);
         return host + " has broken down, with everything on it.";
     }
 
     private String revive(NodeName host) {
         if (cluster.host(host).isUp()) return host + " is up already.";
-        cluster.repair(host);
+        cluster.membership().repair(host);
         return host + " is repaired and boots.";
     }
 
     private String killController(NodeName host) {
         if (!cluster.host(host).isUp()) return host + " is down.";
-        cluster.killController(host);
+        cluster.membership().killController(host);
         return "The controller on %s has died, and starts again.".formatted(host);
     }
 
     private String fail(String resource) {
-        var crash = cluster.crash(resource);
+        var crash = cluster.resourceFaults().crash(resource);
         if (crash.isEmpty()) return resource + " does not run anywhere.";
         return "%s has died on %s; ".formatted(resource, crash.get().host())
                 + (crash.get().isNoticed()
@@ -169,14 +176,14 @@ final class FaultCommands {
     private String startByHand(String vm, NodeName host) {
         if (!cluster.host(host).isUp()) return host + " is down.";
         if (cluster.running().isThere(vm, host)) return "%s is on %s already.".formatted(vm, host);
-        cluster.startByHand(vm, host);
+        cluster.resourceFaults().startByHand(vm, host);
         return "%s has been started on %s, past the cluster.".formatted(vm, host);
     }
 
     private String destroy(String vm, NodeName host) {
         if (!cluster.running().isThere(vm, host))
             return "%s does not run on %s.".formatted(vm, host);
-        cluster.crash(vm, host);
+        cluster.resourceFaults().crash(vm, host);
         return "%s has been destroyed on %s.".formatted(vm, host);
     }
 
@@ -194,7 +201,7 @@ final class FaultCommands {
     }
 
     private String lie(String resource) {
-        cluster.misreport(resource);
+        cluster.resourceFaults().misreport(resource);
         return "The next monitor of " + resource + " will report a failure.";
     }
 
@@ -243,8 +250,8 @@ final class FaultCommands {
     }
 
     private void restore(String resource, NodeName host) {
-        cluster.restoreDefinition(resource, host);
-        cluster.restoreDisk(resource, host);
+        cluster.resourceFaults().restoreDefinition(resource, host);
+        cluster.resourceFaults().restoreDisk(resource, host);
     }
 
     private String failMigration(String machine, NodeName host, int times) {

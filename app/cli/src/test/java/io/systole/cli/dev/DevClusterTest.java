@@ -95,8 +95,8 @@ class DevClusterTest {
         pinged.runTo(pinged.now().plusSeconds(60));
         assertEquals(Optional.of(XEN2), pinged.cluster().running().host("web"));
 
-        pinged.cluster().losePower(XEN2);
-        pinged.cluster().boot(XEN2);
+        pinged.cluster().membership().losePower(XEN2);
+        pinged.cluster().membership().boot(XEN2);
         pinged.runTo(pinged.now().plusSeconds(120));
 
         assertEquals(Optional.of(XEN2), pinged.cluster().running().host("web"));
@@ -175,7 +175,7 @@ class DevClusterTest {
                                                                                 "block", "on-fail",
                                                                                 "block"))))));
         settle();
-        dev.cluster().crash("domU1");
+        dev.cluster().resourceFaults().crash("domU1");
         settle();
 
         drain(XEN1);
@@ -215,13 +215,13 @@ class DevClusterTest {
     void theCoordinatorMayDieInTheMiddleOfAMigration() {
         drain(XEN2);
         dev.runTo(dev.now().plusSeconds(10));
-        dev.cluster().killController(dev.cluster().coordinator().orElseThrow());
+        dev.cluster().membership().killController(dev.cluster().coordinator().orElseThrow());
         assertDrained(XEN2);
     }
 
     @Test
     void theMachinesOfADeadHostStartElsewhereAfterItsFencing() {
-        dev.cluster().breakDown(XEN2);
+        dev.cluster().membership().breakDown(XEN2);
         settle();
         assertEquals(Optional.of(XEN1), host("domU2"));
         assertEquals(1, measured("domU2").crashes());
@@ -238,7 +238,7 @@ class DevClusterTest {
     void aMigrationWhoseTargetDiesLeavesTheMachineWhereItWas() {
         drain(XEN1);
         dev.runTo(dev.now().plusSeconds(10));
-        dev.cluster().breakDown(XEN2);
+        dev.cluster().membership().breakDown(XEN2);
         settle();
         assertEquals(Optional.of(XEN1), host("domU1"));
         assertEquals(Duration.ZERO, measured("domU1").interruption());
@@ -246,7 +246,7 @@ class DevClusterTest {
 
     @Test
     void aMonitorNoticesADeadMachineAndItIsStartedAgain() {
-        assertTrue(dev.cluster().crash("domU1").orElseThrow().isNoticed());
+        assertTrue(dev.cluster().resourceFaults().crash("domU1").orElseThrow().isNoticed());
         assertFalse(dev.isAtRest());
         settle();
         assertEquals(Optional.of(XEN1), host("domU1"));
@@ -258,7 +258,7 @@ class DevClusterTest {
         dev.change(document -> Migration.begin(document, "domU2", XEN1, dev.now()));
         settle();
         dev.faults().add("domU2", Task.STOP, Optional.empty(), new Fault.Fails(Done.NOTHING));
-        dev.cluster().misreport("domU2");
+        dev.cluster().resourceFaults().misreport("domU2");
         settle();
         assertEquals(0, measured("domU1").crashes());
         assertEquals(0, measured("domU1").stops());

@@ -183,7 +183,7 @@ class CancelTest extends RehearsedCommands {
     void aShutdownMigratesAVmThatWasToStay() {
         begin("drain xen1");
         type("cancel domU1");
-        cluster.shutDown(XEN1);
+        cluster.membership().shutDown(XEN1);
         cluster.runTo(cluster.now().plusSeconds(120));
         assertEquals(Optional.of(XEN2), host("domU1"));
         assertNothingStopped();

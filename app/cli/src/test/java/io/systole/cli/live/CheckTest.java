@@ -140,7 +140,7 @@ class CheckTest extends RehearsedCommands {
 
     /// How long domU2 has waited after the start of domU1 began.
     private Duration waitAfterLoss() {
-        cluster.breakDown(XEN1);
+        cluster.membership().breakDown(XEN1);
         while (cluster.host(XEN2).calls().stream()
                 .noneMatch(it -> it.call().resource().equals("domU1"))) cluster.step();
         Instant began = cluster.now();
@@ -308,9 +308,9 @@ class CheckTest extends RehearsedCommands {
                 ResourceSettings.withParameter(
                         cluster.document(), "domU1", "shutdown_timeout", "9"));
         pass(5);
-        cluster.falseAlarm("domU1");
+        cluster.resourceFaults().falseAlarm("domU1");
         pass(5);
-        cluster.killController(XEN2);
+        cluster.membership().killController(XEN2);
         pass(5);
         assertTrue(isUnhealthy(), out);
         assertNothingStopped();

@@ -91,14 +91,14 @@ class ClusterCommandsTest extends RehearsedCommands {
     @Test
     void undrainWaitsForAHostThatIsOff() {
         type("drain xen2");
-        cluster.shutDown(XEN2);
+        cluster.membership().shutDown(XEN2);
         cluster.runTo(cluster.now().plusSeconds(60));
         assertEquals(0, type("drain xen2"));
         assertTold("xen2 is safe to power off.");
         assertEquals(12, type("undrain xen2 --no-wait"));
         assertEquals(75, type("undrain xen2 --timeout 5s"));
         assertTrue(err.contains("Timed out. Nothing has been changed."), err);
-        cluster.boot(XEN2);
+        cluster.membership().boot(XEN2);
         assertEquals(0, type("undrain xen2"));
         assertTold("xen2: not in the cluster yet.");
         assertEquals(Optional.of(XEN2), host("domU2"));
@@ -191,7 +191,7 @@ class ClusterCommandsTest extends RehearsedCommands {
 
     @Test
     void aWatchedStatusShowsEachChange() {
-        typeAndInterrupt("status --watch", () -> cluster.breakDown(XEN2));
+        typeAndInterrupt("status --watch", () -> cluster.membership().breakDown(XEN2));
         assertTold("Protected: ");
         assertTold("At risk: xen2 is lost.");
         assertTrue(Thread.interrupted());
@@ -213,7 +213,7 @@ class ClusterCommandsTest extends RehearsedCommands {
 
     @Test
     void aLostHostIsToldFirst() {
-        cluster.breakDown(XEN2);
+        cluster.membership().breakDown(XEN2);
         cluster.runTo(cluster.now().plusSeconds(1));
         assertEquals(0, type("status"));
         cluster.runTo(cluster.now().plusSeconds(3));
@@ -223,7 +223,7 @@ class ClusterCommandsTest extends RehearsedCommands {
 
     @Test
     void aHostThatWasFencedAndStaysOffIsARiskWithItsRemedy() {
-        cluster.breakDown(XEN2);
+        cluster.membership().breakDown(XEN2);
         cluster.runTo(cluster.now().plusSeconds(60));
         assertEquals(0, type("status"));
         assertTold("At risk: xen2 is down. If xen1 were lost too,");

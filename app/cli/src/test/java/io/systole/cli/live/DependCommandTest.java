@@ -205,7 +205,7 @@ class DependCommandTest extends TextbookCommands {
             change(document -> CibDocument.withOption(document, "scheduling-policy", policy));
             add("constraints", existing == null ? "" : existing);
             expect("depend " + words, 0, "If db fails, ", said);
-            cluster.crash("db");
+            cluster.resourceFaults().crash("db");
             pass(300);
             assertEquals(2, cluster.running().measured("db", cluster.now()).starts(), policy);
             String vm = words.substring(0, words.indexOf(' '));

@@ -30,7 +30,7 @@ class DoctorTest extends RehearsedCommands {
 
     @Test
     void whileAHostIsAskedAgainNobodySaysThatAllVmsRun() {
-        cluster.hangMonitor("domU1", 2);
+        cluster.resourceFaults().hangMonitor("domU1", 2);
         cluster.runTo(cluster.now().plusSeconds(20));
         type("doctor");
         assertTold("At risk: the monitor of domU1 has failed");
@@ -38,7 +38,7 @@ class DoctorTest extends RehearsedCommands {
 
     @Test
     void aFalseAlarmIsToldForAWeek() {
-        cluster.falseAlarm("domU1");
+        cluster.resourceFaults().falseAlarm("domU1");
         cluster.runTo(cluster.now().plusSeconds(3600));
         isFound(
                 0,

@@ -25,7 +25,7 @@ class DrainAdviceTest extends TextbookCommands {
                 13,
                 "kvm3 is empty, but must stay on for the quorum. Without kvm3 and kvm2 the cluster has 1 vote and needs 2: all VMs would be stopped.");
         assertNotTold("Shut it down");
-        cluster.shutDown(KVM2);
+        cluster.membership().shutDown(KVM2);
         pass(60);
         expect("status", 0, "empty · must stay on for the quorum");
         assertNotTold("may be shut down");
@@ -65,7 +65,7 @@ class DrainAdviceTest extends TextbookCommands {
     @Test
     void aMaintenanceRunWithholdsTheWorkIfAnotherHostHasGoneMeanwhile() {
         expect("maintenance run kvm1 --no-wait", 0);
-        cluster.breakDown(KVM3);
+        cluster.membership().breakDown(KVM3);
         pass(120);
         expect("maintenance resume --work false", 13, "kvm1 is empty, but must stay on");
         assertEquals(

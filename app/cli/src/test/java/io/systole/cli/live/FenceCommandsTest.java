@@ -39,7 +39,7 @@ class FenceCommandsTest extends RehearsedCommands {
     @Test
     void aHostThatIsOnlineCannotBeConfirmedToBeOff() {
         assertEquals(12, type("fence confirm xen2 --yes"));
-        cluster.breakDown(XEN2);
+        cluster.membership().breakDown(XEN2);
         cluster.runTo(cluster.now().plusSeconds(3));
         assertEquals(11, type("fence confirm xen2"));
         assertTrue(err.contains("its VMs run twice"), err);

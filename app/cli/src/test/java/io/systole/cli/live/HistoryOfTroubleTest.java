@@ -130,9 +130,9 @@ class HistoryOfTroubleTest extends RehearsedCommands {
 
     @Test
     void aFalseAlarmIsToldOnceAndATrueOneIsNotCalledFalse() throws IOException {
-        cluster.hangMonitor("db", 2);
+        cluster.resourceFaults().hangMonitor("db", 2);
         cluster.runTo(cluster.now().plusSeconds(1800));
-        cluster.crash("db");
+        cluster.resourceFaults().crash("db");
         cluster.runTo(cluster.now().plusSeconds(900));
         type("history db" + journal());
         assertTrue(line("db kept running").contains("its monitor failed (timed out)"), out);
@@ -143,7 +143,7 @@ class HistoryOfTroubleTest extends RehearsedCommands {
     @Test
     void aLostHostIsToldWithItsFencingAndWhatWentDown() throws IOException {
         NodeName host = host("db").orElseThrow();
-        cluster.losePower(host);
+        cluster.membership().losePower(host);
         cluster.runTo(cluster.now().plusSeconds(900));
         String journal = journal();
         try (var server =

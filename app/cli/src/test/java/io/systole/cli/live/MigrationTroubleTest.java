@@ -43,7 +43,7 @@ class MigrationTroubleTest extends TextbookCommands {
     }
 
     private void drainToAHostWithoutTheXml() {
-        cluster.removeDefinition("web", KVM3);
+        cluster.resourceFaults().removeDefinition("web", KVM3);
         expect("drain kvm1 --timeout 20m", 12, "kvm1 must stay on. " + UNSEEN);
     }
 
@@ -95,7 +95,7 @@ class MigrationTroubleTest extends TextbookCommands {
         }
         expect("cleanup db", 0);
 
-        cluster.restoreDefinition("web", KVM3);
+        cluster.resourceFaults().restoreDefinition("web", KVM3);
         expect("cleanup web --yes", 0);
         pass(60);
         expect("drain kvm1", 0, "kvm1 is empty");

@@ -21,7 +21,7 @@ class PreflightTest extends RehearsedCommands {
     @BeforeEach
     void removeDisk() {
         cluster.change(cluster.document(), withoutHomes(cluster.document()));
-        cluster.removeDisk("domU1", XEN2);
+        cluster.resourceFaults().removeDisk("domU1", XEN2);
     }
 
     @Test
@@ -101,7 +101,7 @@ class PreflightTest extends RehearsedCommands {
         type("why domU1");
         assertTold(ERROR);
 
-        cluster.restoreDisk("domU1", XEN2);
+        cluster.resourceFaults().restoreDisk("domU1", XEN2);
         assertEquals(0, type("cleanup domU1"), () -> out + err);
         assertEquals(0, type("drain xen1"), () -> out + err);
         assertNothingStopped();

@@ -88,7 +88,7 @@ class RebootTest extends RehearsedCommands {
         cluster.change(
                 cluster.document(),
                 MaintenanceRun.awaitingBoot(cluster.document(), XEN1, "1", cluster.now()));
-        cluster.shutDown(XEN1);
+        cluster.membership().shutDown(XEN1);
         cluster.runTo(cluster.now().plusSeconds(60));
         assertEquals(75, type("maintenance resume --reboot --timeout 6m"), () -> out + err);
         assertTold("xen1 has been away for 2 min");
@@ -142,7 +142,8 @@ class RebootTest extends RehearsedCommands {
     void aHostIsNotRebootedIfTheQuorumHasComeToNeedIt() {
         cluster.watch(document -> {
             if (MaintenanceRun.formerBoot(document, XEN1).isPresent()
-                    && !CibDocument.isShuttingDown(document, XEN2)) cluster.shutDown(XEN2);
+                    && !CibDocument.isShuttingDown(document, XEN2))
+                cluster.membership().shutDown(XEN2);
         });
         assertEquals(
                 1, type("maintenance run xen1 --reboot --work true --timeout 5m"), () -> out + err);
@@ -154,7 +155,8 @@ class RebootTest extends RehearsedCommands {
     void aHostThatLeavesDuringTheWorkMustStillBoot() {
         cluster.watch(document -> {
             if (MaintenanceRun.formerBoot(document, XEN1).isPresent()
-                    && !CibDocument.isShuttingDown(document, XEN1)) cluster.shutDown(XEN1);
+                    && !CibDocument.isShuttingDown(document, XEN1))
+                cluster.membership().shutDown(XEN1);
         });
         type("maintenance run xen1 --reboot --work true --timeout 5m");
         assertTold("If it is not rebooting, reboot it.");
@@ -164,7 +166,7 @@ class RebootTest extends RehearsedCommands {
 
     @Test
     void aHostThatShutsDownIsShownWithItsVms() {
-        cluster.shutDown(XEN1);
+        cluster.membership().shutDown(XEN1);
         cluster.runTo(cluster.now().plusSeconds(5));
         type("status");
         assertTold("In maintenance: xen1 is shutting down; domU1 has yet to leave.");

@@ -194,7 +194,7 @@ class TrueStatusTest extends TextbookCommands {
 
     @Test
     void withOneOfThreeHostsDeadTheNextLossCostsTheQuorum() {
-        cluster.breakDown(KVM3);
+        cluster.membership().breakDown(KVM3);
         pass(180);
         expect(
                 "status",
@@ -208,13 +208,13 @@ class TrueStatusTest extends TextbookCommands {
     @Test
     void aFencedHostIsToldFromOneThatHasLeft() {
         expect("drain kvm3 --no-wait", 0);
-        cluster.breakDown(KVM3);
+        cluster.membership().breakDown(KVM3);
         pass(600);
         expect("why kvm3", 0, "kvm3 was fenced by kvm1 at 2026-");
         expect("status", 0, "At risk: kvm3 is down.");
-        cluster.repair(KVM3);
+        cluster.membership().repair(KVM3);
         pass(120);
-        cluster.shutDown(KVM3);
+        cluster.membership().shutDown(KVM3);
         pass(60);
         expect("why kvm3", 0, "kvm3 has left the cluster");
         expect(
@@ -302,8 +302,8 @@ class TrueStatusTest extends TextbookCommands {
     @Test
     void fencingThatFailsIsToldFirstAndCommandsSayThatTheyWaitForIt() {
 
-        cluster.breakFencing();
-        cluster.breakDown(KVM3);
+        cluster.membership().breakFencing();
+        cluster.membership().breakDown(KVM3);
         pass(30);
         expect(
                 "status",
@@ -321,7 +321,7 @@ class TrueStatusTest extends TextbookCommands {
     @Test
     void aFenceTestThatFailsNamesTheDevice() {
         expect("drain kvm3", 0);
-        cluster.breakFencing();
+        cluster.membership().breakFencing();
         expect("fence test kvm3 --timeout 2s", 75, "uses fence-kvm3");
         pass(30);
         expect("fence test kvm3", 1, "uses fence-kvm3");
@@ -376,7 +376,7 @@ class TrueStatusTest extends TextbookCommands {
                 "front (vip, proxy)",
                 "storage-clone (storage)  kvm1 kvm2 kvm3  running");
         assertNotTold("After the work");
-        cluster.breakDown(KVM1);
+        cluster.membership().breakDown(KVM1);
         pass(3);
         expect("status", 0, "At risk: kvm1 is lost.");
     }

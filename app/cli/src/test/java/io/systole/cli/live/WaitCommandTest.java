@@ -101,7 +101,7 @@ class WaitCommandTest extends TextbookCommands {
     @Test
     void anElectionIsNoRest() {
         NodeName former = cluster.coordinator().orElseThrow();
-        cluster.losePower(former);
+        cluster.membership().losePower(former);
         expect("wait --timeout 10m", 0);
         assertTrue(cluster.coordinator().filter(it -> !it.equals(former)).isPresent());
         for (String vm : List.of("web", "db", "mail")) assertTrue(host(vm).isPresent(), vm);
@@ -109,7 +109,7 @@ class WaitCommandTest extends TextbookCommands {
 
     @Test
     void aRestartOfTheControllerOfTheDcIsNoRest() {
-        cluster.killController(cluster.coordinator().orElseThrow());
+        cluster.membership().killController(cluster.coordinator().orElseThrow());
         expect("wait --timeout 10m", 0);
         assertTrue(cluster.coordinator().isPresent() && cluster.isIdle());
     }
@@ -132,7 +132,7 @@ class WaitCommandTest extends TextbookCommands {
                 (call, _) ->
                         Optional.of(FAILURE)
                                 .filter(_ -> call.is(Task.START) && call.resource().equals("db"));
-        cluster.crash("db");
+        cluster.resourceFaults().crash("db");
         pass(15);
         expect("wait --timeout 1h", 12, "db is down", "web is down");
         assertEquals(2, out.lines().count(), out);
@@ -162,7 +162,7 @@ class WaitCommandTest extends TextbookCommands {
     @Test
     void aVmThatRunsTwiceIsInDoubt() {
         cluster.startDaemons();
-        cluster.startByHand("web", KVM3);
+        cluster.resourceFaults().startByHand("web", KVM3);
         pass(300);
         expect("wait --timeout 1h", 12, "web is in doubt");
     }

@@ -52,7 +52,7 @@ class PolicyInForceTest {
                         RehearsedCluster.Setup.usual(1).with(faults).with(saving));
         cluster.powerOn();
         cluster.runTo(cluster.now().plusSeconds(60));
-        cluster.shutDown(XEN1);
+        cluster.membership().shutDown(XEN1);
         cluster.runTo(cluster.now().plusSeconds(1800));
         var pass = new ReviewPass(inputs.getFirst());
         inputs.stream().skip(1).forEach(it -> pass.add(it, false));

@@ -86,9 +86,9 @@ class RehearsedPastTest {
         String machine = machines.get(random.nextInt(machines.size()));
         NodeName host = cluster.hosts().get(random.nextInt(cluster.hosts().size())).name();
         switch (random.nextInt(6)) {
-            case 0 -> cluster.crash(machine);
-            case 1 -> cluster.misreport(machine);
-            case 2 -> cluster.losePower(host);
+            case 0 -> cluster.resourceFaults().crash(machine);
+            case 1 -> cluster.resourceFaults().misreport(machine);
+            case 2 -> cluster.membership().losePower(host);
             case 3 -> machines.forEach(cluster::cleanUp);
             case 4 -> {
                 cluster.change(cluster.document(), TargetRole.stopped(cluster.document(), machine));

@@ -153,7 +153,7 @@ class AddTest {
     @Test
     void aGuestThatMayRunOnASilentHostIsNotStarted() {
         vms.hosts.domains.put("kvm1:web", xml("web", "/srv/vms/db"));
-        vms.cluster.shutDown(new NodeName("kvm3"));
+        vms.cluster.membership().shutDown(new NodeName("kvm3"));
         vms.pass();
         vms.hosts.unreachable.add("kvm3");
         vms.expectRefusal("add web", 12, "web may run on kvm3", "--stopped");

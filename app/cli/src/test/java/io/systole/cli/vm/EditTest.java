@@ -97,7 +97,7 @@ class EditTest {
     @Test
     void aHostThatWasOffIsNamedAndGetsItsCopyBySync() throws IOException {
         var kvm3 = new NodeName("kvm3");
-        vms.cluster.shutDown(kvm3);
+        vms.cluster.membership().shutDown(kvm3);
         vms.pass();
         vms.hosts.unreachable.add("kvm3");
         vms.expect(editTo(LARGER), 0, "no copy for kvm3");

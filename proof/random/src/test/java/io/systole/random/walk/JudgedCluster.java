@@ -262,7 +262,7 @@ final class JudgedCluster {
             }
             case CRASH -> {
                 health.faulty.add(event.text(0));
-                cluster.crash(event.text(0));
+                cluster.resourceFaults().crash(event.text(0));
                 if (hasPausedCopy(event.text(0))) health.frozen.add(event.text(0));
             }
             case ABORT, ABORT_TOO_LATE ->
@@ -272,14 +272,17 @@ final class JudgedCluster {
                                 if (event.kind() == Event.Kind.ABORT)
                                     health.failedDepartures.put(
                                             migration.resource(), migration.source());
-                                cluster.abortMigration(
-                                        migration.resource(), event.kind() == Event.Kind.ABORT);
+                                cluster.resourceFaults()
+                                        .abortMigration(
+                                                migration.resource(),
+                                                event.kind() == Event.Kind.ABORT);
                             });
             case REMOVE_XML -> {
                 health.everFailed.add(event.text(0));
-                cluster.removeDefinition(event.text(0), event.host(1));
+                cluster.resourceFaults().removeDefinition(event.text(0), event.host(1));
             }
-            case RESTORE_XML -> cluster.restoreDefinition(event.text(0), event.host(1));
+            case RESTORE_XML ->
+                    cluster.resourceFaults().restoreDefinition(event.text(0), event.host(1));
             case REPORT_FACTS ->
                     cluster.facts().start(Duration.ofMillis(Long.parseLong(event.text(0))));
             case FREEZE_FACTS -> {
@@ -293,8 +296,9 @@ final class JudgedCluster {
                                 new Snapshot(it, now, _ -> Policy.CONTINUITY),
                                 List.of(event.text(0))));
             }
-            case START_BY_HAND -> cluster.startByHand(event.text(0), event.host(1));
-            case DESTROY -> cluster.crash(event.text(0), event.host(1));
+            case START_BY_HAND ->
+                    cluster.resourceFaults().startByHand(event.text(0), event.host(1));
+            case DESTROY -> cluster.resourceFaults().crash(event.text(0), event.host(1));
             case EXPECT_CONTROL -> status.expectControl(event.text(0));
             case EXPECT_SERVICE -> status.expectService();
             case CHECK -> addCheck(event.text(0), event.text(1));
@@ -302,20 +306,21 @@ final class JudgedCluster {
             case SICKEN -> {
                 health.faulty.add(event.text(0));
                 health.everFailed.add(event.text(0));
-                cluster.sicken(event.text(0));
+                cluster.resourceFaults().sicken(event.text(0));
             }
             case FALSE_ALARM -> falseAlarm(event.text(0), Integer.parseInt(event.text(1)));
             case LOSE_POWER -> {
                 health.disturbed.add(event.host(0));
-                cluster.losePower(event.host(0));
+                cluster.membership().losePower(event.host(0));
                 health.forgotten.stream().filter(this::hasPausedCopy).forEach(health.frozen::add);
             }
             case SHUT_DOWN -> {
                 health.leaving.add(event.host(0));
-                cluster.shutDown(event.host(0));
+                cluster.membership().shutDown(event.host(0));
             }
             case KILL_CONTROLLER -> killController(cluster.host(event.host(0)));
-            case BOOT_ALL -> cluster.hosts().forEach(host -> cluster.boot(host.name()));
+            case BOOT_ALL ->
+                    cluster.hosts().forEach(host -> cluster.membership().boot(host.name()));
             case RECOVER -> status.recover();
             case TRY_LOSS -> status.tryLoss(event.host(0));
             case TRY_SHUTDOWN -> {
@@ -367,8 +372,8 @@ final class JudgedCluster {
 
     private void falseAlarm(String resource, int timeouts) {
         health.alarms.merge(resource, 1, Integer::sum);
-        if (timeouts == 0) cluster.falseAlarm(resource);
-        else cluster.hangMonitor(resource, timeouts);
+        if (timeouts == 0) cluster.resourceFaults().falseAlarm(resource);
+        else cluster.resourceFaults().hangMonitor(resource, timeouts);
     }
 
     private void killController(Host host) {
@@ -378,7 +383,7 @@ final class JudgedCluster {
         layout.machines().forEach(this::forgetHistory);
         events.dropped(host.name());
         health.leaving.remove(host.name());
-        cluster.killController(host.name());
+        cluster.membership().killController(host.name());
     }
 
     private void change(UnaryOperator<Element> edit) {

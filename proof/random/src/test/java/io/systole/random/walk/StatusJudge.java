@@ -167,7 +167,7 @@ final class StatusJudge {
     void tryLoss(NodeName host) {
         if (!mayLose().contains(host)) return;
         List<String> running = running();
-        cluster.breakDown(host);
+        cluster.membership().breakDown(host);
         recover();
         for (String resource : running)
             if (cluster.running().hosts(resource).isEmpty())
@@ -185,7 +185,7 @@ final class StatusJudge {
         if (hosts.isEmpty()) return;
         var before = new LinkedHashMap<String, Integer>();
         running().forEach(resource -> before.put(resource, interruptions(resource)));
-        hosts.forEach(cluster::shutDown);
+        hosts.forEach(cluster.membership()::shutDown);
         recover();
         before.forEach((resource, count) -> {
             if (interruptions(resource) > count)
