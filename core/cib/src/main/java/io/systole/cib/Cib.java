@@ -1,6 +1,7 @@
 package io.systole.cib;
 
 import io.systole.cib.config.Configuration;
+import io.systole.cib.config.ResourceTree;
 import io.systole.cib.document.Attributed;
 import io.systole.cib.document.Element;
 import io.systole.cib.status.Status;
@@ -9,6 +10,7 @@ import io.systole.model.PacemakerVersion;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /// The CIB (cluster information base): its configuration and status as records, and the tree they were read
 /// from (`root`).
@@ -17,6 +19,7 @@ public final class Cib implements Attributed {
     private final Configuration configuration;
     private final Status status;
     private final PacemakerVersion pacemaker;
+    private volatile @Nullable ResourceTree resources;
 
     public Cib(
             Element root, Configuration configuration, Status status, PacemakerVersion pacemaker) {
@@ -32,6 +35,16 @@ public final class Cib implements Attributed {
 
     public Configuration configuration() {
         return configuration;
+    }
+
+    /// Made on first use, because the scheduler does not need it.
+    public ResourceTree resources() {
+        ResourceTree tree = resources;
+        if (tree == null) {
+            tree = new ResourceTree(configuration.resources());
+            resources = tree;
+        }
+        return tree;
     }
 
     public Status status() {

@@ -1,14 +1,10 @@
 package io.systole.control;
 
 import io.systole.cib.Cib;
-import io.systole.cib.config.Configuration;
 import io.systole.cib.config.ConstraintDefinition;
 import io.systole.cib.config.ConstraintDefinition.ColocationDefinition;
 import io.systole.cib.config.ConstraintDefinition.OrderDefinition;
 import io.systole.cib.config.ResourceDefinition;
-import io.systole.cib.config.ResourceDefinition.BundleDefinition;
-import io.systole.cib.config.ResourceDefinition.CloneDefinition;
-import io.systole.cib.config.ResourceDefinition.GroupDefinition;
 import io.systole.cib.config.ResourceDefinition.PrimitiveDefinition;
 import io.systole.cib.config.ResourceSet;
 import io.systole.model.LenientParser;
@@ -90,7 +86,7 @@ public record Dependencies(List<Ordering> orderings, List<Colocation> colocation
     public static Dependencies of(Cib cib) {
         var orderings = new ArrayList<Ordering>();
         var colocations = new ArrayList<Colocation>();
-        Map<String, List<String>> aliases = aliases(cib.configuration());
+        Map<String, List<String>> aliases = aliases(cib);
         for (ConstraintDefinition constraint : cib.configuration().constraints())
             switch (constraint) {
                 case OrderDefinition order -> {
@@ -147,24 +143,14 @@ public record Dependencies(List<Ordering> orderings, List<Colocation> colocation
     }
 
     /// The resources that each tag and each template stands for.
-    private static Map<String, List<String>> aliases(Configuration configuration) {
+    private static Map<String, List<String>> aliases(Cib cib) {
         var aliases = new HashMap<String, List<String>>();
-        configuration.tags().forEach(tag -> aliases.put(tag.id(), tag.references()));
-        configuration.templates().forEach(id -> aliases.put(id, new ArrayList<>()));
-        configuration.resources().forEach(resource -> addToTemplate(resource, aliases));
+        cib.configuration().tags().forEach(tag -> aliases.put(tag.id(), tag.references()));
+        cib.configuration().templates().forEach(id -> aliases.put(id, new ArrayList<>()));
+        for (ResourceDefinition resource : cib.resources().all().toList())
+            if (resource instanceof PrimitiveDefinition it)
+                it.template().map(aliases::get).ifPresent(users -> users.add(it.id()));
         return aliases;
-    }
-
-    private static void addToTemplate(
-            ResourceDefinition resource, Map<String, List<String>> aliases) {
-        switch (resource) {
-            case PrimitiveDefinition it ->
-                    it.template().map(aliases::get).ifPresent(users -> users.add(it.id()));
-            case GroupDefinition it ->
-                    it.members().forEach(member -> addToTemplate(member, aliases));
-            case CloneDefinition it -> addToTemplate(it.child(), aliases);
-            case BundleDefinition _ -> {}
-        }
     }
 
     /// A constraint without sets counts as two of them.

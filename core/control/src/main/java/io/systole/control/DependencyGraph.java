@@ -2,11 +2,10 @@ package io.systole.control;
 
 import io.systole.cib.Cib;
 import io.systole.cib.config.ConstraintDefinition;
-import io.systole.cib.config.ResourceDefinition;
 import io.systole.cib.config.ResourceDefinition.BundleDefinition;
-import io.systole.cib.config.ResourceDefinition.CloneDefinition;
 import io.systole.cib.config.ResourceDefinition.GroupDefinition;
 import io.systole.cib.config.ResourceDefinition.PrimitiveDefinition;
+import io.systole.cib.config.ResourceTree;
 import io.systole.control.Dependencies.Colocation;
 import io.systole.control.Dependencies.Kind;
 import io.systole.control.Dependencies.Ordering;
@@ -17,11 +16,11 @@ import java.util.Collections;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /// How primitives depend on each other, by constraints and by their places in groups. A bundle counts as one cloned primitive.
@@ -36,15 +35,16 @@ public final class DependencyGraph {
         RESTARTS,
         /// A failure of the other can interrupt it.
         MAY_STOP,
-        SHARES_HOST
+        SHARES_HOST,
+        /// The cluster starts the other on a host before it starts this one there.
+        NEEDS_LOCALLY
     }
 
     /// @param cause the id of the constraint, or `group ID`
     public record Link(String resource, String on, String cause, Set<Effect> effects) {}
 
     private final Dependencies dependencies;
-    private final Map<String, List<String>> parts = new HashMap<>();
-    private final Set<String> cloned = new HashSet<>();
+    private final ResourceTree resources;
     private final Map<String, List<Link>> links = new HashMap<>();
 
     /// The constraints that any one of several resources satisfies, or any host of a site.
@@ -52,7 +52,12 @@ public final class DependencyGraph {
 
     public DependencyGraph(Cib cib) {
         dependencies = Dependencies.of(cib);
-        cib.configuration().resources().forEach(this::index);
+        resources = cib.resources();
+        resources
+                .all()
+                .forEach(it -> {
+                    if (it instanceof GroupDefinition group) add(group);
+                });
         for (ConstraintDefinition it : cib.configuration().constraints())
             if (!it.attribute("node-attribute", "#uname").equals("#uname")
                     || it.sets().stream()
@@ -69,8 +74,9 @@ public final class DependencyGraph {
 
     /// What the resource needs and what needs it, also through others, and what it is colocated with or kept from.
     public Dependencies around(String resource) {
-        Set<String> needed = reached(resource, Link::resource, Link::on);
-        Set<String> needing = reached(resource, Link::on, Link::resource);
+        var needed = new HashSet<>(parts(resource));
+        needed.addAll(search(resource, Effect.STARTS_AFTER).keySet());
+        Set<String> needing = needing(resource);
         return new Dependencies(
                 dependencies.starts().stream()
                         .filter(it ->
@@ -83,24 +89,24 @@ public final class DependencyGraph {
                         .toList());
     }
 
-    private Set<String> reached(
-            String resource, Function<Link, String> from, Function<Link, String> to) {
+    /// Its parts, and all that starts after them.
+    private Set<String> needing(String resource) {
         Map<String, List<Link>> next =
                 links.values().stream()
                         .flatMap(List::stream)
                         .filter(it -> it.effects().contains(Effect.STARTS_AFTER))
-                        .collect(Collectors.groupingBy(from));
+                        .collect(Collectors.groupingBy(Link::on));
         var seen = new HashSet<>(parts(resource));
         for (var open = new ArrayDeque<>(seen); !open.isEmpty(); )
             next.getOrDefault(open.remove(), List.of()).stream()
-                    .map(to)
+                    .map(Link::resource)
                     .filter(seen::add)
                     .forEach(open::add);
         return seen;
     }
 
     public boolean isCloned(String resource) {
-        return parts(resource).stream().anyMatch(cloned::contains);
+        return resources.isCloned(resource);
     }
 
     /// Whether they are the same resource, or one is a part of the other.
@@ -120,47 +126,53 @@ public final class DependencyGraph {
 
     /// The shortest chain of links with this effect that leads from a part of one resource to a part of the other.
     public Optional<List<Link>> path(String resource, String on, Effect effect) {
-        var reachedBy = new HashMap<String, Link>();
+        Map<String, Link> reachedBy = search(resource, effect);
+        return reachedBy.keySet().stream()
+                .filter(parts(on)::contains)
+                .findFirst()
+                .map(end -> {
+                    var path = new ArrayDeque<Link>();
+                    for (Link it = reachedBy.get(end);
+                            it != null;
+                            it = reachedBy.get(it.resource())) path.addFirst(it);
+                    return List.copyOf(path);
+                });
+    }
+
+    /// The primitives that the cluster starts on a host before a resource: the earlier members of its group, what it is colocated with,
+    /// and the clones that it is ordered after. Also what those need in turn.
+    public List<String> localNeeds(String resource) {
+        return search(resource, Effect.NEEDS_LOCALLY).keySet().stream()
+                .filter(it -> !isBundle(it))
+                .toList();
+    }
+
+    /// What links with this effect lead to, the nearest first, each with the last link of the way.
+    private Map<String, Link> search(String resource, Effect effect) {
+        var reachedBy = new LinkedHashMap<String, Link>();
         var seen = new HashSet<>(parts(resource));
         var open = new ArrayDeque<>(parts(resource));
         while (!open.isEmpty())
-            for (Link link : links.getOrDefault(open.remove(), List.of())) {
-                if (!link.effects().contains(effect) || !seen.add(link.on())) continue;
-                reachedBy.put(link.on(), link);
-                open.add(link.on());
-                if (!parts(on).contains(link.on())) continue;
-                var path = new ArrayDeque<Link>();
-                for (Link it = link; it != null; it = reachedBy.get(it.resource()))
-                    path.addFirst(it);
-                return Optional.of(List.copyOf(path));
-            }
-        return Optional.empty();
+            for (Link link : links.getOrDefault(open.remove(), List.of()))
+                if (link.effects().contains(effect) && seen.add(link.on())) {
+                    reachedBy.put(link.on(), link);
+                    open.add(link.on());
+                }
+        return reachedBy;
     }
 
     private List<String> parts(String resource) {
-        return parts.getOrDefault(resource, List.of());
+        return isBundle(resource)
+                ? List.of(resource)
+                : resources.primitives(resource).stream().map(PrimitiveDefinition::id).toList();
     }
 
-    private void index(ResourceDefinition resource) {
-        switch (resource) {
-            case PrimitiveDefinition it -> parts.put(it.id(), List.of(it.id()));
-            case GroupDefinition it -> index(it);
-            case CloneDefinition it -> {
-                index(it.child());
-                parts.put(it.id(), parts(it.child().id()));
-                cloned.addAll(parts(it.id()));
-            }
-            case BundleDefinition it -> {
-                parts.put(it.id(), List.of(it.id()));
-                cloned.add(it.id());
-            }
-        }
+    private boolean isBundle(String resource) {
+        return resources.find(resource).orElse(null) instanceof BundleDefinition;
     }
 
-    private void index(GroupDefinition group) {
-        group.members().forEach(this::index);
-        List<String> members = group.members().stream().map(PrimitiveDefinition::id).toList();
-        parts.put(group.id(), members);
+    private void add(GroupDefinition group) {
+        List<String> members = parts(group.id());
         boolean isOrdered =
                 group.metaAttributes().stream()
                         .flatMap(block -> block.pairs().stream())
@@ -174,12 +186,15 @@ public final class DependencyGraph {
                     cause,
                     isOrdered
                             ? EnumSet.allOf(Effect.class)
-                            : EnumSet.of(Effect.MAY_STOP, Effect.SHARES_HOST));
+                            : EnumSet.of(
+                                    Effect.MAY_STOP, Effect.SHARES_HOST, Effect.NEEDS_LOCALLY));
             link(members.get(i - 1), members.get(i), cause, EnumSet.of(Effect.SHARES_HOST));
         }
     }
 
     private void add(Ordering written) {
+        if (isCloned(written.first()))
+            link(written.then(), written.first(), written.id(), EnumSet.of(Effect.NEEDS_LOCALLY));
         Ordering it = written.ofStarts().orElse(written);
         var effects = EnumSet.noneOf(Effect.class);
         if (it.isOfStops() || it.symmetrical()) {
@@ -197,6 +212,8 @@ public final class DependencyGraph {
     }
 
     private void add(Colocation it) {
+        if (!it.points().isNegative())
+            link(it.resource(), it.with(), it.id(), EnumSet.of(Effect.NEEDS_LOCALLY));
         if (!it.points().isInfinity()) return;
         link(it.resource(), it.with(), it.id(), EnumSet.of(Effect.MAY_STOP));
         if (!isOfHosts(it) || isCloned(it.resource()) || isCloned(it.with())) return;

@@ -4,9 +4,9 @@ import io.systole.cib.config.RemoteNodes;
 import io.systole.cib.document.Element;
 import io.systole.cib.status.FailedCheck;
 import io.systole.cib.status.MigrationReport;
+import io.systole.cib.xml.CibReader;
 import io.systole.control.CibDocument;
 import io.systole.control.Cluster;
-import io.systole.control.ConfiguredResources;
 import io.systole.control.FenceAction;
 import io.systole.control.HostChecks;
 import io.systole.control.MigrationProgress;
@@ -17,6 +17,8 @@ import io.systole.control.quorum.Votes;
 import io.systole.model.NodeName;
 import io.systole.model.Policy;
 import io.systole.model.Task;
+import io.systole.scheduler.Scheduler;
+import io.systole.scheduler.observe.ConfiguredResources;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashMap;
@@ -81,7 +83,8 @@ public final class RehearsedCluster implements Cluster {
                         CibDocument.withStatus(configuration, Element.of("status"))
                                 .with("have-quorum", "0"));
         time = new SimulatedTime(setup.start());
-        resources = ConfiguredResources.of(configuration);
+        resources =
+                Scheduler.observe(CibReader.understand(configuration), setup.start()).configured();
         remoteNodes = RemoteNodes.in(configuration);
         var attributes = new AgentAttributes(configuration);
         running = new RunningResources(Set.copyOf(resources.single()), () -> facts().wake());

@@ -9,7 +9,6 @@ import io.systole.cli.command.Options;
 import io.systole.cli.command.Options.Flag;
 import io.systole.cli.command.Options.Value;
 import io.systole.control.ActiveOnHost;
-import io.systole.control.ConfiguredResources;
 import io.systole.control.Reported;
 import io.systole.control.ServiceCheck;
 import io.systole.control.request.CheckService;
@@ -69,7 +68,7 @@ public final class CheckCommand extends ClusterCommand {
                 known(
                         "VM",
                         vm.given().orElseThrow(),
-                        ConfiguredResources.of(cluster.document()).machines());
+                        cluster.snapshot().observe().configured().machines());
         var execution = new RequestExecution(cluster, change, this);
         if (remove.isGiven()) return execution.run(new CheckService(name, Optional.empty()));
         Optional<ServiceCheck> present = ServiceCheck.of(cluster.document(), name);

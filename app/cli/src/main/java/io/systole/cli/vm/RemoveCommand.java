@@ -10,7 +10,6 @@ import io.systole.cli.command.Options.Flag;
 import io.systole.cli.command.Options.Value;
 import io.systole.cli.request.ChangeOptions;
 import io.systole.cli.request.RequestExecution;
-import io.systole.control.ConfiguredResources;
 import io.systole.control.ResourceRelease;
 import io.systole.control.request.OperatedCluster;
 import io.systole.control.request.Progress;
@@ -43,7 +42,7 @@ final class RemoveCommand extends ClusterCommand {
     @Override
     public Integer call() throws InterruptedException {
         OperatedCluster cluster = connect();
-        var machines = new ArrayList<>(ConfiguredResources.of(cluster.document()).machines());
+        var machines = new ArrayList<>(cluster.snapshot().observe().configured().machines());
         String name = vm.given().orElseThrow();
         if (!machines.contains(name)
                 && ResourceRelease.resources(cluster.document()).contains(name)) {

@@ -1,6 +1,9 @@
 package io.systole.control.balance;
 
+import io.systole.cib.config.ResourceTree;
+import io.systole.control.CibDocument;
 import io.systole.control.ClusterView;
+import io.systole.control.Dependencies;
 import io.systole.control.HostState;
 import io.systole.control.MissedCheck;
 import io.systole.control.ResourceSettings;
@@ -50,7 +53,11 @@ final class BalancePlanner {
     private final Set<String> moved;
 
     private final Set<String> unhealthy = new HashSet<>();
-    private final Movables movables;
+    private final ResourceTree resources;
+
+    /// What has a colocation with something that is no clone.
+    private final Set<String> colocated = new HashSet<>();
+
     private final Map<String, PrimitiveState> states = new HashMap<>();
 
     /// Targets by VM.
@@ -115,7 +122,29 @@ final class BalancePlanner {
                                         && !view.snapshot().observe().isInMaintenance(it));
         cluster.observe().primitives().forEach(it -> states.put(it.id(), it));
         cluster.observe().failedChecks().forEach(it -> unhealthy.add(it.resource()));
-        this.movables = new Movables(view.document());
+        this.resources = view.snapshot().cib().resources();
+        for (var it : Dependencies.of(view.snapshot().cib()).colocations())
+            if (!resources.isCloned(it.resource()) && !resources.isCloned(it.with()))
+                colocated.addAll(List.of(it.resource(), it.with()));
+    }
+
+    /// What a `migrate` request names: its group, or itself.
+    private String movable(String primitive) {
+        return resources.movable(primitive).orElse(primitive);
+    }
+
+    /// Whether its move could move others.
+    private boolean isTied(String primitive) {
+        return !movable(primitive).equals(primitive) || colocated.contains(primitive);
+    }
+
+    private boolean prefersAHost(String primitive) {
+        return CibDocument.entries(view.document(), "constraints")
+                .anyMatch(it ->
+                        it.is("rsc_location")
+                                && List.of(primitive, movable(primitive))
+                                        .contains(it.attribute("rsc", ""))
+                                && !it.attribute("score", "").startsWith("-"));
     }
 
     /// The best moves, if one trial shows that they can all be made and that nothing else moves. Each is tried by itself before it
@@ -129,7 +158,7 @@ final class BalancePlanner {
             targets.put(best.get().vm().resource(), best.get().target());
             moves.add(accept(best.get(), List.of(best.get()), List.of()));
         }
-        if (moves.isEmpty() || targets.keySet().stream().anyMatch(movables::isTied))
+        if (moves.isEmpty() || targets.keySet().stream().anyMatch(this::isTied))
             return Optional.empty();
         MoveTrial trial = trial(targets);
         if (!trial.impact().outages().isEmpty()
@@ -171,13 +200,13 @@ final class BalancePlanner {
                 .candidates(
                         limits,
                         vm ->
-                                movables.contain(vm.resource())
+                                resources.movable(vm.resource()).isPresent()
                                         && !moved.contains(vm.resource())
                                         && (!isAutomatic || loads.isFull(vm.host(), limits)))
                 .stream()
                 .sorted(
                         Comparator.comparing(
-                                it -> states.size() > LARGE && movables.isTied(it.vm().resource())))
+                                it -> states.size() > LARGE && isTied(it.vm().resource())))
                 .filter(this::isWorthATrial);
     }
 
@@ -198,7 +227,7 @@ final class BalancePlanner {
     private Optional<Obstacle> evidentObstacle(Loads.Move move) {
         Snapshot now = view.snapshot();
         String vm = move.vm().resource();
-        String movable = movables.of(vm);
+        String movable = movable(vm);
         PrimitiveState state = states.get(vm);
         if (state == null || !state.migratable() || !state.managed())
             return Optional.of(Obstacle.NOT_LIVE);
@@ -227,7 +256,7 @@ final class BalancePlanner {
     /// Simulates the request and the removal of its rule, and continues from there if all is well.
     private Optional<BalanceMove> attempt(Loads.Move move) {
         String vm = move.vm().resource();
-        String movable = movables.of(vm);
+        String movable = movable(vm);
         MoveTrial trial = trial(Map.of(movable, move.target()));
         if (!trial.impact().outages().isEmpty()) return reject(move, Obstacle.INTERRUPTS);
         if (!trial.migrates(vm, move.target())) return reject(move, Obstacle.NOT_ALLOWED);
@@ -245,8 +274,7 @@ final class BalancePlanner {
                 || !loads.gainsBy(all, limits)) return reject(move, Obstacle.COMPANIONS);
         ClusterView next = trial.afterwards();
         if (!next.isSettled())
-            return reject(
-                    move, movables.prefersAHost(vm) ? Obstacle.PREFERS_HOST : Obstacle.RETURNS);
+            return reject(move, prefersAHost(vm) ? Obstacle.PREFERS_HOST : Obstacle.RETURNS);
         if (!isAsProtected(next, live)) return reject(move, Obstacle.WEAKENS_PROTECTION);
         cluster = next.snapshot();
         return Optional.of(
@@ -262,14 +290,14 @@ final class BalancePlanner {
     /// @param all       the moves that change the load, this one included
     /// @param migrating also the resources whose load is not measured
     private BalanceMove accept(Loads.Move move, List<Loads.Move> all, List<String> migrating) {
-        String movable = movables.of(move.vm().resource());
+        String movable = movable(move.vm().resource());
         Loads before = loads;
         loads = loads.after(all);
         moved.add(move.vm().resource());
         moved.addAll(migrating);
         return new BalanceMove(
                 movable,
-                migrating.stream().filter(it -> !movable.equals(movables.of(it))).toList(),
+                migrating.stream().filter(it -> !movable.equals(movable(it))).toList(),
                 before.isCpuBound(move.vm().host(), limits),
                 effect(before, move.vm().host()),
                 effect(before, move.target()));

@@ -1,7 +1,7 @@
 package io.systole.control.history;
 
 import io.systole.cib.status.MigrationReport;
-import io.systole.control.ConfiguredResources;
+import io.systole.cib.xml.CibReader;
 import io.systole.model.NodeName;
 import io.systole.model.Task;
 import io.systole.model.TaskName;
@@ -57,7 +57,7 @@ final class DecisionDraft {
                                 ofIt.values().stream().map(it -> it.with(reports)).toList())));
         // Of a clone, other instances go on.
         if (!downs.isEmpty())
-            downs.keySet().retainAll(ConfiguredResources.of(decision.before()).single());
+            downs.keySet().retainAll(CibReader.understand(decision.before()).resources().single());
         movements.replaceAll(movement ->
                 Optional.ofNullable(downs.get(movement.resource()))
                         .map(movement::after)

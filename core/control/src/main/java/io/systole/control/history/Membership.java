@@ -2,9 +2,9 @@ package io.systole.control.history;
 
 import io.systole.cib.document.Element;
 import io.systole.cib.patch.Version;
+import io.systole.cib.xml.CibReader;
 import io.systole.control.ActiveOnHost;
 import io.systole.control.CibDocument;
-import io.systole.control.ConfiguredResources;
 import io.systole.control.history.HostEvent.Kind;
 import io.systole.model.LenientParser;
 import io.systole.model.NodeName;
@@ -106,7 +106,7 @@ final class Membership {
     private List<String> ranOn(NodeName host, Instant at) {
         Element document = Objects.requireNonNull(lastOnline.get(host));
         return ActiveOnHost.on(document, host).stream()
-                .filter(ConfiguredResources.of(document).single()::contains)
+                .filter(CibReader.understand(document).resources().single()::contains)
                 .filter(resource ->
                         ends.on(host, resource, document, at) == MigrationEnds.Holds.RESOURCE)
                 .toList();

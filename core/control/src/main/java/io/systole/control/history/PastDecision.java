@@ -1,8 +1,8 @@
 package io.systole.control.history;
 
 import io.systole.cib.document.Element;
+import io.systole.cib.xml.CibReader;
 import io.systole.control.CibDocument;
-import io.systole.control.ConfiguredResources;
 import io.systole.control.Drain;
 import io.systole.control.ResourceSettings;
 import io.systole.control.TargetRole;
@@ -45,9 +45,8 @@ public record PastDecision(
         NodeName host = movement.to().orElseThrow();
         if (!ResourceSettings.ids(previous).contains(InstanceName.base(movement.resource())))
             return Optional.of("it was added to the configuration");
-        if (!ConfiguredResources.of(before)
-                .cloned()
-                .contains(InstanceName.base(movement.resource()))) return Optional.empty();
+        if (!CibReader.understand(before).resources().isCloned(movement.resource()))
+            return Optional.empty();
         if (Drain.isOn(previous, host)) return Optional.of(host + " is back in service");
         if (!CibDocument.isOnline(previous, host))
             return Optional.of(host + " has joined the cluster");

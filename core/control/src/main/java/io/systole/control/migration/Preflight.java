@@ -7,7 +7,7 @@ import io.systole.cib.config.ResourceDefinition.PrimitiveDefinition;
 import io.systole.cib.document.Element;
 import io.systole.control.ActiveOnHost;
 import io.systole.control.Autostart;
-import io.systole.control.ConfiguredResources;
+import io.systole.control.DependencyGraph;
 import io.systole.control.MigrationProblem;
 import io.systole.control.MigrationProblem.Kind;
 import io.systole.control.MissedCheck;
@@ -77,7 +77,7 @@ public final class Preflight {
     /// missing.
     public static List<Hypervisor.Guest> checkable(
             List<Hypervisor.Guest> guests, Snapshot cluster, NodeName host) {
-        var needs = new LocalNeeds(cluster.cib());
+        var needs = new DependencyGraph(cluster.cib());
         Set<String> ready =
                 cluster.observe().primitives().stream()
                         .filter(it ->
@@ -88,10 +88,10 @@ public final class Preflight {
                                         && !it.failed())
                         .map(PrimitiveState::id)
                         .collect(Collectors.toSet());
-        Set<String> machines = new HashSet<>(ConfiguredResources.of(cluster.cib()).machines());
+        Set<String> machines = new HashSet<>(cluster.observe().configured().machines());
         return guests.stream()
                 .filter(vm ->
-                        needs.of(vm.resource()).stream()
+                        needs.localNeeds(vm.resource()).stream()
                                 .allMatch(it -> ready.contains(it) || machines.contains(it)))
                 .toList();
     }

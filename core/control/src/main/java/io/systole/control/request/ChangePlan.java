@@ -3,7 +3,6 @@ package io.systole.control.request;
 import io.systole.cib.document.Element;
 import io.systole.control.ActiveOnHost;
 import io.systole.control.CibDocument;
-import io.systole.control.ConfiguredResources;
 import io.systole.control.Drain;
 import io.systole.control.ForcedMigrations;
 import io.systole.control.Migration;
@@ -318,7 +317,7 @@ public record ChangePlan(Snapshot before, Element changed, Schedule schedule, Im
 
     /// What is down, and comes up.
     private Stream<String> starts() {
-        Set<String> single = ConfiguredResources.of(changed).single();
+        Set<String> single = schedule.input().cib().resources().single();
         return schedule.explanation().summary().changes().stream()
                 .filter(it ->
                         it.verb() == ResourceChange.Verb.START

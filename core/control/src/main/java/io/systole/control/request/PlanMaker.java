@@ -5,7 +5,6 @@ import io.systole.cib.document.Element;
 import io.systole.control.ActiveOnHost;
 import io.systole.control.CibDocument;
 import io.systole.control.ClusterView;
-import io.systole.control.ConfiguredResources;
 import io.systole.control.Drain;
 import io.systole.control.Migration;
 import io.systole.control.Restart;
@@ -53,7 +52,7 @@ final class PlanMaker {
     PlanMaker(Snapshot before, Supposition what) {
         this.before = before;
         this.what = what;
-        this.single = new HashSet<>(ConfiguredResources.of(before.cib()).single());
+        this.single = before.cib().resources().single();
         for (Request request : what.requests())
             refusal(request).ifPresentOrElse(refused::add, () -> accepted.add(request));
     }

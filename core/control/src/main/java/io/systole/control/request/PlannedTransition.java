@@ -32,7 +32,7 @@ record PlannedTransition(List<PlannedStep> steps, List<PlannedOutage> outages, D
             Duration begins,
             Set<String> resources,
             Set<String> failing) {
-        var timetable = Timetable.of(schedule.graph(), cluster.cib());
+        var timetable = Timetable.of(schedule.graph(), new UsualDurations(schedule));
         var byResource = new LinkedHashMap<String, List<TimedStep>>();
         for (TimedStep step : timetable.steps())
             if (resources.contains(step.resource()))

@@ -1,6 +1,5 @@
 package io.systole.control.request;
 
-import io.systole.cib.Cib;
 import io.systole.model.Task;
 import io.systole.model.TaskName;
 import io.systole.transition.MigrationLimit;
@@ -30,8 +29,7 @@ record Timetable(List<TimedStep> steps, Duration takes) {
 
     private static final Duration FENCING = Duration.ofSeconds(15);
 
-    static Timetable of(TransitionGraph graph, Cib cib) {
-        var usual = new UsualDurations(cib);
+    static Timetable of(TransitionGraph graph, UsualDurations usual) {
         var run = TransitionRun.of(graph);
         var limit = MigrationLimit.of(graph);
         var underWay = new PriorityQueue<>(Comparator.comparing(TimedStep::ends));

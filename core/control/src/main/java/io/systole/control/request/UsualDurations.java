@@ -1,12 +1,11 @@
 package io.systole.control.request;
 
-import io.systole.cib.Cib;
 import io.systole.cib.status.HistoryEntry;
 import io.systole.cib.status.NodeState;
 import io.systole.cib.status.ResourceHistory;
-import io.systole.control.ConfiguredResources;
 import io.systole.model.Task;
 import io.systole.model.TaskName;
+import io.systole.scheduler.Schedule;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -26,9 +25,10 @@ final class UsualDurations {
     private final Map<Operation, Duration> recorded = new HashMap<>();
     private final Set<String> machines;
 
-    UsualDurations(Cib cib) {
-        machines = new HashSet<>(ConfiguredResources.of(cib).machines());
-        for (NodeState node : cib.status().nodes()) node.resources().forEach(this::read);
+    UsualDurations(Schedule plan) {
+        machines = new HashSet<>(plan.explanation().observation().configured().machines());
+        for (NodeState node : plan.input().cib().status().nodes())
+            node.resources().forEach(this::read);
     }
 
     private void read(ResourceHistory history) {

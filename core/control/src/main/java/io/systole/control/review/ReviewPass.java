@@ -1,8 +1,8 @@
 package io.systole.control.review;
 
 import io.systole.cib.document.Element;
+import io.systole.cib.xml.CibReader;
 import io.systole.control.CibDocument;
-import io.systole.control.ConfiguredResources;
 import io.systole.control.history.NewOperations;
 import io.systole.control.history.PastOperation;
 import io.systole.model.NaturalOrder;
@@ -82,7 +82,8 @@ public final class ReviewPass {
 
     private void addResources(Element document) {
         for (String resource :
-                ConfiguredResources.of(CibDocument.withStatus(document, Element.of("status")))
+                CibReader.understand(CibDocument.withStatus(document, Element.of("status")))
+                        .resources()
                         .single())
             trails.computeIfAbsent(resource, _ -> new ResourceTrail(resource, ended::add));
     }

@@ -2,7 +2,6 @@ package io.systole.control.status;
 
 import io.systole.control.CibDocument;
 import io.systole.control.ClusterView;
-import io.systole.control.ConfiguredResources;
 import io.systole.control.FenceDevices;
 import io.systole.control.Snapshot;
 import io.systole.control.quorum.QuorumLoss;
@@ -49,7 +48,7 @@ final class HostLosses {
                 snapshot.hosts().stream()
                         .filter(host -> CibDocument.isOnline(snapshot.document(), host))
                         .toList();
-        boolean isPromotable = !ConfiguredResources.of(snapshot.cib()).promotable().isEmpty();
+        boolean isPromotable = !snapshot.observe().configured().promotable().isEmpty();
         running = resources.stream().filter(it -> !it.hosts().isEmpty()).toList();
         shortages =
                 MemoryShortage.of(

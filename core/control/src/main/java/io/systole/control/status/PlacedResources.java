@@ -2,15 +2,13 @@ package io.systole.control.status;
 
 import io.systole.cib.config.Configuration;
 import io.systole.cib.config.ResourceDefinition;
-import io.systole.cib.config.ResourceDefinition.BundleDefinition;
-import io.systole.cib.config.ResourceDefinition.CloneDefinition;
 import io.systole.cib.config.ResourceDefinition.GroupDefinition;
 import io.systole.cib.config.ResourceDefinition.PrimitiveDefinition;
+import io.systole.cib.config.ResourceTree;
 import io.systole.cib.document.Element;
 import io.systole.cib.status.FailedCheck;
 import io.systole.cib.status.OperationHistories;
 import io.systole.control.ClusterView;
-import io.systole.control.ConfiguredResources;
 import io.systole.control.Drain;
 import io.systole.control.MigrationProgress;
 import io.systole.control.Snapshot;
@@ -68,7 +66,7 @@ final class PlacedResources {
         var cib = snapshot.cib();
         this.progress = progress;
         this.lost = lost;
-        this.machines = new HashSet<>(ConfiguredResources.of(cib).machines());
+        this.machines = new HashSet<>(observation.configured().machines());
         this.configuration = cib.configuration();
         this.past = new PastOperations(new OperationHistories(cib.status()));
         for (AlarmState alarm : observation.alarms())
@@ -81,28 +79,15 @@ final class PlacedResources {
     }
 
     List<PlacedResource> all() {
-        configuration.resources().forEach(resource -> visit(resource, Optional.empty()));
+        ResourceTree tree = view.snapshot().cib().resources();
+        for (ResourceDefinition top : configuration.resources())
+            for (PrimitiveDefinition primitive : tree.primitives(top.id()))
+                if (tree.isCloned(top.id())) addCopies(primitive, top.id());
+                else
+                    addSingle(
+                            primitive,
+                            Optional.of(top.id()).filter(_ -> top instanceof GroupDefinition));
         return List.copyOf(found);
-    }
-
-    private void visit(ResourceDefinition resource, Optional<String> group) {
-        switch (resource) {
-            case PrimitiveDefinition primitive -> addSingle(primitive, group);
-            case GroupDefinition it ->
-                    it.members().forEach(member -> visit(member, Optional.of(it.id())));
-            case CloneDefinition it -> visitCopies(it.child(), it.id());
-            case BundleDefinition it ->
-                    it.primitive().ifPresent(primitive -> visitCopies(primitive, it.id()));
-        }
-    }
-
-    private void visitCopies(ResourceDefinition child, String clone) {
-        switch (child) {
-            case PrimitiveDefinition primitive -> addCopies(primitive, clone);
-            case GroupDefinition group ->
-                    group.members().forEach(member -> visitCopies(member, clone));
-            case CloneDefinition _, BundleDefinition _ -> {}
-        }
     }
 
     private void addSingle(PrimitiveDefinition primitive, Optional<String> group) {

@@ -112,6 +112,10 @@ public final class Observation {
         return new UnfencingNotices(situation).look();
     }
 
+    public ConfiguredResources configured() {
+        return new ConfiguredResources(situation.inventory());
+    }
+
     /// All primitives, with each instance of a clone.
     public List<PrimitiveState> primitives() {
         var states = new ArrayList<PrimitiveState>();

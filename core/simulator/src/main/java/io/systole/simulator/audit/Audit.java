@@ -1,7 +1,8 @@
 package io.systole.simulator.audit;
 
 import io.systole.cib.Cib;
-import io.systole.cib.document.Element;
+import io.systole.cib.config.ResourceDefinition;
+import io.systole.cib.config.ResourceDefinition.GroupDefinition;
 import io.systole.model.InstanceName;
 import io.systole.model.NodeName;
 import io.systole.model.Policy;
@@ -134,11 +135,9 @@ public record Audit(
     /// The worst first.
     private static List<Case> cases(Cib cib, List<Trial> trials) {
         var groups = new HashMap<String, String>();
-        cib.root().child("configuration").stream()
-                .flatMap(Element::everything)
-                .filter(it -> it.is("group"))
-                .forEach(group ->
-                        group.children().forEach(member -> groups.put(member.id(), group.id())));
+        for (ResourceDefinition it : cib.resources().all().toList())
+            if (it instanceof GroupDefinition group)
+                group.members().forEach(member -> groups.put(member.id(), group.id()));
         var harms = new LinkedHashMap<Origin, List<Harm>>();
         for (Trial trial : trials) {
             for (Outage it : trial.surprises()) {

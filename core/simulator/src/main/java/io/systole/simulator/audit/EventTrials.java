@@ -21,12 +21,10 @@ import io.systole.simulator.TransitionForecast;
 import io.systole.simulator.audit.LossTrial.Reach;
 import java.time.Instant;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.stream.Collectors;
 
 /// Simulates events on one document, as `simulate` does.
@@ -36,8 +34,6 @@ final class EventTrials {
 
     /// What happens without an event. Resources that are interrupted even then don't count.
     private final Map<Policy, Baseline> anyway = new HashMap<>();
-
-    private final Set<String> fenceDevices = new HashSet<>();
 
     private record Baseline(Observation state, List<Outcome> outcomes, List<String> promoted) {
         /// Those that the event on this host causes.
@@ -60,13 +56,6 @@ final class EventTrials {
                     Simulation.schedule(this.cib, List.of(), policy, present).explanation();
             anyway.put(policy, new Baseline(plan.observation(), plan.outcomes(), plan.promoted()));
         }
-        cib.root()
-                .child("configuration")
-                .ifPresent(all ->
-                        all.visit(it -> {
-                            if (it.attribute("class", "").equals("stonith"))
-                                fenceDevices.add(it.id());
-                        }));
     }
 
     private Baseline anyway(Policy policy) {
@@ -85,7 +74,7 @@ final class EventTrials {
                 .filter(it -> !it.disabled())
                 .map(PrimitiveState::id)
                 .distinct()
-                .filter(it -> !up.contains(it) && !fenceDevices.contains(it))
+                .filter(it -> !up.contains(it) && !cib.resources().isFenceDevice(it))
                 .toList();
     }
 

@@ -1,6 +1,5 @@
 package io.systole.simulator.audit;
 
-import io.systole.model.AgentName;
 import io.systole.model.InstanceName;
 import io.systole.model.NodeName;
 import io.systole.scheduler.Schedule;
@@ -60,7 +59,7 @@ public record LossTrial(List<Outage> outages, List<Trial.Unpromoted> unpromoted)
         var others = new HashSet<>(before.runningOn(host));
         others.removeAll(outages.keySet());
         impact.live().forEach(move -> others.remove(move.resource()));
-        others.removeIf(it -> before.agent(it).filter(AgentName::isFenceDevice).isPresent());
+        others.removeIf(plan.input().cib().resources()::isFenceDevice);
         if (!others.isEmpty())
             for (Outcome it : plan.explanation().outcomes())
                 if (others.contains(it.name()))

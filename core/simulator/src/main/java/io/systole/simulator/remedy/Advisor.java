@@ -47,7 +47,7 @@ public final class Advisor {
     private Advisor(Schedule schedule) {
         this.schedule = schedule;
         this.plan = schedule.explanation();
-        this.configured = new Configured(schedule.input().cib());
+        this.configured = new Configured(schedule);
         var outcomes = plan.outcomes();
         int resources = outcomes.size();
         this.occupied =

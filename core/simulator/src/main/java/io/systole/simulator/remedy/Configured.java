@@ -4,37 +4,26 @@ import io.systole.cib.Cib;
 import io.systole.cib.config.ConstraintDefinition;
 import io.systole.cib.config.RemoteNodes;
 import io.systole.cib.config.RequestedLocation;
+import io.systole.cib.config.ResourceDefinition.GroupDefinition;
+import io.systole.cib.config.ResourceTree;
 import io.systole.cib.document.Element;
-import io.systole.model.AgentName;
-import io.systole.model.InstanceName;
 import io.systole.model.LenientParser;
 import io.systole.model.NodeName;
+import io.systole.scheduler.Schedule;
+import io.systole.scheduler.observe.ConfiguredResources;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /// What the document says of the names in a reason. Commands take only configured names, and not each takes all of them.
 final class Configured {
-    private static final Set<String> RESOURCES =
-            Set.of("primitive", "group", "clone", "master", "bundle");
-
     private final Cib cib;
-    private final Map<String, Element> resources = new HashMap<>();
-    private final Map<String, Element> tops = new HashMap<>();
+    private final ConfiguredResources effective;
 
-    Configured(Cib cib) {
-        this.cib = cib;
-        section("resources")
-                .forEach(top ->
-                        top.visit(part -> {
-                            if (!RESOURCES.contains(part.name())) return;
-                            resources.put(part.id(), part);
-                            tops.put(part.id(), top);
-                        }));
+    Configured(Schedule schedule) {
+        this.cib = schedule.input().cib();
+        this.effective = schedule.explanation().observation().configured();
     }
 
     private Stream<Element> section(String name) {
@@ -42,61 +31,28 @@ final class Configured {
                 .flatMap(it -> it.children().stream());
     }
 
-    Optional<Element> resource(String name) {
-        return Optional.ofNullable(resources.get(InstanceName.base(name)));
-    }
-
-    /// The outermost group, clone or bundle that contains it, else itself.
-    Optional<Element> top(String name) {
-        return resource(name).map(it -> tops.get(it.id()));
-    }
-
-    /// Its group, else itself; none for clones and fence devices, which Systole's commands don't move.
-    Optional<String> movable(String name) {
-        return top(name)
-                .filter(it -> it.is("group") || (it.is("primitive") && !agent(it).isFenceDevice()))
-                .map(Element::id);
+    ResourceTree resources() {
+        return cib.resources();
     }
 
     /// Whether Systole's commands start and manage it by this name.
     boolean isOperable(String name) {
-        return top(name)
+        return resources()
+                .top(name)
                 .filter(it ->
-                        it.is("group") || (it.id().equals(name) && !agent(it).isFenceDevice()))
+                        it instanceof GroupDefinition
+                                || (it.id().equals(name) && !resources().isFenceDevice(name)))
                 .isPresent();
     }
 
     boolean isVm(String name) {
-        return resource(name)
-                .filter(it ->
-                        agent(it)
-                                .isVm(
-                                        value(Optional.of(it), "meta_attributes", "allow-migrate")
-                                                .filter(LenientParser::isTrue)
-                                                .isPresent()))
-                .isPresent();
+        return effective.isVm(name);
     }
 
     /// Whether all of the resource consists of agents that set health attributes.
     boolean reportsHealth(String name) {
-        return resource(name)
-                .filter(it ->
-                        it.everything()
-                                .filter(part -> part.is("primitive"))
-                                .allMatch(part -> agent(part).reportsHealth()))
-                .isPresent();
-    }
-
-    private AgentName agent(Element resource) {
-        Element it =
-                resource.attribute("template")
-                        .flatMap(id ->
-                                section("resources")
-                                        .filter(other -> other.id().equals(id))
-                                        .findFirst())
-                        .orElse(resource);
-        return new AgentName(
-                it.attribute("class", ""), it.attribute("provider", ""), it.attribute("type", ""));
+        return resources().find(name).isPresent()
+                && resources().primitives(name).stream().allMatch(it -> it.agent().reportsHealth());
     }
 
     Optional<Element> constraint(String id) {
@@ -133,19 +89,16 @@ final class Configured {
     }
 
     long capacity(NodeName node, String name) {
-        return amount(node(node), name);
+        return LenientParser.integer(value(node(node), "utilization", name).orElse("")).orElse(0);
     }
 
     long need(String resource, String name) {
-        return amount(resource(resource), name);
+        return LenientParser.integer(effective.utilization(resource).getOrDefault(name, ""))
+                .orElse(0);
     }
 
     private Optional<Element> node(NodeName node) {
         return section("nodes").filter(ChangedDocument.isNode(node)).findFirst();
-    }
-
-    private static long amount(Optional<Element> owner, String name) {
-        return LenientParser.integer(value(owner, "utilization", name).orElse("")).orElse(0);
     }
 
     private static Optional<String> value(Optional<Element> owner, String block, String name) {

@@ -3,6 +3,8 @@ package io.systole.simulator.remedy;
 import static java.util.stream.Collectors.joining;
 
 import io.systole.cib.config.RequestedLocation;
+import io.systole.cib.config.ResourceDefinition;
+import io.systole.cib.config.ResourceDefinition.BundleDefinition;
 import io.systole.cib.document.Edit;
 import io.systole.cib.document.Element;
 import io.systole.model.Commands;
@@ -46,13 +48,13 @@ final class Remedies {
                     case "is-managed=true" -> "systole maintenance off {0}";
                     default -> "";
                 };
-        return configured.resource(resource).stream()
+        return configured.resources().find(resource).stream()
                 .flatMap(it -> {
                     Commands usual = Commands.metaAttribute(it.id(), name, value);
                     Commands special =
                             new Commands(
                                             configured.isOperable(it.id()) ? own : "",
-                                            it.is("bundle")
+                                            it instanceof BundleDefinition
                                                     ? "pcs resource bundle update {0} meta {1}={2}"
                                                     : "",
                                             "",
@@ -63,7 +65,7 @@ final class Remedies {
                             harm,
                             new Commands(
                                     special.systole(),
-                                    it.is("bundle") ? special.pcs() : usual.pcs(),
+                                    it instanceof BundleDefinition ? special.pcs() : usual.pcs(),
                                     usual.crmsh(),
                                     usual.pacemaker()),
                             new Change.Meta(it.id(), name, value));
@@ -161,7 +163,7 @@ final class Remedies {
         if (!configured.requests(resource).equals(List.of(request.id())))
             return delete(request.id(), Harm.NONE);
         String own =
-                configured.movable(resource).equals(Optional.of(resource))
+                configured.resources().movable(resource).equals(Optional.of(resource))
                         ? "systole unpin {0}"
                         : "";
         return of(
@@ -207,12 +209,16 @@ final class Remedies {
     }
 
     private Stream<String> movable(String resource, NodeName node) {
-        return configured.movable(resource).filter(_ -> configured.hosts().contains(node)).stream();
+        return configured
+                .resources()
+                .movable(resource)
+                .filter(_ -> configured.hosts().contains(node))
+                .stream();
     }
 
     /// pcs takes locations only for a whole clone, not for what is cloned.
     Stream<Remedy> location(String resource, NodeName node, Score score, Role role) {
-        return configured.top(resource).map(Element::id).stream()
+        return configured.resources().top(resource).map(ResourceDefinition::id).stream()
                 .flatMap(top -> {
                     boolean promotes = role == Role.PROMOTED;
                     String id = Edit.id(top + (promotes ? "-promoted-on-" : "-on-") + node);

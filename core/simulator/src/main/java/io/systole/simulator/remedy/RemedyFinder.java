@@ -127,7 +127,7 @@ final class RemedyFinder {
                                     "if the two may share a host when there is no other",
                                     remedies.finite(it.bond().id(), PREFER_APART)));
             case Reason.AllInstancesPlaced(var name, var most) ->
-                    configured.top(name).stream()
+                    configured.resources().top(name).stream()
                             .flatMap(top ->
                                     remedies.meta(
                                             top.id(),
@@ -304,7 +304,7 @@ final class RemedyFinder {
 
     /// Only the agent can tell that its node is healthy again, and it can't while it is banned from there.
     private Stream<Remedy> healthAgent(Reason.Banned ban) {
-        return configured.top(ban.resource()).stream()
+        return configured.resources().top(ban.resource()).stream()
                 .filter(it -> ban.by().isHealth() && configured.reportsHealth(it.id()))
                 .flatMap(it -> remedies.meta(it.id(), "allow-unhealthy-nodes", "true", Harm.NONE));
     }
@@ -398,7 +398,7 @@ final class RemedyFinder {
                 .flatMap(order -> {
                     String then =
                             order.attribute("then")
-                                    .filter(it -> configured.resource(it).isPresent())
+                                    .filter(it -> configured.resources().find(it).isPresent())
                                     .orElse(follows.resource());
                     var keep =
                             when(
@@ -476,7 +476,7 @@ final class RemedyFinder {
     }
 
     private boolean canMigrate(String resource) {
-        return plan.outcomes(configured.movable(resource).orElse(resource)).stream()
+        return plan.outcomes(configured.resources().movable(resource).orElse(resource)).stream()
                 .allMatch(Outcome::canMigrate);
     }
 

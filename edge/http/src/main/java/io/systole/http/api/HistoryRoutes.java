@@ -2,9 +2,9 @@ package io.systole.http.api;
 
 import io.systole.cib.document.Element;
 import io.systole.cib.status.FailedCheck;
+import io.systole.cib.xml.CibReader;
 import io.systole.control.ActiveOnHost;
 import io.systole.control.CibDocument;
-import io.systole.control.ConfiguredResources;
 import io.systole.control.history.ClusterHistory;
 import io.systole.control.history.ClusterHistory.Gap;
 import io.systole.control.history.ExplainedDecision;
@@ -136,7 +136,7 @@ final class HistoryRoutes {
 
     private static Map<String, NodeName> places(Element document) {
         var places = new TreeMap<String, NodeName>();
-        var single = ConfiguredResources.of(document).single();
+        var single = CibReader.understand(document).resources().single();
         for (NodeName host : CibDocument.hosts(document).keySet())
             for (String resource : ActiveOnHost.on(document, host))
                 if (single.contains(resource)) places.putIfAbsent(resource, host);

@@ -1,6 +1,5 @@
 package io.systole.pacemaker.migration;
 
-import io.systole.control.ConfiguredResources;
 import io.systole.control.LoadReport.Amount;
 import io.systole.control.Snapshot;
 import io.systole.control.load.LoadMeter;
@@ -58,7 +57,7 @@ final class LoadSampler {
         var libvirt = new TreeMap<String, Map<String, String>>();
         var xen = new TreeMap<String, String>();
         var guessed = new TreeMap<String, Name.Guessed>();
-        for (String vm : ConfiguredResources.of(cluster.cib()).machines()) {
+        for (String vm : cluster.observe().configured().machines()) {
             Map<String, String> parameters = cluster.observe().parameters(vm, host);
             if (parameters.containsKey("xmfile")) xen.put(GuestNames.of(vm, parameters), vm);
             else if (parameters.containsKey("config")) {

@@ -1,0 +1,102 @@
+package io.systole.cib.config;
+
+import io.systole.cib.config.ResourceDefinition.BundleDefinition;
+import io.systole.cib.config.ResourceDefinition.CloneDefinition;
+import io.systole.cib.config.ResourceDefinition.GroupDefinition;
+import io.systole.cib.config.ResourceDefinition.PrimitiveDefinition;
+import io.systole.model.InstanceName;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/// How the configured resources are nested. A name may have the number of an instance. Lists are in document order.
+///
+/// It reads no meta-attributes, because their values depend on rules, defaults and the time.
+public final class ResourceTree {
+    private record Entry(ResourceDefinition resource, ResourceDefinition top) {}
+
+    private final Map<String, Entry> entries = new LinkedHashMap<>();
+
+    public ResourceTree(List<ResourceDefinition> topLevel) {
+        for (ResourceDefinition top : topLevel)
+            within(top).forEach(it -> entries.putIfAbsent(it.id(), new Entry(it, top)));
+    }
+
+    /// The resource and all that it contains, parents first.
+    private static Stream<ResourceDefinition> within(ResourceDefinition resource) {
+        Stream<? extends ResourceDefinition> parts =
+                switch (resource) {
+                    case PrimitiveDefinition _ -> Stream.empty();
+                    case GroupDefinition it -> it.members().stream();
+                    case CloneDefinition it -> within(it.child());
+                    case BundleDefinition it -> it.primitive().stream();
+                };
+        return Stream.concat(Stream.of(resource), parts);
+    }
+
+    public Stream<ResourceDefinition> all() {
+        return entries.values().stream().map(Entry::resource);
+    }
+
+    public Optional<ResourceDefinition> find(String name) {
+        return entry(name).map(Entry::resource);
+    }
+
+    /// The outermost group, clone or bundle that contains it, else itself.
+    public Optional<ResourceDefinition> top(String name) {
+        return entry(name).map(Entry::top);
+    }
+
+    private Optional<Entry> entry(String name) {
+        return Optional.ofNullable(
+                entries.getOrDefault(name, entries.get(InstanceName.base(name))));
+    }
+
+    /// Those that a resource consists of.
+    public List<PrimitiveDefinition> primitives(String name) {
+        return find(name).stream()
+                .flatMap(ResourceTree::within)
+                .filter(PrimitiveDefinition.class::isInstance)
+                .map(PrimitiveDefinition.class::cast)
+                .toList();
+    }
+
+    /// Whether it is a clone or a bundle, or a part of one.
+    public boolean isCloned(String name) {
+        return top(name)
+                .filter(it -> it instanceof CloneDefinition || it instanceof BundleDefinition)
+                .isPresent();
+    }
+
+    public boolean isFenceDevice(String name) {
+        return find(name).orElse(null) instanceof PrimitiveDefinition it
+                && it.agent().isFenceDevice();
+    }
+
+    /// Its group, else itself; none for clones and fence devices, which Systole's commands don't move.
+    public Optional<String> movable(String name) {
+        return top(name)
+                .map(ResourceDefinition::id)
+                .filter(it -> !isCloned(it) && !isFenceDevice(it));
+    }
+
+    /// The primitives of which one copy runs, without fence devices.
+    public Set<String> single() {
+        return primitives(it -> !isCloned(it) && !isFenceDevice(it));
+    }
+
+    public Set<String> primitives(Predicate<String> which) {
+        var ids = new LinkedHashSet<String>();
+        all().filter(PrimitiveDefinition.class::isInstance)
+                .map(ResourceDefinition::id)
+                .filter(which)
+                .forEach(ids::add);
+        return Collections.unmodifiableSet(ids);
+    }
+}

@@ -1,0 +1,66 @@
+package io.systole.scheduler.observe;
+
+import io.systole.cib.config.ResourceTree;
+import io.systole.scheduler.inventory.Inventory;
+import io.systole.scheduler.inventory.Primitive;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/// The configured primitives, with their options as the scheduler resolves them. Lists are in document order.
+public final class ConfiguredResources {
+    private final ResourceTree tree;
+
+    /// Of a cloned one, its first instance.
+    private final Map<String, Primitive> primitives = new HashMap<>();
+
+    private final Set<String> single;
+
+    ConfiguredResources(Inventory inventory) {
+        tree = inventory.cib().resources();
+        single = tree.single();
+        for (var resource : inventory.all())
+            if (resource instanceof Primitive it) primitives.putIfAbsent(it.baseId(), it);
+    }
+
+    /// The primitives of which one copy runs, without fence devices.
+    public Set<String> single() {
+        return single;
+    }
+
+    /// The VMs among [#single]; if there are none, all of those.
+    public List<String> machines() {
+        List<String> vms = single().stream().filter(this::isVm).toList();
+        return vms.isEmpty() ? List.copyOf(single()) : vms;
+    }
+
+    /// Those of [#single], then the cloned ones.
+    public List<String> all() {
+        return Stream.concat(single().stream(), tree.primitives(tree::isCloned).stream()).toList();
+    }
+
+    public Set<String> promotable() {
+        return tree.primitives(
+                id -> primitive(id).filter(it -> it.options().promotable()).isPresent());
+    }
+
+    public boolean isVm(String name) {
+        return primitive(name).filter(Primitive::isVm).isPresent();
+    }
+
+    /// The capacity that a primitive needs, as written.
+    public Map<String, String> utilization(String name) {
+        return primitive(name).map(Primitive::utilization).orElse(Map.of());
+    }
+
+    public boolean hasFenceDevice() {
+        return !tree.primitives(tree::isFenceDevice).isEmpty();
+    }
+
+    private Optional<Primitive> primitive(String name) {
+        return tree.find(name).map(it -> primitives.get(it.id()));
+    }
+}
