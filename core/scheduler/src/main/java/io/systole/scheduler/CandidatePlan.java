@@ -1,10 +1,63 @@
 package io.systole.scheduler;
 
+import io.systole.model.Behavior;
+import io.systole.scheduler.check.PlanCheck;
+import io.systole.scheduler.graph.GraphWriter;
+import io.systole.scheduler.hold.PostponedRecoveries;
 import io.systole.scheduler.outage.ImpactAnalysis;
-import io.systole.scheduler.placement.Assignment;
-import io.systole.scheduler.plan.ActionPlan;
+import io.systole.scheduler.outage.PlanCost;
+import io.systole.scheduler.outage.PlanFaults;
+import io.systole.scheduler.placement.Holds;
+import java.util.LinkedHashSet;
+import org.jspecify.annotations.Nullable;
 
-/// A possible plan, and its impact.
-///
-/// @param analysis of the plan without its optional orders
-record CandidatePlan(Assignment assignment, ActionPlan plan, ImpactAnalysis analysis) {}
+/// The plan of one round.
+final class CandidatePlan {
+    private final ImpactAnalysis analysis;
+    private @Nullable ImpactAnalysis possible;
+    private @Nullable PlanCost cost;
+
+    CandidatePlan(ImpactAnalysis analysis) {
+        this.analysis = analysis;
+    }
+
+    /// With all actions that were chosen.
+    ImpactAnalysis analysis() {
+        return analysis;
+    }
+
+    Holds holds() {
+        return analysis.assignment().holds();
+    }
+
+    /// Without the actions that could never begin, or must not yet: even with holds, some may remain.
+    ImpactAnalysis possible() {
+        if (possible == null) possible = withoutStuckActions();
+        return possible;
+    }
+
+    private ImpactAnalysis withoutStuckActions() {
+        var situation = analysis.situation();
+        if (!situation.inventory().policy().has(Behavior.RESOLVE_STUCK_ACTIONS)) return analysis;
+        var left = new LinkedHashSet<>(analysis.stuckActions());
+        left.addAll(
+                PostponedRecoveries.of(
+                        situation,
+                        analysis.constraints().all(),
+                        analysis.plan(),
+                        analysis::isRedefined));
+        return left.isEmpty() ? analysis : analysis.without(left);
+    }
+
+    PlanCost cost() {
+        if (cost == null) cost = new PlanCost(possible(), this::faults);
+        return cost;
+    }
+
+    private PlanFaults faults() {
+        var situation = analysis.situation();
+        var graph = GraphWriter.write(possible().plan(), situation, analysis.assignment());
+        var breaches = PlanCheck.breaches(situation, analysis.constraints().all(), graph);
+        return PlanFaults.of(possible(), breaches.size(), analysis.stuckActions().size());
+    }
+}

@@ -1,109 +1,117 @@
 package io.systole.scheduler;
 
-import io.systole.model.Task;
 import io.systole.scheduler.constraint.Constraints;
 import io.systole.scheduler.hold.HoldPlanner;
+import io.systole.scheduler.hold.PacemakerPlacement;
+import io.systole.scheduler.outage.ImpactAnalysis;
+import io.systole.scheduler.placement.Assignment;
+import io.systole.scheduler.placement.DirectedMove;
 import io.systole.scheduler.placement.Holds;
 import io.systole.scheduler.situation.Situation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
-/// Plans repeatedly under `continuity`: each round holds the resources that the last plan would interrupt without
-/// consent.
+/// Plans repeatedly under `continuity`, and takes the candidate with the lowest [PlanCost]; of equals the first.
 ///
-/// The rounds end when one adds no hold, or at [#MAX_ROUNDS]. Holds include what follows from them, so it usually takes
-/// few. Four corrections follow:
+/// A candidate begins with some pins. Each round adds holds for the resources that the last plan would interrupt without consent,
+/// until there are no more, or up to [#MAX_ROUNDS]. Holds include what follows from them, so it usually takes few.
 ///
-/// 1. If steps of the last plan could never begin, an earlier plan with a smaller penalty replaces it.
-/// 2. Holds that would keep a host from shutting down are released, and the rounds go on.
-/// 3. If there are none, VMs may migrate to make room for one that is down.
-/// 4. If the holds have only added interruptions during a shutdown, the first plan is taken.
+/// The first candidate begins with the standing holds. While the best one has a loss that may be avoidable, others follow: in which no
+/// service loses its room; in which VMs migrate to make room; with the moves that were skipped as mere preferences; and those of
+/// [PacemakerPlacement].
 final class ReplanningLoop {
     static final int MAX_ROUNDS = 12;
-
-    /// @param isCutShort the last round still found something to hold
-    record Result(CandidatePlan plan, boolean isCutShort) {}
-
-    private record Rounds(List<CandidatePlan> plans, boolean isCutShort) {}
+    private static final int MAX_SINGLE_MOVES = 16;
 
     private final HoldPlanner holdPlanner;
     private final Function<Holds, CandidatePlan> planning;
+    private final Supplier<Assignment> pacemakersPlacement;
+
+    /// @param isCutShort the last round still found something to hold
+    record Result(CandidatePlan plan, boolean isCutShort) {
+        Result orCheaper(Result other) {
+            return other.plan.cost().isLowerThan(plan.cost()) ? other : this;
+        }
+    }
 
     ReplanningLoop(
-            Situation situation, Constraints constraints, Function<Holds, CandidatePlan> planning) {
+            Situation situation,
+            Constraints constraints,
+            Function<Holds, CandidatePlan> planning,
+            Supplier<Assignment> pacemakersPlacement) {
         this.holdPlanner = new HoldPlanner(situation, constraints);
         this.planning = planning;
+        this.pacemakersPlacement = pacemakersPlacement;
     }
 
-    Result settle() {
-        Rounds rounds = rounds(holdPlanner.standingHolds());
-        CandidatePlan settled = best(rounds.plans());
-        Holds released = holdPlanner.releaseForShutdown(settled.analysis());
-        CandidatePlan corrected =
-                released.equals(settled.assignment().holds())
-                        ? withRoomForStopped(settled)
-                        : best(rounds(released).plans());
-        return new Result(
-                withoutVainHolds(corrected, rounds.plans().getFirst()), rounds.isCutShort());
+    Result cheapest() {
+        CandidatePlan first = planning.apply(holdPlanner.standingHolds());
+        Result best = settle(first);
+        best = orCheaper(best, holdPlanner::withRoomKept);
+        best = orCheaper(best, holdPlanner::withRoomForStopped);
+        best = withForgoneMoves(best);
+        var losses = best.plan().cost().avoidableLosses();
+        if (losses.isEmpty()) return best;
+        var placement = new PacemakerPlacement(pacemakersPlacement.get(), first.analysis());
+        for (Holds pins : placement.candidates(best.plan().analysis(), losses))
+            if (!best.plan().cost().avoidableLosses().isEmpty())
+                best = best.orCheaper(settle(pins));
+        return best;
     }
 
-    private Rounds rounds(Holds first) {
-        var plans = new ArrayList<CandidatePlan>();
-        Holds holds = first;
-        while (true) {
-            plans.add(planning.apply(holds));
-            Holds more = holdPlanner.extendHolds(plans.getLast().analysis());
-            boolean isSettled = more.equals(holds);
-            if (isSettled || plans.size() == MAX_ROUNDS) return new Rounds(plans, !isSettled);
-            holds = more;
+    private Result orCheaper(Result best, Function<ImpactAnalysis, Holds> candidate) {
+        if (best.plan().cost().avoidableLosses().isEmpty()) return best;
+        Holds pins = candidate.apply(best.plan().analysis());
+        return pins.equals(best.plan().holds()) ? best : best.orCheaper(settle(pins));
+    }
+
+    /// A move that lets another resource run is more than a preference. If all such moves together help, one of them may be enough.
+    private Result withForgoneMoves(Result calm) {
+        var assignment = calm.plan().analysis().assignment();
+        var down =
+                calm.plan().cost().avoidableLosses().stream()
+                        .filter(it -> assignment.node(it).isEmpty())
+                        .findFirst();
+        if (down.isEmpty() || assignment.forgone().isEmpty()) return calm;
+        var purpose = new DirectedMove.Spares(down.get(), true);
+        List<DirectedMove> moves =
+                assignment.forgone().values().stream()
+                        .distinct()
+                        .map(it -> new DirectedMove(it.leader(), it.target(), purpose))
+                        .toList();
+        Result best = calm.orCheaper(settle(calm.plan().holds().with(moves, List.of())));
+        if (best != calm && moves.size() > 1)
+            for (DirectedMove move : moves.stream().limit(MAX_SINGLE_MOVES).toList())
+                best = best.orCheaper(settle(calm.plan().holds().with(List.of(move), List.of())));
+        return best;
+    }
+
+    private Result settle(Holds pins) {
+        return settle(planning.apply(pins));
+    }
+
+    /// Holds that would keep a host from shutting down are released, and the rounds go on.
+    private Result settle(CandidatePlan first) {
+        Result held = rounds(first);
+        Holds released = holdPlanner.releaseForShutdown(held.plan().analysis());
+        return released.equals(held.plan().holds()) ? held : rounds(planning.apply(released));
+    }
+
+    /// The last plan. If some of its actions could never begin, an earlier one may cost less.
+    private Result rounds(CandidatePlan first) {
+        var plans = new ArrayList<>(List.of(first));
+        Holds more = holdPlanner.extendHolds(first.analysis());
+        while (!more.equals(plans.getLast().holds()) && plans.size() < MAX_ROUNDS) {
+            plans.add(planning.apply(more));
+            more = holdPlanner.extendHolds(plans.getLast().analysis());
         }
-    }
-
-    /// Holds can't keep a host from shutting down, so they may spare nothing, and take the room of a VM that could leave live.
-    private CandidatePlan withoutVainHolds(CandidatePlan held, CandidatePlan first) {
-        var analysis = first.analysis();
-        boolean isBetter =
-                analysis.interruptions().size() < held.analysis().interruptions().size()
-                        && analysis.interruptions().stream()
-                                .allMatch(it -> held.analysis().interrupts(it.resource()))
-                        && holdPlanner.isSafeForShutdown(analysis);
-        return isBetter ? first : held;
-    }
-
-    /// Room is made only if all of it works at once, and nothing else suffers.
-    private CandidatePlan withRoomForStopped(CandidatePlan settled) {
-        Holds holds = holdPlanner.withRoomForStopped(settled.analysis());
-        if (holds.equals(settled.assignment().holds())) return settled;
-        CandidatePlan tried = planning.apply(holds);
-        var analysis = tried.analysis();
-        boolean works =
-                holds.all().stream()
-                                .filter(it -> !settled.assignment().holds().concern(it.resource()))
-                                .allMatch(it ->
-                                        analysis.chosen(it.resource()).stream()
-                                                .anyMatch(action ->
-                                                        action.is(Task.START)
-                                                                || action.is(Task.MIGRATE_TO)))
-                        && analysis.interruptions().stream()
-                                .allMatch(it -> settled.analysis().interrupts(it.resource()))
-                        && analysis.stuckActions().isEmpty()
-                        && holdPlanner.extendHolds(analysis).equals(holds);
-        return works ? tried : settled;
-    }
-
-    /// The plan with the lowest penalty, and of equals the latest.
-    private CandidatePlan best(List<CandidatePlan> rounds) {
-        CandidatePlan best = rounds.getLast();
-        if (rounds.size() == 1 || best.analysis().stuckActions().isEmpty()) return best;
-        var lowest = holdPlanner.penaltyOf(best.analysis());
-        for (CandidatePlan round : rounds.reversed()) {
-            var penalty = holdPlanner.penaltyOf(round.analysis());
-            if (penalty.compareTo(lowest) >= 0) continue;
-            if (!holdPlanner.keepsNeeds(round.analysis())) continue;
-            best = round;
-            lowest = penalty;
-        }
+        CandidatePlan last = plans.removeLast();
+        var best = new Result(last, !more.equals(last.holds()));
+        if (!plans.isEmpty() && !last.analysis().stuckActions().isEmpty())
+            for (CandidatePlan earlier : plans.reversed())
+                best = best.orCheaper(new Result(earlier, best.isCutShort()));
         return best;
     }
 }

@@ -12,16 +12,17 @@ import io.systole.scheduler.graph.GraphPictureWriter;
 import io.systole.scheduler.graph.GraphWriter;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.outage.HeldResource;
+import io.systole.scheduler.outage.ImpactAnalysis;
 import io.systole.scheduler.outage.ImpactReport;
 import io.systole.scheduler.placement.Assignment;
 import io.systole.scheduler.placement.Hold;
+import io.systole.scheduler.plan.ActionPlan;
 import io.systole.scheduler.situation.Situation;
 import io.systole.transition.GraphPicture;
 import io.systole.transition.TransitionGraph;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// A plan as a transition graph, with its reasons and its impact.
@@ -44,32 +45,31 @@ public final class Schedule {
     private final Input input;
     private final Situation situation;
     private final Constraints constraints;
-    private final CandidatePlan candidate;
+    private final ImpactAnalysis analysis;
+    private final ActionPlan plan;
     private final boolean isCutShort;
-    private final Supplier<TransitionGraph> graphSupplier;
     private final Explanation explanation;
     private @Nullable TransitionGraph graph;
 
+    /// @param plan that of the analysis, with the orders that only save time
     Schedule(
             Input input,
-            Situation situation,
-            Constraints constraints,
-            CandidatePlan candidate,
+            ImpactAnalysis analysis,
+            ActionPlan plan,
             boolean isCutShort,
-            Supplier<TransitionGraph> graphSupplier,
             Explanation explanation) {
         this.input = input;
-        this.situation = situation;
-        this.constraints = constraints;
-        this.candidate = candidate;
+        this.situation = analysis.situation();
+        this.constraints = analysis.constraints().all();
+        this.analysis = analysis;
+        this.plan = plan;
         this.isCutShort = isCutShort;
-        this.graphSupplier = graphSupplier;
         this.explanation = explanation;
     }
 
     /// The steps and their order. Written on first use, because some callers only want to know what would change.
     public TransitionGraph graph() {
-        if (graph == null) graph = graphSupplier.get();
+        if (graph == null) graph = GraphWriter.write(plan, situation, assignment());
         return graph;
     }
 
@@ -92,14 +92,13 @@ public final class Schedule {
         var checked = CheckedGraph.of(situation, constraints, graph());
         if (checked.prevented().isEmpty()) return checked;
         // An optional order must not take a migration out together with the step that it waits for.
-        var plain = GraphWriter.write(candidate.analysis().plan(), situation, assignment());
+        var plain = GraphWriter.write(analysis.plan(), situation, assignment());
         return CheckedGraph.of(situation, constraints, plain);
     }
 
     /// The graph as a diagram, with the actions that were left out of it.
     public GraphPicture picture() {
-        return GraphPictureWriter.draw(
-                candidate.plan(), graph(), situation, candidate.assignment());
+        return GraphPictureWriter.draw(plan, graph(), situation, analysis.assignment());
     }
 
     /// The status it starts from, the changes in words, scores and reasons.
@@ -117,7 +116,7 @@ public final class Schedule {
     }
 
     Assignment assignment() {
-        return candidate.assignment();
+        return analysis.assignment();
     }
 
     public Input input() {
@@ -153,6 +152,6 @@ public final class Schedule {
 
     /// What is held where it runs, with only the first reason: no causes are searched for.
     public List<HeldResource> stays() {
-        return candidate.analysis().stays(Hold::because);
+        return analysis.stays(Hold::because);
     }
 }

@@ -12,7 +12,6 @@ import io.systole.scheduler.drift.Drift.Secrets;
 import io.systole.scheduler.explain.Explanation;
 import io.systole.scheduler.fencing.FencingPlanner;
 import io.systole.scheduler.graph.GraphWriter;
-import io.systole.scheduler.hold.PostponedRecoveries;
 import io.systole.scheduler.inventory.Inventory;
 import io.systole.scheduler.migration.ChangeChecks;
 import io.systole.scheduler.migration.MigrationHistoryCleanup;
@@ -49,7 +48,6 @@ import io.systole.scheduler.status.InterpretedStatus;
 import io.systole.transition.TransitionGraph;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -110,23 +108,20 @@ public final class Scheduler {
     private Schedule decide() {
         var result =
                 input.policy().has(Behavior.HOLD_WITHOUT_CONSENT)
-                        ? new ReplanningLoop(situation, constraints, this::planAndRemember).settle()
+                        ? new ReplanningLoop(
+                                        situation,
+                                        constraints,
+                                        this::planAndRemember,
+                                        this::placeAsPacemaker)
+                                .cheapest()
                         : new ReplanningLoop.Result(plan(Holds.NONE), false);
-        var settled = result.plan();
-        var candidate =
-                withOptionalOrders(
-                        input.policy().has(Behavior.RESOLVE_STUCK_ACTIONS)
-                                ? withoutStuckActions(settled)
-                                : settled);
+        ImpactAnalysis analysis = result.plan().possible();
         return new Schedule(
                 input,
-                situation,
-                constraints,
-                candidate,
+                analysis,
+                withOptionalOrders(analysis),
                 result.isCutShort(),
-                () -> GraphWriter.write(candidate.plan(), situation, candidate.assignment()),
-                new Explanation(
-                        drift, candidate.analysis(), rounds, settled.analysis()::stuckActions));
+                new Explanation(drift, analysis, rounds, result.plan().analysis()::stuckActions));
     }
 
     private CandidatePlan planAndRemember(Holds holds) {
@@ -135,11 +130,23 @@ public final class Scheduler {
         return round;
     }
 
+    /// That policy reads the histories differently, so it needs facts of its own.
+    private Assignment placeAsPacemaker() {
+        var stock =
+                InterpretedStatus.read(
+                        Inventory.expand(input.cib(), input.now(), Policy.PACEMAKER));
+        return place(stock, Constraints.resolve(stock.inventory(), stock), Holds.NONE);
+    }
+
+    private static Assignment place(Situation situation, Constraints constraints, Holds holds) {
+        var scores = Preferences.gather(situation.inventory(), situation, constraints, holds);
+        return Assigner.assign(situation.inventory(), situation, constraints, scores);
+    }
+
     /// One round: chooses the nodes, plans the actions, and decides which of them happen in which order.
     private CandidatePlan plan(Holds holds) {
         var inventory = situation.inventory();
-        var scores = Preferences.gather(inventory, situation, constraints, holds);
-        var assigned = Assigner.assign(inventory, situation, constraints, scores);
+        var assigned = place(situation, constraints, holds);
 
         var planning =
                 new Planning(situation, constraints, drift, assigned, draft(situation, assigned));
@@ -153,7 +160,9 @@ public final class Scheduler {
         ChangeChecks.mark(chosen, planning.situation(), planning.drift());
         if (inventory.policy().has(Behavior.MIGRATE_BY_PRIORITY))
             chosen = MigrationPriority.sort(chosen, constraints);
-        return analyse(planning.assignment(), planning.draft().freeze(chosen));
+        ActionPlan plan = planning.draft().freeze(chosen);
+        return new CandidatePlan(
+                new ImpactAnalysis(situation, constraints, drift, planning.assignment(), plan));
     }
 
     /// Adds actions and the orders between them. The sequence is that of Pacemaker's scheduler: it decides the numbers of
@@ -175,36 +184,16 @@ public final class Scheduler {
         FencingPlanner.plan(planning);
     }
 
-    /// Leaves out the actions that could never begin, or must not yet: even with holds, some may remain.
-    private CandidatePlan withoutStuckActions(CandidatePlan candidate) {
-        var left = new LinkedHashSet<>(candidate.analysis().stuckActions());
-        left.addAll(
-                PostponedRecoveries.of(
-                        situation,
-                        constraints,
-                        candidate.plan(),
-                        candidate.analysis()::isRedefined));
-        if (left.isEmpty()) return candidate;
-        return analyse(candidate.assignment(), candidate.plan().without(left));
-    }
-
     /// Adds orders that only save time. They come last, so that they change neither the actions nor the impact.
-    private CandidatePlan withOptionalOrders(CandidatePlan candidate) {
-        ActionPlan plan = candidate.plan();
+    private ActionPlan withOptionalOrders(ImpactAnalysis analysis) {
+        ActionPlan plan = analysis.plan();
         if (input.policy().has(Behavior.RECOVER_BEFORE_MIGRATING))
             plan = RecoveriesFirst.order(plan, situation);
         // A lost ticket may be the cause of a demotion, which then must not wait.
         if (input.policy().has(Behavior.STOP_PROMOTABLE_LAST)
                 && constraints.ticketEffects().isEmpty())
-            plan = PromotableStopsLast.order(plan, situation, candidate.analysis()::hasOwnCause);
-        return new CandidatePlan(candidate.assignment(), plan, candidate.analysis());
-    }
-
-    private CandidatePlan analyse(Assignment assignment, ActionPlan plan) {
-        return new CandidatePlan(
-                assignment,
-                plan,
-                new ImpactAnalysis(situation, constraints, drift, assignment, plan));
+            plan = PromotableStopsLast.order(plan, situation, analysis::hasOwnCause);
+        return plan;
     }
 
     /// Deletes the histories of migrations that are over. Only for a cluster in which nothing else is to be done.

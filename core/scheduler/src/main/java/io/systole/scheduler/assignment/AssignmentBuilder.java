@@ -14,6 +14,7 @@ import io.systole.scheduler.inventory.Requires;
 import io.systole.scheduler.inventory.Resource;
 import io.systole.scheduler.placement.Assignment;
 import io.systole.scheduler.placement.ForgoneMove;
+import io.systole.scheduler.placement.Hold;
 import io.systole.scheduler.placement.NodeOrder;
 import io.systole.scheduler.placement.NodeScores;
 import io.systole.scheduler.placement.Pin;
@@ -159,13 +160,20 @@ final class AssignmentBuilder implements PromotionBuilder {
         return first.holds().concern(resource);
     }
 
+    @Override
+    public boolean keepsRole(Resource resource) {
+        return isHeld(resource)
+                && resource.primitives().stream()
+                        .anyMatch(it -> first.holds().holdOf(it).isPresent());
+    }
+
     /// Fixes a held resource on its node and in its role before anything else is placed, so that colocated resources
     /// follow it and its capacity is taken.
     void hold(Pin hold) {
         Primitive resource = hold.resource();
         leaveOn(hold.node(), resource);
         Role role = situation.of(resource).role();
-        if (role == Role.PROMOTED) decideRole(resource, role);
+        if (role == Role.PROMOTED && hold instanceof Hold) decideRole(resource, role);
         else if (nextRole(resource) == Role.STOPPED) decideRole(resource, Role.UNKNOWN);
         resource.remoteNode()
                 .ifPresent(remote ->

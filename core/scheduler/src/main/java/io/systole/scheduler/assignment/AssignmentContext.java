@@ -20,7 +20,6 @@ import io.systole.scheduler.promotion.PromotionScores;
 import io.systole.scheduler.situation.Situation;
 import java.util.BitSet;
 import java.util.Optional;
-import java.util.function.Predicate;
 
 /// What the assigners share, and the one entry point for placing a resource.
 ///
@@ -45,11 +44,7 @@ final class AssignmentContext {
     private final BundleAssigner bundles;
 
     AssignmentContext(
-            Inventory inventory,
-            Situation situation,
-            Constraints constraints,
-            ScoreTables scores,
-            Predicate<Resource> mayForgo) {
+            Inventory inventory, Situation situation, Constraints constraints, ScoreTables scores) {
         this.inventory = inventory;
         this.situation = situation;
         this.constraints = constraints;
@@ -59,7 +54,7 @@ final class AssignmentContext {
         this.builder = new AssignmentBuilder(inventory, situation, constraints, scores);
         this.rebalancing = new Rebalancing(inventory, situation, constraints);
         this.partners = constraints.partners(new Progress());
-        this.merePreferences = new MerePreferences(this, mayForgo);
+        this.merePreferences = new MerePreferences(this);
         this.influence = new Influence(builder);
         var places = new SamePlace(builder, inventory);
         this.preferences =

@@ -48,8 +48,9 @@ final class InstanceAssigner {
         int held = 0;
         for (Resource instance : instances) {
             if (!builder.isHeld(instance)) continue;
-            context.situation.currentNode(instance).ifPresent(builder.scores(parent)::count);
-            context.assign(instance, context.situation.currentNode(instance), AssignmentMode.FINAL);
+            Optional<Node> node = builder.location(instance);
+            node.ifPresent(builder.scores(parent)::count);
+            context.assign(instance, node, AssignmentMode.FINAL);
             held++;
         }
         return held;

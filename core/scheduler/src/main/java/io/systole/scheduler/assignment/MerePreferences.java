@@ -1,5 +1,6 @@
 package io.systole.scheduler.assignment;
 
+import io.systole.model.Behavior;
 import io.systole.model.Role;
 import io.systole.scheduler.constraint.Colocation;
 import io.systole.scheduler.constraint.Location;
@@ -28,20 +29,19 @@ final class MerePreferences {
     private final AssignmentContext context;
     private final AssignmentBuilder builder;
     private final Situation situation;
-    private final Predicate<Resource> applies;
+    private final boolean applies;
 
-    /// @param applies to which resources
-    MerePreferences(AssignmentContext context, Predicate<Resource> applies) {
+    MerePreferences(AssignmentContext context) {
         this.context = context;
         this.builder = context.builder;
         this.situation = context.situation;
-        this.applies = applies;
+        this.applies = context.inventory.policy().has(Behavior.IGNORE_MERE_PREFERENCES);
     }
 
     /// The node to take, where the scores alone would give `best`.
     Node choose(Primitive primitive, Node best) {
         var activity = situation.of(primitive);
-        if (!applies.test(primitive)
+        if (!applies
                 || activity.active().contains(best)
                 || activity.failed()
                 || !isSingle(primitive)
@@ -77,7 +77,7 @@ final class MerePreferences {
     boolean keepsRole(Resource promoted, Resource rival) {
         Node home = builder.location(promoted).orElseThrow();
         Node target = builder.location(rival).orElseThrow();
-        if (!applies.test(promoted)
+        if (!applies
                 || promoted.isBundled()
                 || mayRelocate(promoted)
                 || !promoted.primitives().stream().allMatch(it -> mayRunOn(it, home))) return false;
@@ -87,6 +87,7 @@ final class MerePreferences {
         for (Colocation colocation : context.constraints.withThis(promoted.top()))
             if (colocation.primaryRole() == Role.PROMOTED && colocation.score().isInfinity())
                 party.addAll(party(colocation.dependent()));
+        party.removeIf(it -> builder.node(it).filter(node -> node != home).isPresent());
         var spared = party.stream().filter(it -> isToSpare(it, home)).findFirst();
         party.addAll(promoted.primitives());
         if (spared.isEmpty()

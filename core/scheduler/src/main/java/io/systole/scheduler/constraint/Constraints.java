@@ -13,6 +13,7 @@ import io.systole.scheduler.situation.Situation;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -177,5 +178,15 @@ public final class Constraints {
     /// Fencing demanded because of lost tickets, in configuration order.
     public List<RecoveryNeed.FencingWanted> demands() {
         return demands;
+    }
+
+    /// The colocations of the resource and its parents, in either role.
+    public Set<Colocation> colocations(Resource resource) {
+        var all = new LinkedHashSet<Colocation>();
+        for (Resource at : resource.lineage()) {
+            all.addAll(thisWith(at));
+            all.addAll(withThis(at));
+        }
+        return all;
     }
 }

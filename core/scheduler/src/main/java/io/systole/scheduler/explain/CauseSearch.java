@@ -162,17 +162,26 @@ final class CauseSearch {
         return List.of(kept(hold, why));
     }
 
-    private static Cause kept(Pin hold, List<Cause> why) {
+    private Cause kept(Pin hold, List<Cause> why) {
         String name = hold.resource().plainName();
         return new Reason.Kept(
                         name,
                         hold.node().name(),
                         List.of(hold.because()),
-                        hold instanceof DirectedMove)
+                        hold instanceof DirectedMove
+                                && !situation
+                                        .currentNode(hold.resource())
+                                        .equals(Optional.of(hold.node())))
                 .from(why);
     }
 
     private List<Cause> held(Pin hold) {
+        if (hold instanceof DirectedMove(var winner, var node, DirectedMove.Spares _))
+            return situation.runningOn(node).stream()
+                    .filter(it -> decided.analysis.displacing(it).contains(winner))
+                    .flatMap(it -> decided.higherPriority(winner, it, node).stream())
+                    .map(Reason::end)
+                    .toList();
         Primitive sake = hold.relatedResource().orElse(hold.resource());
         if (hold instanceof Hold it && it.reason() == HoldReason.Plain.DRAIN_STAY)
             return OwnCauses.setting(sake, "on-drain");

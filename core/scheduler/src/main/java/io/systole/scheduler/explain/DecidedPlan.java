@@ -111,6 +111,17 @@ final class DecidedPlan {
                                 ScorePart.wishes(assignment.scores(it.leader()), it.target())));
     }
 
+    /// Present if the priorities explain that one gets the place of the other.
+    Optional<Reason> higherPriority(Resource winner, Resource loser, Node node) {
+        int high = winner.top().priority();
+        int low = loser.top().priority();
+        return high > low
+                ? Optional.of(
+                        new Reason.HigherPriority(
+                                winner.plainName(), node.name(), loser.plainName(), high, low))
+                : Optional.empty();
+    }
+
     boolean isLeftAlone(Primitive primitive) {
         return !assignment.isManaged(primitive) || situation.of(primitive).isLocationUncertain();
     }

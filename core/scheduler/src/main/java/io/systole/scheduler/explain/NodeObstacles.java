@@ -199,11 +199,9 @@ final class NodeObstacles {
                     && !there.contains(it)
                     && !need.byName().isEmpty())
                 found.add(
-                        new Reason.RoomTaken(node.name(), it.plainName())
-                                .from(
-                                        it.priority() > resource.priority()
-                                                ? OwnCauses.setting(it, "priority")
-                                                : List.of()));
+                        decided.higherPriority(it, resource, node)
+                                .orElseGet(() -> new Reason.RoomTaken(node.name(), it.plainName()))
+                                .end());
         return found;
     }
 
@@ -242,6 +240,8 @@ final class NodeObstacles {
             if (ban.resource() != resource || ban.node() != node) continue;
             if (ban.reason() instanceof BanReason.Unfit(var defect))
                 found.add(new Reason.HostUnfit(resource.plainName(), node.name(), defect).end());
+            if (ban.reason() instanceof BanReason.Displaced)
+                found.add(banned.from(newcomers(resource, node)));
             if (ban.reason() instanceof BanReason.Shutdown)
                 found.add(
                         new Reason.NotLive(resource.plainName(), ban.reason().describe(), false)

@@ -216,6 +216,11 @@ public sealed interface Reason {
     /// The partner arrives, and was placed first.
     record RoomTaken(NodeName node, String partner) implements Reason {}
 
+    /// The node can't run both, and the resource gets the place that the partner had.
+    record HigherPriority(
+            String resource, NodeName node, String partner, int priority, int otherPriority)
+            implements Reason {}
+
     // ---- What does less than people expect.
 
     record UnknownNode(String constraint, NodeName node) implements Reason {}

@@ -166,6 +166,9 @@ final class ReasonText {
                             .formatted(
                                     name, node, list(parts.stream().map(ScorePart::tell).toList()));
             case Reason.RoomTaken(var node, var partner) -> partner + " gets the room on " + node;
+            case Reason.HigherPriority(var name, var node, var partner, var own, var other) ->
+                    "%s (priority %d) gives way to %s (priority %d) on %s"
+                            .formatted(partner, other, name, own, node);
             case Reason.UnknownNode(var id, var node) ->
                     "the location '%s' has no effect: no node is called %s".formatted(id, node);
             case Reason.AnyRole(var name, var partner, var bond) ->

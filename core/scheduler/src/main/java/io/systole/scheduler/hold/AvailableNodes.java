@@ -71,7 +71,7 @@ final class AvailableNodes {
 
     private boolean hasRoom(Primitive resource, Node node) {
         return situation.inventory().options().placement() == PlacementStrategy.DEFAULT
-                || room(node).suffices(ArrivalConflicts.need(resource));
+                || room(node).suffices(Utilization.neededBy(resource));
     }
 
     Utilization room(Node node) {
@@ -82,7 +82,7 @@ final class AvailableNodes {
         Utilization room = Utilization.read(node.utilization());
         for (Resource other : situation.inventory().all())
             if (other instanceof Primitive primitive && countsOn(primitive, node))
-                room = room.minus(ArrivalConflicts.need(primitive));
+                room = room.minus(Utilization.neededBy(primitive));
         return room;
     }
 

@@ -1,11 +1,12 @@
 package io.systole.scheduler.hold;
 
 import io.systole.scheduler.inventory.Primitive;
+import io.systole.scheduler.outage.ArrivalConflicts;
+import io.systole.scheduler.outage.ImpactAnalysis;
 import io.systole.scheduler.placement.Hold;
 import io.systole.scheduler.placement.HoldReason;
 import io.systole.scheduler.placement.Holds;
 import io.systole.scheduler.placement.Pin;
-import io.systole.scheduler.plan.ActionPlan;
 import io.systole.scheduler.plan.Deadlock;
 import io.systole.scheduler.plan.DeadlockDetector;
 import io.systole.scheduler.situation.Situation;
@@ -24,14 +25,14 @@ record DeadlockResolver(
         var targets = new TemporaryTargets(review, new AvailableNodes(review));
         var resolver =
                 new DeadlockResolver(review.situation(), review.running(), review.holds(), targets);
-        return found.withPins(resolver.resolve(review.analysis().plan()));
+        return found.withPins(resolver.resolve(review.analysis()));
     }
 
     /// A resource that cannot move as planned moves to a temporary target, or stays. If several wait for one another,
     /// one of them is enough.
-    private List<Pin> resolve(ActionPlan plan) {
+    private List<Pin> resolve(ImpactAnalysis analysis) {
         var wanted = new ArrayList<Pin>();
-        for (Deadlock deadlock : DeadlockDetector.of(plan)) {
+        for (Deadlock deadlock : DeadlockDetector.of(analysis.plan())) {
             switch (deadlock) {
                 case Deadlock.Loop(var members) -> moveOrHold(members).ifPresent(wanted::add);
                 case Deadlock.Impossible(var members) -> {
@@ -44,7 +45,7 @@ record DeadlockResolver(
         }
         if (!wanted.isEmpty()) return wanted;
         var moving = new HashSet<Primitive>();
-        for (var conflict : new ArrivalConflicts(situation, plan, running).find()) {
+        for (var conflict : new ArrivalConflicts(analysis).find()) {
             if (conflict.residents().stream().anyMatch(moving::contains)) continue;
             moveOrHold(List.of(conflict.arriving())).ifPresent(wanted::add);
             moving.add(conflict.arriving());
@@ -64,7 +65,9 @@ record DeadlockResolver(
     private Optional<? extends Pin> moveOrHold(List<Primitive> members) {
         var free = members.stream().filter(this::isFree).toList();
         // If waiting on a third node doesn't resolve the deadlock, one that was to wait stays.
-        if (free.isEmpty()) return holdOne(members.stream().filter(holds::moves).toList());
+        if (free.isEmpty())
+            return holdOne(
+                    members.stream().filter(holds::moves).filter(running::canBeHeld).toList());
         var move = free.stream().flatMap(it -> temporaryTargets.of(it).stream()).findFirst();
         return move.isPresent() ? move : holdOne(free);
     }

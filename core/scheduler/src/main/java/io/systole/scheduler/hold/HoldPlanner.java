@@ -2,12 +2,18 @@ package io.systole.scheduler.hold;
 
 import io.systole.scheduler.constraint.ConstraintIndex;
 import io.systole.scheduler.constraint.Constraints;
+import io.systole.scheduler.inventory.Node;
+import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.need.Needs;
 import io.systole.scheduler.outage.ImpactAnalysis;
-import io.systole.scheduler.outage.Justification;
+import io.systole.scheduler.outage.Interruption;
+import io.systole.scheduler.placement.DirectedMove;
 import io.systole.scheduler.placement.Holds;
+import io.systole.scheduler.placement.Pin;
 import io.systole.scheduler.situation.Situation;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /// Decides which resources are held on their nodes, so that a new plan interrupts nothing without consent.
 public final class HoldPlanner {
@@ -65,35 +71,27 @@ public final class HoldPlanner {
         return review.holds().with(new RoomByMigration(review, nodes).forStopped(), List.of());
     }
 
-    /// Whether each resource that goes on keeps what it needs.
-    public boolean keepsNeeds(ImpactAnalysis analysis) {
-        return NeededResources.extend(review(analysis), Prevention.NONE).pins().isEmpty();
-    }
-
-    /// Whether a host shuts down, and the plan allows that without harm to the resources that keep running.
-    public boolean isSafeForShutdown(ImpactAnalysis analysis) {
-        if (situation.inventory().nodes().stream().noneMatch(it -> situation.of(it).shuttingDown()))
-            return false;
-        PlanPenalty penalty = penaltyOf(analysis);
-        var review = review(analysis);
-        var unready =
-                UnreadyTargets.extend(
-                        review, EvacuationBeforeRecovery.extend(review, Prevention.NONE));
-        return unready.equals(Prevention.NONE)
-                && penalty.conflicts() == 0
-                && penalty.stuck() == 0
-                && keepsNeeds(analysis)
-                && releaseForShutdown(analysis).equals(analysis.assignment().holds());
-    }
-
-    /// The disadvantages of a plan.
-    public PlanPenalty penaltyOf(ImpactAnalysis analysis) {
-        long unasked =
+    /// The present holds. If a service would be left stopped because others take its room, also pins for it and for all that stay.
+    public Holds withRoomKept(ImpactAnalysis analysis) {
+        var assignment = analysis.assignment();
+        var nodes = new AvailableNodes(review(analysis));
+        List<Primitive> crowdedOut =
                 analysis.interruptions().stream()
-                        .filter(it -> it.justification() == Justification.UNASKED)
-                        .count();
-        var conflicts = new ArrivalConflicts(situation, analysis.plan(), running).find();
-        return new PlanPenalty((int) unasked, conflicts.size(), analysis.stuckActions().size());
+                        .filter(it ->
+                                it.hasNoPlace() && nodes.lacksOnlyRoom(it.resource(), it.from()))
+                        .map(Interruption::resource)
+                        .toList();
+        if (crowdedOut.isEmpty()) return assignment.holds();
+        var purpose = new DirectedMove.Spares(crowdedOut.getFirst(), true);
+        var pins = new ArrayList<Pin>();
+        for (Node node : situation.inventory().nodes())
+            for (Primitive it : situation.runningOn(node))
+                if (running.canBeHeld(it)
+                        && !running.settlesMigration(it)
+                        && (crowdedOut.contains(it)
+                                || assignment.node(it).equals(Optional.of(node))))
+                    pins.add(new DirectedMove(it, node, purpose));
+        return assignment.holds().with(pins, List.of());
     }
 
     private PlanReview review(ImpactAnalysis analysis) {

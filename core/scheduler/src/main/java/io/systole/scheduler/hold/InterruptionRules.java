@@ -28,9 +28,7 @@ final class InterruptionRules {
         var nodes = new AvailableNodes(review);
         return List.of(
                 new StopDuringShutdown(review),
-                new StopOnAvoidedTarget(review),
                 new RoomByMigration(review, nodes),
-                new ArrivalWithItsInstance(review),
                 new StopForLackOfRoom(review, nodes),
                 new StopWithoutConsent(review),
                 new StopBeforeArrival(review));

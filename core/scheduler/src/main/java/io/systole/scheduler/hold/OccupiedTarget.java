@@ -2,6 +2,7 @@ package io.systole.scheduler.hold;
 
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
+import io.systole.scheduler.outage.ArrivalConflicts;
 import io.systole.scheduler.placement.BanReason;
 import io.systole.scheduler.plan.Deadlock;
 import io.systole.scheduler.situation.Situation;
@@ -17,9 +18,7 @@ final class OccupiedTarget implements TargetCheck {
         this.situation = review.situation();
         this.conflicts =
                 situation.inventory().nodes().stream().anyMatch(this::isEvacuated)
-                        ? new ArrivalConflicts(
-                                        situation, review.analysis().plan(), review.running())
-                                .find()
+                        ? new ArrivalConflicts(review.analysis()).find()
                         : List.of();
     }
 

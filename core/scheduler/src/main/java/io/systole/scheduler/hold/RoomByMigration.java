@@ -65,11 +65,11 @@ record RoomByMigration(PlanReview review, AvailableNodes nodes) implements HoldR
                         .flatMap(node -> review.situation().runningOn(node).stream())
                         .filter(review.running()::canBeHeld)
                         .toList();
-        Utilization need = ArrivalConflicts.need(resource);
+        Utilization need = Utilization.neededBy(resource);
         for (Primitive other : smallestFirst(residents)) {
             Node target = review.running().node(other);
             boolean suffices =
-                    nodes.room(target).plus(ArrivalConflicts.need(other)).suffices(need)
+                    nodes.room(target).plus(Utilization.neededBy(other)).suffices(need)
                             && mayMove(other, target);
             if (!suffices) continue;
             var third = nodeFor(other, target);
@@ -90,7 +90,7 @@ record RoomByMigration(PlanReview review, AvailableNodes nodes) implements HoldR
         var sorted = new ArrayList<>(running);
         sorted.sort(
                 Comparator.comparingInt(it ->
-                        ArrivalConflicts.need(it).byName().values().stream()
+                        Utilization.neededBy(it).byName().values().stream()
                                 .mapToInt(Integer::intValue)
                                 .sum()));
         return sorted;

@@ -7,14 +7,12 @@ import io.systole.scheduler.inventory.Clone;
 import io.systole.scheduler.inventory.Group;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
-import io.systole.scheduler.inventory.Resource;
 import io.systole.scheduler.migrationhistory.MigrationState;
 import io.systole.scheduler.placement.Hold;
 import io.systole.scheduler.placement.Hold.Strength;
 import io.systole.scheduler.placement.HoldReason;
 import io.systole.scheduler.situation.Activity;
 import io.systole.scheduler.situation.Situation;
-import java.util.LinkedHashSet;
 import java.util.Set;
 
 /// What the rules of this package ask of a running resource: whether and where it can be held, and what it is colocated with.
@@ -81,11 +79,6 @@ record RunningResources(Situation situation, Constraints constraints) {
 
     /// The colocations of the resource and its parents, in either role.
     Set<Colocation> colocations(Primitive resource) {
-        var all = new LinkedHashSet<Colocation>();
-        for (Resource at : resource.lineage()) {
-            all.addAll(constraints.thisWith(at));
-            all.addAll(constraints.withThis(at));
-        }
-        return all;
+        return constraints.colocations(resource);
     }
 }

@@ -13,51 +13,34 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// Prevents that a VM is stopped because no node has room for it. It stays, and the reason names the node that lacks least.
+/// Prevents that a resource is stopped because no node has room for it. It stays, and the reason names the node that lacks least.
 record StopForLackOfRoom(PlanReview review, AvailableNodes nodes) implements HoldRule {
     @Override
     public Optional<Prevention> prevent(Interruption interruption) {
         Primitive resource = interruption.resource();
         Node from = interruption.from();
         boolean applies =
-                ((interruption.justification() == Justification.UNASKED
-                                        && interruption.hasNoPlace())
-                                || isDisplaced(interruption))
+                interruption.hasNoPlace()
+                        && (interruption.justification() == Justification.UNASKED
+                                || wouldDisplaceOnceDown(resource, from))
                         && review.running().canBeHeld(resource);
         if (!applies) return Optional.empty();
         return reason(resource, from)
                 .map(it -> Prevention.by(new Hold(resource, from, Strength.KEEP_NODE, it)));
     }
 
-    /// A service does not give its room to what has no higher priority, and starts or could stay where it is. For a VM it may move,
-    /// but not stay down.
-    private boolean isDisplaced(Interruption interruption) {
+    /// A drain is no emergency. A service that it stops would be down in the next transition, and could displace a lower priority.
+    private boolean wouldDisplaceOnceDown(Primitive service, Node from) {
         var situation = review.situation();
-        Node node = interruption.from();
-        if (situation.of(node).isDrained()
-                || !(interruption.hasNoPlace() || interruption.isRelocation())) return false;
-        int priority = interruption.resource().top().priority();
-        var arriving =
-                situation.inventory().topLevel().stream()
-                        .flatMap(it -> it.primitives().stream())
-                        .filter(it -> review.assignment().node(it).filter(node::equals).isPresent())
-                        .filter(it -> !situation.of(it).active().contains(node))
-                        .toList();
-        return !arriving.isEmpty()
-                && arriving.stream()
-                        .allMatch(it ->
-                                (!situation.of(it).isActive()
-                                                || (interruption.hasNoPlace() && couldStay(it)))
-                                        && it.top().priority() <= priority
-                                        && (interruption.hasNoPlace() || !it.isVm()));
-    }
-
-    private boolean couldStay(Primitive resource) {
-        var running = review.running();
-        if (!running.canBeHeld(resource) || running.settlesMigration(resource)) return false;
-        Node home = running.node(resource);
-        return review.assignment().of(home).isUsable()
-                && !review.assignment().scores(resource).of(home).isNegative();
+        return situation.of(from).isDrained()
+                && !situation.of(from).shuttingDown()
+                && situation.inventory().topLevel().stream()
+                        .filter(it ->
+                                it.primitives().stream()
+                                        .anyMatch(part -> !part.utilization().isEmpty()))
+                        .anyMatch(it ->
+                                it.priority() < service.top().priority()
+                                        && situation.of(it).isActive());
     }
 
     private Optional<? extends HoldReason> reason(Primitive resource, Node from) {
@@ -77,7 +60,7 @@ record StopForLackOfRoom(PlanReview review, AvailableNodes nodes) implements Hol
     }
 
     private SortedMap<String, Integer> missing(Primitive resource, Node node) {
-        Utilization need = ArrivalConflicts.need(resource);
+        Utilization need = Utilization.neededBy(resource);
         Utilization room = nodes.room(node);
         var missing = new TreeMap<String, Integer>();
         for (String kind : need.byName().keySet())

@@ -37,6 +37,7 @@ public final class ImpactAnalysis {
     private final Set<Primitive> leaving;
     private final Assignment assignment;
     private final ActionPlan plan;
+    private final Drift drift;
 
     public ImpactAnalysis(
             Situation situation,
@@ -52,6 +53,7 @@ public final class ImpactAnalysis {
         var consent = new Consent(constraintIndex, effects, situation);
         this.assignment = assignment;
         this.plan = plan;
+        this.drift = drift;
 
         for (Resource resource : situation.inventory().all()) {
             if (!(resource instanceof Primitive primitive) || isIgnored(primitive)) continue;
@@ -63,6 +65,12 @@ public final class ImpactAnalysis {
             interruptions.add(new Interruption(primitive, it.from(), it.to(), cause, allowed));
         }
         this.leaving = new LeavingInstances(situation, assignment, effects).among(interruptions);
+    }
+
+    /// The same for a plan without these actions.
+    public ImpactAnalysis without(Set<PlannedAction> actions) {
+        return new ImpactAnalysis(
+                situation, constraintIndex.all(), drift, assignment, plan.without(actions));
     }
 
     /// Interruptions that don't matter: of a fence device, because the cluster can use it from any node, and of the
@@ -161,6 +169,11 @@ public final class ImpactAnalysis {
 
     public Set<Node> fenced() {
         return effects.fenced();
+    }
+
+    /// The resources for which it gives way.
+    public List<Primitive> displacing(Primitive resource) {
+        return own.displacing(resource);
     }
 
     public boolean isRedefined(Primitive resource) {

@@ -23,6 +23,8 @@ public enum InterruptionCause {
     SHUTDOWN_LOCK,
     DRAIN_STOPS,
     DEFINITION_CHANGED,
+    /// It gives way to a resource whose loss would [cost][PlanCost] more, usually one of a higher `priority`.
+    DISPLACED,
     /// It must leave, and can't leave live.
     RELOCATED,
     NO_PLACE,
@@ -55,7 +57,8 @@ public enum InterruptionCause {
                     TICKET_LOST,
                     SHUTDOWN_LOCK,
                     DRAIN_STOPS,
-                    DEFINITION_CHANGED ->
+                    DEFINITION_CHANGED,
+                    DISPLACED ->
                     true;
             default -> false;
         };

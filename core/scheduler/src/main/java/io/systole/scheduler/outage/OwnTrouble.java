@@ -13,11 +13,16 @@ import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.inventory.Requires;
 import io.systole.scheduler.inventory.Resource;
 import io.systole.scheduler.placement.Assignment;
+import io.systole.scheduler.placement.BanReason;
+import io.systole.scheduler.placement.DirectedMove;
+import io.systole.scheduler.placement.Holds;
+import io.systole.scheduler.placement.Pin;
 import io.systole.scheduler.plan.ActionPlan;
 import io.systole.scheduler.plan.MoveKind;
 import io.systole.scheduler.situation.NodeCondition;
 import io.systole.scheduler.situation.Situation;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
@@ -29,6 +34,7 @@ final class OwnTrouble {
     private final PlanEffects effects;
 
     private final Set<Resource> banned = new HashSet<>();
+    private final Set<Resource> displaced = new HashSet<>();
     private final Set<Resource> changed = new HashSet<>();
     private final Set<Resource> replaced = new HashSet<>();
 
@@ -39,6 +45,9 @@ final class OwnTrouble {
         this.effects = effects;
         for (TicketEffect effect : constraintIndex.all().ticketEffects())
             if (effect instanceof TicketEffect.Ban(var resource, _)) banned.add(resource);
+        for (Holds.Ban ban : assignment.holds().bans())
+            if (ban.reason() instanceof BanReason.Displaced && assignment.of(ban.node()).isUsable())
+                displaced.add(ban.resource());
         for (Difference difference : drift.differences()) {
             switch (difference) {
                 case Difference.AgentChanged(var resource, _) -> replaced.add(resource);
@@ -63,10 +72,29 @@ final class OwnTrouble {
     /// What is left to say if neither it nor another has any trouble.
     InterruptionCause fallback(Primitive resource) {
         if (!situation.of(resource).isActive()) return InterruptionCause.DEPENDENCY_DOWN;
+        if (!displacing(resource).isEmpty()) return InterruptionCause.DISPLACED;
         if (assignment.node(resource).isEmpty()) return InterruptionCause.NO_PLACE;
         return plan.moves().get(resource.index()) instanceof MoveKind.None
                 ? InterruptionCause.REARRANGED
                 : InterruptionCause.RELOCATED;
+    }
+
+    /// The resources that are sent to the node which it loses. If it has another node, only a higher priority is consent to a restart.
+    List<Primitive> displacing(Primitive resource) {
+        var home = situation.currentNode(resource).filter(it -> assignment.of(it).isUsable());
+        if (home.isEmpty() || home.equals(assignment.node(resource))) return List.of();
+        return assignment.holds().all().stream()
+                .filter(it ->
+                        it instanceof DirectedMove(_, Node node, DirectedMove.Spares _)
+                                && node == home.get())
+                .map(Pin::resource)
+                .filter(it ->
+                        assignment.node(resource).isEmpty()
+                                || it.top().priority() > resource.top().priority())
+                .filter(it ->
+                        situation.of(it).failed()
+                                || !situation.of(it).active().contains(home.get()))
+                .toList();
     }
 
     /// A cause in the resource itself: a failure, or a request.
@@ -94,6 +122,8 @@ final class OwnTrouble {
             return Optional.of(InterruptionCause.SHUTDOWN_LOCK);
         if (activity.isLocationUncertain()) return Optional.of(InterruptionCause.IN_DOUBT);
         if (isStoppedByDrain(resource)) return Optional.of(InterruptionCause.DRAIN_STOPS);
+        if (displaced.contains(resource) && effects.live(resource).isEmpty())
+            return Optional.of(InterruptionCause.DISPLACED);
         if (restarts(resource)) return Optional.of(InterruptionCause.DEFINITION_CHANGED);
         return activity.startPending()
                 ? Optional.of(InterruptionCause.START_UNFINISHED)

@@ -176,6 +176,11 @@ public final class Assignment {
         return initialScores.of(resource).nodes();
     }
 
+    /// Before colocations and capacity were considered.
+    public NodeScores initialScores(Resource resource) {
+        return initialScores.of(resource);
+    }
+
     /// As [#allowedNodes(Resource)], the most preferred first.
     public List<Node> preferredNodes(Resource resource) {
         return order.sorted(placementOf(resource).scores(), Optional.empty());

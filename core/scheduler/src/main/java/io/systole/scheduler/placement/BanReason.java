@@ -20,7 +20,7 @@ public sealed interface BanReason {
     /// It must leave before its host is fenced, but there is room only afterwards.
     record Occupied(Primitive resident) implements BanReason {}
 
-    /// The instance that it needs would arrive together with it although another node has one, or waits for its recovery.
+    /// The instance that it needs there waits for its recovery.
     record InstanceNotReady(Primitive instance) implements BanReason {}
 
     /// @param defect what the host has reported, as a clause
@@ -28,6 +28,9 @@ public sealed interface BanReason {
 
     /// It is stopped so that its host can shut down.
     record Shutdown() implements BanReason {}
+
+    /// A cheaper plan needs its place.
+    record Displaced(DirectedMove.Spares purpose) implements BanReason {}
 
     /// The resource whose hold, if it has one, explains the ban.
     default Optional<Primitive> relatedResource() {
@@ -38,7 +41,7 @@ public sealed interface BanReason {
             case StartsAfterFencing it -> Optional.of(it.needed());
             case Occupied it -> Optional.of(it.resident());
             case InstanceNotReady it -> Optional.of(it.instance());
-            case Unfit _, Shutdown _ -> Optional.empty();
+            case Unfit _, Shutdown _, Displaced _ -> Optional.empty();
         };
     }
 
@@ -53,6 +56,7 @@ public sealed interface BanReason {
             case Occupied _ -> other + " leaves that node only after the fencing";
             case InstanceNotReady _ -> "it needs " + other + ", which is not ready there";
             case Unfit it -> it.defect();
+            case Displaced it -> it.purpose().describe();
             case Shutdown _ -> "no other node is ready for it, and a shutdown can't wait";
         };
     }

@@ -18,6 +18,19 @@ public record DirectedMove(Primitive resource, Node node, Purpose purpose) imple
     /// It waits on a third node until its real target is free.
     public record AwaitsTarget(Node home, Node target) implements Purpose {}
 
+    /// It is placed for a cheaper plan, which may be where it runs.
+    ///
+    /// @param other  the greatest loss of the best plan without these pins
+    /// @param isDown that plan has no node for it
+    public record Spares(Primitive other, boolean isDown) implements Purpose {
+        String describe() {
+            return "another placement would "
+                    + (isDown
+                            ? "leave " + other.plainName() + " down"
+                            : "interrupt " + other.plainName());
+        }
+    }
+
     @Override
     public String because() {
         return switch (purpose) {
@@ -28,6 +41,7 @@ public record DirectedMove(Primitive resource, Node node, Purpose purpose) imple
             case TakesRoom(var other) -> other + " makes room for it there";
             case AwaitsTarget(var home, var target) ->
                     "it makes room on " + home + " until " + target + " is free";
+            case Spares it -> it.describe();
         };
     }
 
@@ -36,7 +50,7 @@ public record DirectedMove(Primitive resource, Node node, Purpose purpose) imple
         return switch (purpose) {
             case Evades it -> Optional.of(it.instance());
             case MakesRoom it -> Optional.of(it.other());
-            case TakesRoom _, AwaitsTarget _ -> Optional.empty();
+            case TakesRoom _, AwaitsTarget _, Spares _ -> Optional.empty();
         };
     }
 }

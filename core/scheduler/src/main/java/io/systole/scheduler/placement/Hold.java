@@ -49,9 +49,6 @@ public record Hold(Primitive resource, Node node, Strength strength, HoldReason 
                             + missing.entrySet().stream()
                                     .map(Object::toString)
                                     .collect(joining(" "));
-            case HoldReason.AwaitsRetry(var vm) ->
-                    "the migration of %s to %s has just failed, and will be retried"
-                            .formatted(vm.plainName(), node);
             case HoldReason.Migration(var state) -> state.describe();
             case HoldReason.CleanUp(var leftovers) ->
                     MigrationState.Arrived.describe(leftovers, true);

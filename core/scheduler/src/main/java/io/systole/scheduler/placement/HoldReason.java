@@ -23,9 +23,6 @@ public sealed interface HoldReason {
     /// @param node the one that lacks least
     record LacksRoom(Node node, SortedMap<String, Integer> missing) implements HoldReason {}
 
-    /// The VM, which is to run beside it, avoids its node after a failed migration.
-    record AwaitsRetry(Primitive vm) implements HoldReason {}
-
     record Migration(MigrationState state) implements HoldReason {}
 
     /// It must first be stopped on these nodes.
@@ -50,7 +47,6 @@ public sealed interface HoldReason {
             case Spares it -> Optional.of(it.interrupted());
             case Accompanies it -> Optional.of(it.other());
             case NeededBy it -> Optional.of(it.user());
-            case AwaitsRetry it -> Optional.of(it.vm());
             case LacksRoom _, Migration _, CleanUp _, NoFitHost _, Plain _ -> Optional.empty();
         };
     }

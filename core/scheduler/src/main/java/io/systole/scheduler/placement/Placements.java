@@ -38,8 +38,11 @@ public interface Placements {
 
     boolean isActive(Resource resource);
 
-    /// Whether the resource, or a part of it, has to keep its node and role.
+    /// Whether the resource, or a part of it, has a [Pin].
     boolean isHeld(Resource resource);
+
+    /// Whether the resource, or a part of it, has a [Hold], which fixes its role as well.
+    boolean keepsRole(Resource resource);
 
     /// Whether it runs on exactly one node and has not failed.
     boolean runsWithoutFailure(Resource resource);

@@ -1,6 +1,7 @@
 package io.systole.scheduler.placement;
 
 import io.systole.model.LenientParser;
+import io.systole.scheduler.inventory.Primitive;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.Map;
@@ -34,6 +35,10 @@ public final class Utilization {
         texts.forEach((name, text) ->
                 byName.put(name, clip(LenientParser.integer(text).orElse(Integer.MIN_VALUE))));
         return ofSorted(byName);
+    }
+
+    public static Utilization neededBy(Primitive resource) {
+        return read(resource.utilization());
     }
 
     private static Utilization ofSorted(SortedMap<String, Integer> byName) {

@@ -231,7 +231,7 @@ public final class RoleChoice {
     private Score rank(Resource instance) {
         if (!builder.isManaged(instance) && builder.nextRole(instance) == Role.PROMOTED)
             return Score.INFINITY;
-        if (builder.isHeld(instance) && builder.nextRole(instance) == Role.PROMOTED)
+        if (builder.keepsRole(instance) && builder.nextRole(instance) == Role.PROMOTED)
             return Score.INFINITY;
         var location = builder.location(instance);
         if (location.isEmpty()) return Score.MINUS_INFINITY;
@@ -266,7 +266,7 @@ public final class RoleChoice {
         if (location.isEmpty()) return false;
         Node node = location.get();
         NodeScores scores = builder.scores(clone);
-        if (builder.isHeld(resource)) return builder.nextRole(resource) == Role.PROMOTED;
+        if (builder.keepsRole(resource)) return builder.nextRole(resource) == Role.PROMOTED;
         if (!builder.isManaged(resource))
             return builder.currentRole(resource) == Role.PROMOTED && scores.has(node);
         return !priority(resource).isNegative()

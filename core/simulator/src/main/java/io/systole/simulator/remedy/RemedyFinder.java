@@ -244,6 +244,7 @@ final class RemedyFinder {
                     Reason.PartnerBarred _,
                     Reason.InVain _,
                     Reason.RoomTaken _,
+                    Reason.HigherPriority _,
                     Reason.UnknownNode _,
                     Reason.AnyRole _,
                     Reason.OnlyOrdered _,

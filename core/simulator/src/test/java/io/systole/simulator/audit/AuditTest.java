@@ -44,7 +44,11 @@ class AuditTest {
 
     private static Cib example(String name) throws IOException {
         Path file = Path.of(System.getProperty("systole.home", "../.."), "examples", name + ".xml");
-        return switch (CibReader.read(Files.readString(file), name)) {
+        return read(Files.readString(file), name);
+    }
+
+    private static Cib read(String xml, String name) {
+        return switch (CibReader.read(xml, name)) {
             case ReadResult.Read(var cib) -> cib;
             case ReadResult.Refused(var problems) -> throw new AssertionError(problems);
         };
@@ -66,34 +70,77 @@ class AuditTest {
     }
 
     @Test
-    void whatStartsInALaterTransitionDoesNotStayDown() throws IOException {
-        var host = new NodeName("xen1");
-        Cib failed =
-                Simulation.play(
-                                new SimulationRequest(
-                                        example("founding/cib"),
-                                        SimulationRequest.Depth.EXECUTION,
-                                        new SimulationRequest.EffectiveTime.OfDocument(),
-                                        List.of(HostEvent.DRAINED.to(host)),
-                                        List.of("domU1_migrate_to_0@xen1=1"),
-                                        Policy.CONTINUITY,
-                                        PRESENT))
-                        .output();
-        Schedule waiting =
+    void whatStartsInALaterTransitionDoesNotStayDown() {
+        var host = new NodeName("n1");
+        Cib atRest =
                 new TransitionForecast(
-                                Simulation.schedule(failed, List.of(), Policy.CONTINUITY, PRESENT))
-                        .last();
-        var events = new EventTrials(waiting.input().cib(), PRESENT);
+                                Simulation.schedule(
+                                        crowded(), List.of(), Policy.CONTINUITY, PRESENT))
+                        .last()
+                        .input()
+                        .cib();
+        var events = new EventTrials(atRest, PRESENT);
 
-        // The first plan still avoids the target of the failed migration.
+        // Room is made for app only when db has some.
         assertTrue(
                 staysDown(
-                        "domU1",
+                        "app",
                         events.schedule(host, HostEvent.LOST, Policy.CONTINUITY)
                                 .impact()
                                 .outages()));
         assertFalse(
-                staysDown("domU1", events.play(host, HostEvent.LOST, Policy.CONTINUITY).outages()));
+                staysDown("app", events.play(host, HostEvent.LOST, Policy.CONTINUITY).outages()));
+    }
+
+    /// db and app fill n1. Four other hosts are half full, so each of the two fits only after a migration.
+    private static Cib crowded() {
+        var nodes = new StringBuilder();
+        var states = new StringBuilder();
+        var vms = new StringBuilder(vm("db", 3) + vm("app", 3));
+        var rules = new StringBuilder(location("db", 1) + location("app", 1));
+        for (int at = 1; at <= 5; at++) {
+            nodes.append(
+                    "<node id='%d' uname='n%d'>%s</node>"
+                            .formatted(at, at, memory("n" + at, at == 1 ? 6 : 4)));
+            states.append(
+                    "<node_state id='%d' uname='n%d' in_ccm='true' crmd='online' join='member' expected='member'/>"
+                            .formatted(at, at));
+            if (at == 1) continue;
+            vms.append(vm("vm" + at, 2));
+            rules.append(location("vm" + at, at));
+        }
+        return read(
+                """
+                <cib validate-with='pacemaker-3.9' have-quorum='1' dc-uuid='2'><configuration>
+                  <crm_config><cluster_property_set id='options'>
+                    <nvpair id='strategy' name='placement-strategy' value='utilization'/>
+                  </cluster_property_set></crm_config>
+                  <nodes>%s</nodes>
+                  <resources><primitive id='fence' class='stonith' type='fence_xvm'/>%s</resources>
+                  <constraints>%s<rsc_order id='order' first='db' then='app'/></constraints>
+                  <rsc_defaults><meta_attributes id='defaults'>
+                    <nvpair id='migrate' name='allow-migrate' value='true'/>
+                    <nvpair id='stickiness' name='resource-stickiness' value='100'/>
+                  </meta_attributes></rsc_defaults>
+                </configuration><status>%s</status></cib>
+                """
+                        .formatted(nodes, vms, rules, states),
+                "crowded");
+    }
+
+    private static String vm(String id, int memory) {
+        return "<primitive id='%s' class='ocf' provider='heartbeat' type='VirtualDomain'>%s</primitive>"
+                .formatted(id, memory(id, memory));
+    }
+
+    private static String memory(String owner, int amount) {
+        return "<utilization id='%s-room'><nvpair id='%s-memory' name='memory' value='%d'/></utilization>"
+                .formatted(owner, owner, amount);
+    }
+
+    private static String location(String vm, int host) {
+        return "<rsc_location id='%s-home' rsc='%s' node='n%d' score='50'/>"
+                .formatted(vm, vm, host);
     }
 
     private static boolean staysDown(String resource, List<Outage> outages) {

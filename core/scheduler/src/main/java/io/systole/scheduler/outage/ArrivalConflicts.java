@@ -1,8 +1,9 @@
-package io.systole.scheduler.hold;
+package io.systole.scheduler.outage;
 
 import io.systole.model.Role;
 import io.systole.model.Task;
 import io.systole.scheduler.constraint.Colocation;
+import io.systole.scheduler.constraint.Constraints;
 import io.systole.scheduler.inventory.ClusterOptions.PlacementStrategy;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
@@ -22,19 +23,19 @@ import java.util.Optional;
 
 /// Finds arrivals on a node that other resources have yet to leave. A migrating VM needs capacity on both nodes, and
 /// resources that must not run together must not meet on the way either.
-final class ArrivalConflicts {
+public final class ArrivalConflicts {
     private final Situation situation;
     private final ActionPlan plan;
     private final PlanPaths paths;
-    private final RunningResources running;
+    private final Constraints constraints;
     private final boolean weighs;
     private final Map<Node, List<PlannedAction>> arrivals = new HashMap<>();
 
-    ArrivalConflicts(Situation situation, ActionPlan plan, RunningResources running) {
-        this.situation = situation;
-        this.plan = plan;
+    public ArrivalConflicts(ImpactAnalysis analysis) {
+        this.situation = analysis.situation();
+        this.plan = analysis.plan();
         this.paths = new PlanPaths(plan);
-        this.running = running;
+        this.constraints = analysis.constraints().all();
         this.weighs = situation.inventory().options().placement() != PlacementStrategy.DEFAULT;
         for (PlannedAction action : plan.chosen())
             target(action)
@@ -51,7 +52,7 @@ final class ArrivalConflicts {
                 : Optional.empty();
     }
 
-    List<Deadlock.Conflict> find() {
+    public List<Deadlock.Conflict> find() {
         var conflicts = new ArrayList<Deadlock.Conflict>();
         for (PlannedAction action : plan.chosen()) {
             var node = target(action);
@@ -101,22 +102,19 @@ final class ArrivalConflicts {
         Utilization free = Utilization.read(node.utilization());
         for (Primitive resident : situation.runningOn(node)) {
             boolean gone = leaving.containsKey(resident) && !late.contains(resident);
-            if (!gone && there.add(resident)) free = free.minus(need(resident));
+            if (!gone && there.add(resident)) free = free.minus(Utilization.neededBy(resident));
         }
         for (PlannedAction arrival : arrivals.getOrDefault(node, List.of())) {
             Primitive other = arrival.primitive().orElseThrow();
-            if (there.add(other)) free = free.minus(need(other));
+            if (there.add(other)) free = free.minus(Utilization.neededBy(other));
         }
-        for (String name : need(arriving).byName().keySet()) if (free.of(name) < 0) return true;
+        for (String name : Utilization.neededBy(arriving).byName().keySet())
+            if (free.of(name) < 0) return true;
         return false;
     }
 
-    static Utilization need(Primitive resource) {
-        return Utilization.read(resource.utilization());
-    }
-
     private boolean mustNotMeet(Primitive one, Primitive other) {
-        for (Colocation colocation : running.colocations(one)) {
+        for (Colocation colocation : constraints.colocations(one)) {
             boolean about =
                     colocation.score().isMinusInfinity()
                             && colocation.dependentRole() == Role.UNKNOWN

@@ -1,0 +1,190 @@
+package io.systole.scheduler.hold;
+
+import io.systole.model.NodeName;
+import io.systole.model.Role;
+import io.systole.scheduler.constraint.Colocation;
+import io.systole.scheduler.constraint.ConstraintIndex;
+import io.systole.scheduler.inventory.Clone;
+import io.systole.scheduler.inventory.Node;
+import io.systole.scheduler.inventory.Primitive;
+import io.systole.scheduler.inventory.Resource;
+import io.systole.scheduler.outage.ImpactAnalysis;
+import io.systole.scheduler.placement.Assignment;
+import io.systole.scheduler.placement.BanReason;
+import io.systole.scheduler.placement.DirectedMove;
+import io.systole.scheduler.placement.Holds;
+import io.systole.scheduler.placement.ScoreContribution.Cause;
+import io.systole.scheduler.situation.Situation;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/// Turns the placement of the policy `pacemaker` into pins for further candidates.
+///
+/// Only the nodes are taken over. Facts, actions and orders are always those of `continuity`: Pacemaker's graph has no notes in
+/// its step numbers, and restarts a VM after a failed migration.
+public final class PacemakerPlacement {
+    private final Situation situation;
+    private final ConstraintIndex constraints;
+    private final Assignment own;
+
+    /// Pacemaker's node, if any, for each resource that is free to be placed.
+    private final Map<Primitive, Optional<Node>> nodes = new LinkedHashMap<>();
+
+    /// @param pacemakers has resources and nodes of its own, because each policy reads the CIB
+    /// @param first      the plan of `continuity` with only the standing holds
+    public PacemakerPlacement(Assignment pacemakers, ImpactAnalysis first) {
+        this.situation = first.situation();
+        this.constraints = first.constraints();
+        this.own = first.assignment();
+        var byName = new HashMap<String, List<Node>>();
+        for (Resource top : pacemakers.topLevel())
+            top.forEachPrimitive(it ->
+                    pacemakers
+                            .node(it)
+                            .map(Node::name)
+                            .map(NodeName::value)
+                            .flatMap(situation.inventory()::node)
+                            .ifPresent(
+                                    byName.computeIfAbsent(it.plainName(), _ -> new ArrayList<>(1))
+                                            ::add));
+        for (Resource top : own.topLevel())
+            if (top instanceof Clone clone && !clone.isUnique()) readInstances(clone, byName);
+            else top.forEachPrimitive(it -> read(it, nodesOf(it, byName).stream().findFirst()));
+    }
+
+    private static List<Node> nodesOf(Primitive resource, Map<String, List<Node>> byName) {
+        return byName.getOrDefault(resource.plainName(), List.of());
+    }
+
+    /// The policies may number anonymous instances differently. Those that run on one of Pacemaker's nodes keep it.
+    private void readInstances(Clone clone, Map<String, List<Node>> byName) {
+        var left = new LinkedHashSet<Node>();
+        clone.forEachPrimitive(it -> left.addAll(nodesOf(it, byName)));
+        var kept = new HashMap<Resource, Node>();
+        for (Resource instance : clone.children())
+            situation
+                    .currentNode(instance)
+                    .filter(left::remove)
+                    .ifPresent(node -> kept.put(instance, node));
+        for (Resource instance : clone.children()) {
+            Optional<Node> node =
+                    kept.containsKey(instance) || left.isEmpty()
+                            ? Optional.ofNullable(kept.get(instance))
+                            : Optional.of(left.removeFirst());
+            instance.forEachPrimitive(it -> read(it, node.filter(nodesOf(it, byName)::contains)));
+        }
+    }
+
+    private void read(Primitive resource, Optional<Node> node) {
+        var activity = situation.of(resource);
+        boolean isFree =
+                !resource.isBundled()
+                        && own.isManaged(resource)
+                        && activity.requestedRole() != Role.STOPPED
+                        && activity.requiredNode().isEmpty();
+        if (isFree && node.stream().allMatch(it -> isOpen(resource, it))) nodes.put(resource, node);
+    }
+
+    /// Only `continuity` knows unfit hosts and `on-drain`. A failed migration is no reason to leave a VM down.
+    private boolean isOpen(Primitive resource, Node node) {
+        var scores = own.initialScores(resource);
+        return own.of(node).isUsable()
+                && scores.has(node)
+                && !situation.of(resource).unfit().exclude(node)
+                && (!scores.of(node).isNegative()
+                        || (!isUp(resource)
+                                && scores.contributions(node).stream()
+                                        .allMatch(it ->
+                                                !it.amount().isNegative()
+                                                        || it.cause() == Cause.MIGRATION)));
+    }
+
+    /// Pins for ever more resources: those that Pacemaker spares, with what they must run with; all that it keeps running; its whole
+    /// placement. There are none if it spares none.
+    ///
+    /// @param losses what the best plan so far interrupts or leaves down, the greatest loss first
+    public List<Holds> candidates(ImpactAnalysis best, List<Primitive> losses) {
+        List<Primitive> spared =
+                losses.stream()
+                        .filter(it -> isDown(it, best) ? target(it).isPresent() : keepsRunning(it))
+                        .toList();
+        if (spared.isEmpty()) return List.of();
+        var purpose = new DirectedMove.Spares(spared.getFirst(), isDown(spared.getFirst(), best));
+        Holds few = pinned(own.holds(), withPrimaries(spared).stream(), purpose);
+        Holds running = pinned(few, nodes.keySet().stream().filter(this::keepsRunning), purpose);
+        Holds all =
+                pinned(running, nodes.keySet().stream(), purpose)
+                        .with(List.of(), displaced(purpose));
+        // A drain is no emergency: what waits on a node on standby need not take part.
+        var waiting =
+                best.assignment().holds().inPlace().stream()
+                        .filter(it -> situation.of(it.node()).standby())
+                        .toList();
+        return Stream.of(few.with(waiting, List.of()), running, all).distinct().toList();
+    }
+
+    private static boolean isDown(Primitive resource, ImpactAnalysis best) {
+        return best.assignment().node(resource).isEmpty();
+    }
+
+    private boolean isUp(Primitive resource) {
+        var activity = situation.of(resource);
+        return !activity.failed()
+                && activity.active().stream().anyMatch(it -> situation.of(it).online());
+    }
+
+    private Optional<Node> target(Primitive resource) {
+        return nodes.getOrDefault(resource, Optional.empty());
+    }
+
+    private boolean keepsRunning(Primitive resource) {
+        var activity = situation.of(resource);
+        return isUp(resource)
+                && target(resource)
+                        .filter(it -> activity.migratable() || activity.active().contains(it))
+                        .isPresent();
+    }
+
+    /// Of a clone, only the instance on the same node.
+    private Set<Primitive> withPrimaries(List<Primitive> resources) {
+        var found = new LinkedHashSet<Primitive>();
+        var open = new ArrayDeque<>(resources);
+        while (!open.isEmpty()) {
+            Primitive next = open.poll();
+            if (!found.add(next)) continue;
+            for (Colocation colocation : constraints.primaries(next))
+                if (colocation.score().isInfinity())
+                    colocation.primary().primitives().stream()
+                            .filter(it -> target(it).equals(target(next)))
+                            .forEach(open::add);
+        }
+        return found;
+    }
+
+    private Holds pinned(Holds holds, Stream<Primitive> resources, DirectedMove.Purpose purpose) {
+        var pins =
+                resources.flatMap(
+                        it -> target(it).map(node -> new DirectedMove(it, node, purpose)).stream());
+        return holds.with(pins.toList(), List.of());
+    }
+
+    /// What Pacemaker stops leaves its node, and may still find another.
+    private List<Holds.Ban> displaced(DirectedMove.Spares purpose) {
+        return nodes.keySet().stream()
+                .filter(it -> target(it).isEmpty() && isUp(it))
+                .map(it ->
+                        new Holds.Ban(
+                                it,
+                                situation.currentNode(it).orElseThrow(),
+                                new BanReason.Displaced(purpose)))
+                .toList();
+    }
+}

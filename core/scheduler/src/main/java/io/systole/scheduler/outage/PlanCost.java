@@ -1,0 +1,121 @@
+package io.systole.scheduler.outage;
+
+import io.systole.model.Role;
+import io.systole.model.Task;
+import io.systole.scheduler.inventory.Clone;
+import io.systole.scheduler.inventory.Primitive;
+import io.systole.scheduler.inventory.Resource;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/// The only comparison of two plans for one CIB.
+///
+/// A plan with more [PlanFaults] of any kind never replaces another. Otherwise the greatest loss in which they differ decides: the one
+/// of the higher `priority`, and among equals the greater [Harm]. So a running VM gives way only to a higher priority.
+public final class PlanCost {
+    /// The least first.
+    private enum Harm {
+        SERVICE_RESTARTS,
+        SERVICE_RESTARTS_WITHOUT_CONSENT,
+        SERVICE_STAYS_DOWN,
+        VM_STAYS_DOWN,
+        SERVICE_STOPS,
+        VM_RESTARTS,
+        VM_STOPS
+    }
+
+    /// @param isAvoidable another placement may prevent it
+    private record Loss(Primitive resource, Harm harm, boolean isAvoidable) {
+        static final Comparator<Loss> BY_WEIGHT =
+                Comparator.comparingInt(Loss::priority).thenComparing(Loss::harm);
+
+        /// The restart of a service outweighs nothing else, whatever its priority.
+        private int priority() {
+            return harm.compareTo(Harm.SERVICE_STAYS_DOWN) < 0
+                    ? Integer.MIN_VALUE
+                    : resource.top().priority();
+        }
+    }
+
+    /// The greatest first.
+    private final Loss[] losses;
+
+    private final Supplier<PlanFaults> faultCount;
+    private @Nullable PlanFaults faults;
+
+    /// @param analysis of the actions that can begin
+    /// @param faults   asked only in a comparison, which most decisions don't need
+    public PlanCost(ImpactAnalysis analysis, Supplier<PlanFaults> faults) {
+        var found = new ArrayList<Loss>();
+        var stopped = new HashSet<Primitive>();
+        for (Interruption it : analysis.interruptions())
+            if (isHealthy(it) && stopped.add(it.resource())) found.add(lossOf(it));
+        for (Resource resource : analysis.situation().inventory().all())
+            if (resource instanceof Primitive it
+                    && staysDown(it, analysis)
+                    && !stopped.contains(it))
+                found.add(
+                        new Loss(
+                                it,
+                                countsAsVm(it) ? Harm.VM_STAYS_DOWN : Harm.SERVICE_STAYS_DOWN,
+                                analysis.assignment().node(it).isEmpty()));
+        this.losses = found.stream().sorted(Loss.BY_WEIGHT.reversed()).toArray(Loss[]::new);
+        this.faultCount = faults;
+    }
+
+    private static boolean countsAsVm(Primitive resource) {
+        return resource.isVm() || resource.isMigratable();
+    }
+
+    private static boolean isHealthy(Interruption interruption) {
+        var cause = interruption.cause();
+        return !cause.isOwn() || !cause.kind().isForced();
+    }
+
+    private static Loss lossOf(Interruption it) {
+        boolean isVm = countsAsVm(it.resource());
+        Harm harm;
+        if (it.to().isEmpty()) harm = isVm ? Harm.VM_STOPS : Harm.SERVICE_STOPS;
+        else if (isVm) harm = Harm.VM_RESTARTS;
+        else if (it.justification() == Justification.UNASKED)
+            harm = Harm.SERVICE_RESTARTS_WITHOUT_CONSENT;
+        else harm = Harm.SERVICE_RESTARTS;
+        var cause = it.cause().kind();
+        return new Loss(it.resource(), harm, !cause.isForced() && !cause.isAskedFor());
+    }
+
+    /// Instances don't count: a clone often has more of them than nodes.
+    private static boolean staysDown(Primitive resource, ImpactAnalysis analysis) {
+        boolean isDown =
+                !analysis.situation().of(resource).isActive() || analysis.interrupts(resource);
+        return isDown
+                && !(resource.top() instanceof Clone)
+                && !resource.isFenceDevice()
+                && !resource.isRemoved()
+                && resource.targetRole() != Role.STOPPED
+                && analysis.chosen(resource).stream().noneMatch(it -> it.is(Task.START));
+    }
+
+    /// What the plan interrupts or leaves down, and another placement might not. The greatest loss comes first.
+    public List<Primitive> avoidableLosses() {
+        return Arrays.stream(losses).filter(Loss::isAvoidable).map(Loss::resource).toList();
+    }
+
+    /// With equal losses, the plan with fewer faults costs less.
+    public boolean isLowerThan(PlanCost other) {
+        int byLosses = Arrays.compare(losses, other.losses, Loss.BY_WEIGHT);
+        return byLosses <= 0
+                && !faults().exceed(other.faults())
+                && (byLosses < 0 || other.faults().exceed(faults()));
+    }
+
+    private PlanFaults faults() {
+        if (faults == null) faults = faultCount.get();
+        return faults;
+    }
+}

@@ -1,0 +1,99 @@
+package io.systole.scheduler.outage;
+
+import io.systole.model.Role;
+import io.systole.model.Task;
+import io.systole.scheduler.constraint.Colocation;
+import io.systole.scheduler.inventory.ClusterOptions.PlacementStrategy;
+import io.systole.scheduler.inventory.Node;
+import io.systole.scheduler.inventory.Primitive;
+import io.systole.scheduler.inventory.Resource;
+import io.systole.scheduler.placement.Assignment;
+import io.systole.scheduler.placement.Utilization;
+import io.systole.scheduler.placement.UtilizationLine;
+import java.util.stream.Stream;
+
+/// How often a plan breaks a rule. Pins bypass scores and capacity, so a plan with pins may break any of them.
+///
+/// @param breaches   of the plan check
+/// @param stranded   resources that don't leave a node which is drained or shuts down
+/// @param overfilled nodes with more than their capacity
+/// @param misplaced  resources that are placed against a mandatory colocation
+/// @param conflicts  see [ArrivalConflicts]
+/// @param stuck      actions that could never begin
+public record PlanFaults(
+        int breaches, long stranded, long overfilled, long misplaced, int conflicts, int stuck) {
+
+    /// @param analysis of the actions that can begin
+    public static PlanFaults of(ImpactAnalysis analysis, int breaches, int stuck) {
+        return new PlanFaults(
+                breaches,
+                stranded(analysis),
+                overfilled(analysis),
+                misplaced(analysis),
+                new ArrivalConflicts(analysis).find().size(),
+                stuck);
+    }
+
+    /// Whether there are more of any kind.
+    boolean exceed(PlanFaults other) {
+        return breaches > other.breaches
+                || stranded > other.stranded
+                || overfilled > other.overfilled
+                || misplaced > other.misplaced
+                || conflicts > other.conflicts
+                || stuck > other.stuck;
+    }
+
+    private static long stranded(ImpactAnalysis analysis) {
+        var situation = analysis.situation();
+        return situation.inventory().nodes().stream()
+                .filter(node -> situation.of(node).isDrained())
+                .flatMap(node ->
+                        situation.runningOn(node).stream()
+                                .filter(resource ->
+                                        analysis.chosen(resource).stream()
+                                                .noneMatch(
+                                                        it -> it.is(Task.STOP) && it.isOn(node))))
+                .count();
+    }
+
+    private static long overfilled(ImpactAnalysis analysis) {
+        if (analysis.situation().inventory().options().placement() == PlacementStrategy.DEFAULT)
+            return 0;
+        return analysis.assignment().utilizationLines().stream()
+                .filter(it ->
+                        it instanceof UtilizationLine.Remaining(_, Utilization free)
+                                && free.byName().values().stream().anyMatch(left -> left < 0))
+                .count();
+    }
+
+    private static long misplaced(ImpactAnalysis analysis) {
+        var assignment = analysis.assignment();
+        return analysis.situation().inventory().all().stream()
+                .flatMap(it -> analysis.constraints().all().thisWith(it).stream())
+                .filter(it -> it.score().isMandatory())
+                .flatMap(rule ->
+                        nodes(rule.dependent(), rule.dependentRole(), assignment)
+                                .filter(node ->
+                                        hasPartner(node, rule, assignment)
+                                                != rule.score().isInfinity()))
+                .count();
+    }
+
+    private static boolean hasPartner(Node node, Colocation rule, Assignment assignment) {
+        return nodes(rule.primary(), rule.primaryRole(), assignment)
+                .anyMatch(it ->
+                        it.attribute(rule.attribute()).equals(node.attribute(rule.attribute())));
+    }
+
+    private static Stream<Node> nodes(Resource resource, Role role, Assignment assignment) {
+        return resource.primitives().stream()
+                .filter(it -> hasRole(it, role, assignment))
+                .flatMap(it -> assignment.node(it).stream());
+    }
+
+    private static boolean hasRole(Primitive resource, Role role, Assignment assignment) {
+        return (role != Role.PROMOTED && role != Role.UNPROMOTED)
+                || assignment.nextRole(resource) == role;
+    }
+}
