@@ -13,6 +13,7 @@ import io.systole.model.TaskName;
 import io.systole.scheduler.constraint.Constraints;
 import io.systole.scheduler.drift.Difference;
 import io.systole.scheduler.drift.Drift;
+import io.systole.scheduler.inventory.ClusterOptions.PlacementStrategy;
 import io.systole.scheduler.inventory.Inventory;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
@@ -29,6 +30,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /// What the document says before anything is decided: what runs where, and in which condition.
 final class DocumentFacts {
@@ -98,6 +100,24 @@ final class DocumentFacts {
 
     boolean runs(Primitive resource) {
         return home(resource).isPresent() && of(resource).role().above(Role.STOPPED);
+    }
+
+    /// It runs without a failure on a node that answers.
+    boolean isHealthy(Primitive resource) {
+        return runs(resource)
+                && !of(resource).failed()
+                && isReachable(home(resource).orElseThrow());
+    }
+
+    /// Whether it may need the place of another resource, or another one its place.
+    boolean competesForRoom(Primitive resource) {
+        return situation.inventory().options().placement() != PlacementStrategy.DEFAULT
+                || resource.lineage().stream()
+                        .flatMap(it ->
+                                Stream.concat(
+                                        constraints.thisWith(it).stream(),
+                                        constraints.withThis(it).stream()))
+                        .anyMatch(it -> it.score().isMinusInfinity());
     }
 
     boolean hasFailedOnlyToMigrate(Primitive resource) {

@@ -99,6 +99,7 @@ final class ImpactJudge {
         if (facts.situation().of(home).shuttingDown() && hasToStop)
             return Optional.of(Necessity.NODE_LEAVES);
         if (allowsInterruption(resource)) return Optional.of(Necessity.ALLOWED);
+        if (isOutranked(resource, home)) return Optional.of(Necessity.OUTRANKED);
         var dependency = dependency(resource);
         if (dependency.isPresent()) return dependency;
         if (hasLostPromoted(resource)) return Optional.of(Necessity.DEPENDENCY_GONE);
@@ -124,6 +125,28 @@ final class ImpactJudge {
         return Optional.empty();
     }
 
+    /// One of a higher priority takes its place, in a plan that saves one of a higher priority. A drain is no such emergency.
+    private boolean isOutranked(Primitive resource, Node home) {
+        var higher =
+                facts.primitives().stream()
+                        .filter(it -> it.top().priority() > resource.top().priority())
+                        .filter(it -> isStarted(it) || !changes.all(it, Task.MIGRATE_TO).isEmpty())
+                        .toList();
+        return facts.competesForRoom(resource)
+                && higher.stream()
+                        .anyMatch(it -> place(it).equals(Optional.of(home.name().value())))
+                && higher.stream().anyMatch(this::isInNeed);
+    }
+
+    private boolean isStarted(Primitive resource) {
+        return !changes.all(resource, Task.START).isEmpty();
+    }
+
+    private boolean isInNeed(Primitive resource) {
+        return !facts.isHealthy(resource)
+                || facts.situation().of(facts.home(resource).orElseThrow()).shuttingDown();
+    }
+
     /// A failed live migration says nothing about the health of the resource.
     private boolean hasFailed(Primitive resource) {
         var activity = facts.of(resource);
@@ -136,7 +159,7 @@ final class ImpactJudge {
     }
 
     /// The node that the scheduler has chosen.
-    private Optional<String> place(Primitive resource) {
+    Optional<String> place(Primitive resource) {
         return schedule.explanation().choices(resource.id()).stream()
                 .filter(choice -> choice.resource().equals(resource.id()))
                 .flatMap(choice -> choice.place().stream())
@@ -240,7 +263,7 @@ final class ImpactJudge {
     }
 
     private boolean isStarting(Primitive one) {
-        return !facts.runs(one) && !changes.all(one, Task.START).isEmpty();
+        return !facts.runs(one) && isStarted(one);
     }
 
     /// A partner on another node, or on none, is not lost: the resource has been running without it. During a migration it has

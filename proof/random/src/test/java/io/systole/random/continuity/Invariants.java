@@ -41,6 +41,7 @@ public final class Invariants {
                         NO_QUORUM,
                         NOWHERE,
                         CROWDED_OUT,
+                        OUTRANKED,
                         DEPENDENCY_GONE,
                         DEPENDENCY_STARTS,
                         PARTNER_GONE,

@@ -19,6 +19,7 @@ enum Necessity {
     CROWDED_OUT(
             "allow-migrate is not set, and the free capacity elsewhere is kept for others",
             Origin.PLAN),
+    OUTRANKED("a resource of a higher priority would be down without its room", Origin.WORLD),
     DEPENDENCY_GONE("a dependency has to be interrupted, or can't run", Origin.WORLD),
     DEPENDENCY_STARTS("a dependency was not running, and starts now", Origin.WORLD),
     PARTNER_GONE(

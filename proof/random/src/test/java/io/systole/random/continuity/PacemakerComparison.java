@@ -6,23 +6,23 @@ import io.systole.model.Task;
 import io.systole.random.continuity.Breach.Promise;
 import io.systole.scheduler.Scheduler;
 import io.systole.scheduler.inventory.Clone;
-import io.systole.scheduler.inventory.ClusterOptions.PlacementStrategy;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
-import io.systole.transition.Step;
 import java.time.Instant;
+import java.util.Arrays;
+import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
+import java.util.function.Function;
 
 /// Never worse than Pacemaker: on the same input, `continuity` stops no healthy resource that the policy `pacemaker` keeps
-/// running or migrates live. `docs/continuity.md` lists the exceptions.
+/// running or migrates live. Where resources compete for room, it may lose others than Pacemaker, but not more, and that includes
+/// what stays down. `docs/continuity.md` lists the exceptions.
 record PacemakerComparison(
         Cib cib, Instant now, DocumentFacts facts, ImpactJudge judge, PlannedChanges changes) {
-
     private static final Set<Necessity> EXCEPTIONS =
             EnumSet.of(
                     Necessity.NOT_WANTED,
@@ -30,99 +30,131 @@ record PacemakerComparison(
                     Necessity.DEPENDENCY_GONE,
                     Necessity.CHANGED);
 
+    /// The least first.
+    private enum Harm {
+        SERVICE_RESTARTS,
+        SERVICE_STAYS_DOWN,
+        VM_STAYS_DOWN,
+        SERVICE_STOPS,
+        VM_RESTARTS,
+        VM_STOPS;
+
+        static Harm ofStop(Primitive resource, boolean startsAgain) {
+            if (isVm(resource)) return startsAgain ? VM_RESTARTS : VM_STOPS;
+            return startsAgain ? SERVICE_RESTARTS : SERVICE_STOPS;
+        }
+
+        static Harm ofStayingDown(Primitive resource) {
+            return isVm(resource) ? VM_STAYS_DOWN : SERVICE_STAYS_DOWN;
+        }
+
+        private static boolean isVm(Primitive resource) {
+            return resource.isVm() || resource.isMigratable();
+        }
+
+        boolean isStop() {
+            return this != SERVICE_STAYS_DOWN && this != VM_STAYS_DOWN;
+        }
+    }
+
+    private record Loss(Primitive resource, Harm harm) {
+        static final Comparator<Loss> BY_WEIGHT =
+                Comparator.comparingInt(Loss::priority).thenComparing(Loss::harm);
+
+        private int priority() {
+            return harm == Harm.SERVICE_RESTARTS ? Integer.MIN_VALUE : resource.top().priority();
+        }
+    }
+
     void check(Consumer<Breach> breaches) {
-        var stopped =
-                facts.primitives().stream()
-                        .filter(it -> !it.isFenceDevice() && !it.isConnection())
-                        .filter(it -> judge.fate(it) instanceof ResourceFate.Interrupted)
-                        .filter(it -> !facts.of(it).failed() && !isException(it))
-                        .toList();
-        if (stopped.isEmpty()) return;
-        List<Step> steps = Scheduler.schedule(cib, now, Policy.PACEMAKER).graph().steps();
-        boolean stopsAnother = stopsAnother(steps);
-        for (Primitive resource : stopped)
-            if (!isInterrupted(resource, facts.home(resource).orElseThrow(), steps)
-                    && !stopsOnOtherEnd(resource, steps)
-                    && !(stopsAnother && competesForRoom(resource)))
-                breaches.accept(
-                        new Breach(
-                                Promise.NEVER_WORSE,
-                                resource.id(),
-                                "stopped as "
-                                        + judge.necessity(resource)
-                                                .map(Necessity::name)
-                                                .orElse("needless")));
+        List<Loss> ours = losses(it -> ourHarm(it).filter(_ -> !isException(it)));
+        if (ours.isEmpty()) return;
+        var stock = new StockPlan(facts, Scheduler.schedule(cib, now, Policy.PACEMAKER).graph());
+        List<Loss> theirs =
+                losses(it ->
+                        theirHarm(it, stock)
+                                .filter(_ -> ourHarm(it).isEmpty() || !isException(it)));
+        boolean losesMore =
+                Arrays.compare(
+                                ours.toArray(Loss[]::new),
+                                theirs.toArray(Loss[]::new),
+                                Loss.BY_WEIGHT)
+                        > 0;
+        for (Loss loss : ours) {
+            Primitive resource = loss.resource();
+            if (theirHarm(resource, stock).isPresent()) continue;
+            boolean isWorse =
+                    facts.competesForRoom(resource)
+                            ? losesMore && stock.isPossible()
+                            : loss.harm().isStop();
+            if (isWorse)
+                breaches.accept(new Breach(Promise.NEVER_WORSE, resource.id(), describe(loss)));
+        }
     }
 
-    /// During a migration the two policies may stop it on different nodes.
-    private boolean stopsOnOtherEnd(Primitive resource, List<Step> steps) {
-        return facts.isSentToDoomedNode(resource)
-                && facts.situation().inventory().nodes().stream()
-                        .anyMatch(it -> isInterrupted(resource, it, steps));
+    private String describe(Loss loss) {
+        return loss.harm().isStop()
+                ? "stopped as "
+                        + judge.necessity(loss.resource()).map(Necessity::name).orElse("needless")
+                : "left down";
     }
 
-    private boolean stopsAnother(List<Step> steps) {
+    /// The greatest first.
+    private List<Loss> losses(Function<Primitive, Optional<Harm>> harm) {
         return facts.primitives().stream()
-                .filter(it -> facts.runs(it) && !it.isFenceDevice())
-                .filter(it -> !(judge.fate(it) instanceof ResourceFate.Interrupted))
-                .anyMatch(it -> isInterrupted(it, facts.home(it).orElseThrow(), steps));
+                .filter(it -> !it.isFenceDevice() && !it.isConnection() && !facts.isNotWanted(it))
+                .flatMap(it -> harm.apply(it).map(kind -> new Loss(it, kind)).stream())
+                .sorted(Loss.BY_WEIGHT.reversed())
+                .toList();
     }
 
-    /// Where not all can run, Pacemaker keeps one by interrupting another.
-    private boolean competesForRoom(Primitive resource) {
-        return facts.situation().inventory().options().placement() != PlacementStrategy.DEFAULT
-                || resource.lineage().stream()
-                        .flatMap(it ->
-                                Stream.concat(
-                                        facts.constraints().thisWith(it).stream(),
-                                        facts.constraints().withThis(it).stream()))
-                        .anyMatch(it -> it.score().isMinusInfinity());
+    /// A start that only waits, for a probe or for a migration, is not a loss.
+    private Optional<Harm> ourHarm(Primitive resource) {
+        boolean hasPlace = judge.place(resource).isPresent();
+        if (!facts.isHealthy(resource))
+            return Optional.of(Harm.ofStayingDown(resource))
+                    .filter(_ -> !hasPlace && mayBeStarted(resource));
+        return judge.fate(resource) instanceof ResourceFate.Interrupted
+                ? Optional.of(Harm.ofStop(resource, hasPlace))
+                : Optional.empty();
     }
 
-    /// A service that is relocated because a VM gets its room.
-    private boolean makesRoom(Primitive resource) {
-        Node home = facts.home(resource).orElseThrow();
-        return facts.situation().inventory().options().placement() != PlacementStrategy.DEFAULT
-                && judge.necessity(resource).equals(Optional.of(Necessity.NOT_MIGRATABLE))
-                && facts.primitives().stream()
-                        .anyMatch(it ->
-                                changes.includes(it, Task.MIGRATE_FROM, home)
-                                        || (it.isVm()
-                                                && facts.of(it).failed()
-                                                && changes.includes(it, Task.START, home)));
+    private boolean mayBeStarted(Primitive resource) {
+        var activity = facts.of(resource);
+        return activity.managed() && !activity.blocked() && !activity.isLocationUncertain();
+    }
+
+    private Optional<Harm> theirHarm(Primitive resource, StockPlan stock) {
+        boolean starts =
+                stock.includes(resource, Task.START) || stock.includes(resource, Task.MIGRATE_FROM);
+        if (!facts.isHealthy(resource))
+            return Optional.of(Harm.ofStayingDown(resource))
+                    .filter(_ -> !starts && !(resource.top() instanceof Clone));
+        // During a migration the two policies may stop it on different nodes.
+        List<Node> ends =
+                facts.isSentToDoomedNode(resource)
+                        ? facts.situation().inventory().nodes()
+                        : List.of(facts.home(resource).orElseThrow());
+        return ends.stream().anyMatch(it -> stock.interrupts(resource, it))
+                ? Optional.of(Harm.ofStop(resource, starts))
+                : Optional.empty();
     }
 
     /// Pacemaker would have restarted it at the first failure. It sees none now, because probes have replaced the entries.
     private boolean givesWayToShutdown(Primitive resource) {
-        Node home = facts.home(resource).orElseThrow();
-        return facts.situation().of(home).shuttingDown()
-                && facts.hasUsedUpItsMigrations(resource, home);
+        return facts.home(resource)
+                .filter(home -> facts.situation().of(home).shuttingDown())
+                .filter(home -> facts.hasUsedUpItsMigrations(resource, home))
+                .isPresent();
     }
 
     private boolean isException(Primitive resource) {
-        return resource.top() instanceof Clone
-                || ImpactJudge.allowsInterruption(resource)
-                || judge.hasLostPartner(resource)
-                || judge.hasLostDependency(resource)
-                || makesRoom(resource)
-                || givesWayToShutdown(resource)
-                || judge.necessity(resource).filter(EXCEPTIONS::contains).isPresent();
-    }
-
-    private static boolean isInterrupted(Primitive resource, Node home, List<Step> steps) {
-        String name = resource.isUnique() ? resource.id() : resource.baseId();
-        var own =
-                steps.stream()
-                        .filter(it -> it.resource().filter(r -> r.id().equals(name)).isPresent())
-                        .toList();
-        if (own.stream().anyMatch(it -> it.operation().equals(Task.MIGRATE_FROM))) return false;
-        return own.stream()
-                        .anyMatch(it ->
-                                it.operation().equals(Task.STOP) && PlannedChanges.isOn(it, home))
-                || steps.stream()
-                        .anyMatch(it ->
-                                it.isFencing()
-                                        && !it.isUnfencing()
-                                        && PlannedChanges.isOn(it, home));
+        if (resource.top() instanceof Clone || ImpactJudge.allowsInterruption(resource))
+            return true;
+        return facts.isHealthy(resource)
+                && (judge.hasLostPartner(resource)
+                        || judge.hasLostDependency(resource)
+                        || givesWayToShutdown(resource)
+                        || judge.necessity(resource).filter(EXCEPTIONS::contains).isPresent());
     }
 }

@@ -127,6 +127,12 @@ final class ResourceDependencies {
                     home.isPresent()
                             && !members.isEmpty()
                             && members.stream().allMatch(member -> isOn(member, home.get()));
+            // It uses what there is of an incomplete instance on its node.
+            for (Primitive member : members)
+                if (!beside
+                        && facts.of(member).failed()
+                        && home.filter(it -> isOn(member, it)).isPresent())
+                    return List.of(new Need(id, List.of(member), 1));
             if (beside) return members.stream().map(it -> new Need(id, List.of(it), 1)).toList();
         }
         // An instance of a group serves only if its last member runs.

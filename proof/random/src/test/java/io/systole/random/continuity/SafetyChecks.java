@@ -22,6 +22,7 @@ final class SafetyChecks {
     private final DocumentFacts facts;
     private final PlannedChanges changes;
     private final Consumer<Breach> found;
+    private boolean overfillsNode;
 
     SafetyChecks(DocumentFacts facts, PlannedChanges changes, Consumer<Breach> found) {
         this.facts = facts;
@@ -37,6 +38,11 @@ final class SafetyChecks {
         if (facts.situation().inventory().options().placement() != PlacementStrategy.DEFAULT) {
             for (Node node : facts.situation().inventory().nodes()) checkCapacity(node);
         }
+    }
+
+    /// After [#check]: whether a node ends up with more than its capacity, and more than it has now.
+    boolean overfillsNode() {
+        return overfillsNode;
     }
 
     /// The steps by which it arrives on the node: from the first one on it needs capacity there and may meet others.
@@ -134,6 +140,7 @@ final class SafetyChecks {
                 if (!goneFrom(resident, node).isEmpty())
                     end -= amount(resident.utilization(), kind);
             for (Arrival arrival : arrivals) end += amount(arrival.resource().utilization(), kind);
+            overfillsNode |= end > Math.max(capacity, now);
             for (Arrival last : arrivals) {
                 if (amount(last.resource().utilization(), kind) == 0) continue;
                 int load = now;

@@ -177,6 +177,7 @@ final class MigratableCluster {
         if (oneIn(12))
             meta = meta.adding(pair("on-drain", one("relocate", "stop", "stay", "live")));
         if (oneIn(3)) meta = meta.adding(pair("on-change", "keep"));
+        if (oneIn(4)) meta = meta.adding(pair("priority", one("5", "10")));
         return primitive(name, "VirtualDomain").adding(meta);
     }
 

@@ -1,0 +1,97 @@
+package io.systole.random.continuity;
+
+import io.systole.model.Task;
+import io.systole.scheduler.inventory.Node;
+import io.systole.scheduler.inventory.Primitive;
+import io.systole.scheduler.migrationhistory.MigrationState;
+import io.systole.transition.Step;
+import io.systole.transition.TransitionGraph;
+import io.systole.transition.TransitionRun;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/// What the graph of the policy `pacemaker` does. Only the steps that can begin count.
+final class StockPlan {
+    private final DocumentFacts facts;
+    private final TransitionGraph graph;
+    private final List<Step> steps = new ArrayList<>();
+
+    StockPlan(DocumentFacts facts, TransitionGraph graph) {
+        this.facts = facts;
+        this.graph = graph;
+        var run = TransitionRun.of(graph);
+        for (var step = run.next(); step.isPresent(); step = run.next()) {
+            steps.add(step.get());
+            run.confirm(step.get().id());
+        }
+    }
+
+    boolean includes(Primitive resource, Task operation) {
+        return stepsOf(resource, operation).findAny().isPresent();
+    }
+
+    /// It is stopped there, or is left on a node that is fenced or shuts down.
+    boolean interrupts(Primitive resource, Node home) {
+        if (includes(resource, Task.MIGRATE_FROM)) return false;
+        return facts.situation().of(home).shuttingDown()
+                || stepsOf(resource, Task.STOP).anyMatch(it -> PlannedChanges.isOn(it, home))
+                || steps.stream()
+                        .anyMatch(it ->
+                                it.isFencing()
+                                        && !it.isUnfencing()
+                                        && PlannedChanges.isOn(it, home));
+    }
+
+    /// Whether it overfills no node, lets no resources meet that must be apart, and respects what only `continuity` knows.
+    boolean isPossible() {
+        var breaches = new ArrayList<Breach>();
+        var checks = new SafetyChecks(facts, new PlannedChanges(graph), breaches::add);
+        checks.check();
+        return breaches.isEmpty()
+                && !checks.overfillsNode()
+                && facts.primitives().stream().noneMatch(this::isMishandled);
+    }
+
+    /// It goes to a host that can't run it, migrates where that has just failed, is disturbed during its migration, or is moved
+    /// against its `on-drain`.
+    private boolean isMishandled(Primitive resource) {
+        var activity = facts.of(resource);
+        var targets =
+                facts.situation().inventory().nodes().stream()
+                        .filter(node ->
+                                Stream.concat(
+                                                stepsOf(resource, Task.START),
+                                                stepsOf(resource, Task.MIGRATE_FROM))
+                                        .anyMatch(it -> PlannedChanges.isOn(it, node)))
+                        .toList();
+        boolean isMigrating =
+                activity.requiredNode().isPresent()
+                        && !(activity.migration() instanceof MigrationState.GivenUp);
+        if (isMigrating || activity.isLocationUncertain())
+            return includes(resource, Task.STOP) || !targets.isEmpty();
+        return targets.stream().anyMatch(activity.unfit()::exclude)
+                || (facts.isHealthy(resource)
+                        && activity.migrations().avoided().stream()
+                                .anyMatch(it -> targets.contains(it.target())))
+                || (!targets.isEmpty() && isKeptByOnDrain(resource));
+    }
+
+    private boolean isKeptByOnDrain(Primitive resource) {
+        var situation = facts.situation();
+        return switch (resource.onDrain()) {
+            case STAY -> facts.home(resource).filter(it -> situation.of(it).standby()).isPresent();
+            case STOP ->
+                    situation.inventory().nodes().stream()
+                            .anyMatch(it -> situation.of(it).isDrained());
+            case LIVE, RELOCATE -> false;
+        };
+    }
+
+    private Stream<Step> stepsOf(Primitive resource, Task operation) {
+        String name = resource.isUnique() ? resource.id() : resource.baseId();
+        return steps.stream()
+                .filter(it -> it.operation().equals(operation))
+                .filter(it -> it.resource().filter(r -> r.id().equals(name)).isPresent());
+    }
+}
