@@ -45,7 +45,8 @@ class SchedulerNoticeTest {
         "incomplete, could do harm: the cause, CONTINUITY",
         "unreadable, read the configuration: the cause, PACEMAKER"
     })
-    void statusAndDoctorTellIt(String kind, String words, Policy inForce) {
+    void statusAndDoctorTellIt(String kind, String words, String policy) {
+        Policy inForce = policy.equals("CONTINUITY") ? Policy.CONTINUITY : Policy.PACEMAKER;
         var snapshot =
                 new Snapshot(notedOnFirstHost(kind, "1"), Instant.EPOCH, _ -> Policy.CONTINUITY);
         var status = ClusterStatus.of(snapshot, ClusterView.of(snapshot), Map.of());
