@@ -77,6 +77,15 @@ class ReportedClustersTest {
     }
 
     @Test
+    void theVmThatWouldGiveWayIsNamedBeforehand() {
+        dev("priority-without-room", "status", "kill n1", "status");
+        assertShown(
+                "At risk: if n1 were lost, test would be stopped to make room for a higher priority",
+                "erp n2 running",
+                "test does not run");
+    }
+
+    @Test
     void anUnhealthyHostStaysUnhealthy() {
         dev("health-agent-locked-out", "why-not web n1");
         assertShown("#health-storage of n1 is red");

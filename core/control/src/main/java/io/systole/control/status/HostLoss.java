@@ -18,6 +18,9 @@ sealed interface HostLoss {
 
     record StayDown(NodeName host, List<String> resources) implements HostLoss {}
 
+    /// They run elsewhere, and would be stopped for what is lost. All that is lost runs again.
+    record GiveWay(NodeName host, List<String> resources) implements HostLoss {}
+
     record NoPrimary(NodeName host, List<String> resources) implements HostLoss {}
 
     record Overfilled(NodeName host, long wanted, long free) implements HostLoss {}

@@ -150,7 +150,10 @@ final class HostLosses {
                 && !isSettled
                 && running.stream().anyMatch(it -> it.state() == PlacedResource.State.MIGRATING))
             return new HostLoss.Untried(host);
-        if (!down.isEmpty()) return new HostLoss.StayDown(host, down);
+        if (!down.isEmpty())
+            return trial.displaced().containsAll(down)
+                    ? new HostLoss.GiveWay(host, down)
+                    : new HostLoss.StayDown(host, down);
         return trial.unpromoted().isEmpty()
                 ? new HostLoss.Survived(host)
                 : new HostLoss.NoPrimary(

@@ -316,6 +316,13 @@ final class ProtectionCheck {
                             NameList.and(down) + " would stay down",
                             "To see the reason: systole why-not %s HOST"
                                     .formatted(down.getFirst()));
+            case HostLoss.GiveWay(var host, var names) ->
+                    ifLost(
+                            host,
+                            missing,
+                            NameList.and(names)
+                                    + " would be stopped to make room for a higher priority",
+                            "To see what is lacking: systole audit");
             case HostLoss.NoPrimary(var host, var names) ->
                     ifLost(
                             host,

@@ -132,6 +132,19 @@ public record LossTrial(List<Outage> outages, List<Trial.Unpromoted> unpromoted)
         return !InstanceName.base(resource).equals(resource);
     }
 
+    /// The resources that give way to a higher priority, and what stops with them.
+    public List<String> displaced() {
+        var roots =
+                outages.stream()
+                        .filter(it -> it.kind() == InterruptionCause.DISPLACED)
+                        .map(Outage::resource)
+                        .toList();
+        return outages.stream()
+                .filter(it -> roots.contains(it.root().resource()))
+                .map(Outage::resource)
+                .toList();
+    }
+
     /// The resources that do not run again.
     public List<String> down() {
         return outages.stream().filter(it -> it.to().isEmpty()).map(Outage::resource).toList();
