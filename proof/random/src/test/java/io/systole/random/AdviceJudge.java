@@ -19,7 +19,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /// Checks the five conditions under which a fix may be offered. It applies the advised command with [AdvisedShell] and reads the
-/// constraints from the XML, so it shares no code with the product's gate. Resource sets are not understood.
+/// constraints from the XML, so it shares no code with the product's gate.
 final class AdviceJudge {
     private final Schedule original;
     private final AdvisedShell shell;
@@ -40,9 +40,7 @@ final class AdviceJudge {
         var faults = new ArrayList<String>();
         AdvisedShell result = applied(commands).orElseThrow();
         Schedule plan = plan(result);
-        constraints(shell)
-                .filter(it -> it.is("rsc_colocation") && isBrokenBy(it, plan, result))
-                .forEach(it -> faults.add("1: breaks " + it.id()));
+        broken(plan, result).forEach(it -> faults.add("1: breaks " + it.id()));
         for (String command : commands) {
             List<Element> changed = changedConstraints(shell.run(command).orElseThrow());
             if (changed.size() > 1) faults.add("2: changes " + changed.size() + " constraints");
@@ -84,14 +82,24 @@ final class AdviceJudge {
                 .toList();
     }
 
+    private List<Element> broken(Schedule plan, AdvisedShell result) {
+        List<Element> changed = changedConstraints(result);
+        var pairs = new ColocationPairs(shell.cib());
+        return constraints(shell)
+                .filter(it -> it.is("rsc_colocation"))
+                .filter(it ->
+                        pairs.of(it).stream()
+                                .anyMatch(pair -> isBrokenBy(pair, plan, changed.contains(it))))
+                .toList();
+    }
+
     /// Only an anti-colocation may be relaxed, by a command of its own.
-    private boolean isBrokenBy(Element colocation, Schedule plan, AdvisedShell result) {
+    private boolean isBrokenBy(Element colocation, Schedule plan, boolean isChanged) {
         String score = colocation.attribute("score", "0");
         boolean isApart = score.startsWith("-");
-        if (colocation.attribute("rsc").isEmpty()
-                || score.equals("0")
+        if (score.equals("0")
                 || colocation.attribute("node-attribute").isPresent()
-                || (isApart && changedConstraints(result).contains(colocation))) return false;
+                || (isApart && isChanged)) return false;
         Optional<Boolean> before = holds(colocation, original, isApart);
         return before.orElse(score.contains("INFINITY"))
                 && !holds(colocation, plan, isApart).orElse(true);
@@ -149,12 +157,9 @@ final class AdviceJudge {
                         || testedAttributes(shell.cib()).contains(name.group(1)));
     }
 
-    /// A move must also last, which one plan does not show. And a step may be needed for a colocation of sets.
+    /// A move must also last, which one plan does not show.
     private boolean isSpare(String spare, List<String> commands, Schedule full, Goal goal) {
         if (commands.size() == 1
-                || constraints(shell)
-                        .anyMatch(it ->
-                                it.is("rsc_colocation") && it.child("resource_set").isPresent())
                 || commands.stream().anyMatch(it -> it.matches("systole (migrate|relocate) .*")))
             return false;
         return works(commands.stream().filter(it -> !it.equals(spare)).toList(), full, goal);
@@ -165,8 +170,7 @@ final class AdviceJudge {
         Schedule plan = plan(result);
         return goal.isMet(plan.explanation())
                 && plan.stays().size() <= full.stays().size()
-                && constraints(shell)
-                        .noneMatch(it -> it.is("rsc_colocation") && isBrokenBy(it, plan, result));
+                && broken(plan, result).isEmpty();
     }
 
     /// A deletion is too harsh if a finite score or an optional ordering works in its place; and so is a change of policy.
