@@ -89,8 +89,8 @@ final class RememberedParameters {
             if (!situation.of(resource).active().contains(node)) continue;
             var deletion = deletions.stream().filter(it -> it.isOn(node)).findFirst();
             if (deletion.isEmpty()
-                    && history.entries().stream().noneMatch(RememberedParameters::isSurprise))
-                continue;
+                    && history.record().entries().stream()
+                            .noneMatch(RememberedParameters::isSurprise)) continue;
             Action check =
                     ChangeChecks.check(draft, situation, resource, node, ChangeCheck.REMINDER);
             // A deletion aborts the transition.
@@ -102,8 +102,10 @@ final class RememberedParameters {
         return Optional.empty();
     }
 
+    /// A failed `migration-check` counts, too: it has replaced the entry that showed what the host remembers.
     private static boolean isSurprise(HistoryEntry entry) {
         return entry.isProbe()
+                && entry.isCompleted()
                 && !entry.isLastFailure()
                 && !ChangeCheck.isResult(entry)
                 && entry.exitCode() != entry.expectedExitCode();
