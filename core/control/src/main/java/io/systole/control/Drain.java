@@ -143,24 +143,15 @@ public final class Drain {
     }
 
     private static List<String> movable(Element document, Set<String> active) {
-        var movable = new LinkedHashSet<String>();
-        var resources = new ArrayList<Element>();
-        document.child("configuration")
-                .flatMap(configuration -> configuration.child("resources"))
-                .ifPresent(section -> resources.addAll(section.children()));
-        for (Element resource : resources) {
-            boolean isThere =
-                    switch (resource.name()) {
-                        case "primitive" ->
-                                active.contains(resource.id())
-                                        && !resource.attribute("class", "").equals("stonith");
-                        case "group" ->
-                                resource.children("primitive")
-                                        .anyMatch(member -> active.contains(member.id()));
-                        default -> false;
-                    };
-            if (isThere) movable.add(resource.id());
-        }
-        return List.copyOf(movable);
+        return ResourceSettings.movable(document)
+                .filter(it ->
+                        it.is("group")
+                                ? it.children("primitive")
+                                        .map(Element::id)
+                                        .anyMatch(active::contains)
+                                : active.contains(it.id()))
+                .map(Element::id)
+                .distinct()
+                .toList();
     }
 }

@@ -128,6 +128,13 @@ public final class ResourceSettings {
         return all(document).map(Element::id).toList();
     }
 
+    /// What can be moved on its own: primitives and groups, but not members of groups and fence devices.
+    public static Stream<Element> movable(Element document) {
+        return CibDocument.entries(document, "resources")
+                .filter(it -> it.is("primitive") || it.is("group"))
+                .filter(it -> !it.attribute("class", "").equals("stonith"));
+    }
+
     /// The ids of the primitives that a resource consists of.
     public static List<String> primitives(Element document, String resource) {
         return find(document, resource).stream()

@@ -37,6 +37,15 @@ public final class Edit {
                 : parent;
     }
 
+    /// Changes the matching elements anywhere in the tree, but none inside another match.
+    public static Element each(
+            Element root, Predicate<Element> which, UnaryOperator<Element> change) {
+        if (which.test(root)) return change.apply(root);
+        List<Element> children =
+                root.children().stream().map(it -> each(it, which, change)).toList();
+        return children.equals(root.children()) ? root : root.withChildren(children);
+    }
+
     public static Element without(Element parent, Predicate<Element> which) {
         var left = new ArrayList<Element>();
         for (Element child : parent.children()) if (!which.test(child)) left.add(child);

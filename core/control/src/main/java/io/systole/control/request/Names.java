@@ -36,13 +36,9 @@ public final class Names {
         return ResourceSettings.primitives(document, resource);
     }
 
-    /// Resources that can be moved on their own: primitives and groups, but not members of groups and fence devices.
+    /// Resources that can be moved on their own.
     public static List<String> movable(Element document) {
-        return CibDocument.entries(document, "resources")
-                .filter(resource -> resource.is("primitive") || resource.is("group"))
-                .filter(resource -> !resource.attribute("class", "").equals("stonith"))
-                .map(Element::id)
-                .toList();
+        return ResourceSettings.movable(document).map(Element::id).toList();
     }
 
     /// Resources that can be started and stopped on their own: also clones, and members of groups, but no fence devices.

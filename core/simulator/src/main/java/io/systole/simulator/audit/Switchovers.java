@@ -1,6 +1,7 @@
 package io.systole.simulator.audit;
 
 import io.systole.cib.Cib;
+import io.systole.cib.document.Edit;
 import io.systole.cib.document.Element;
 import io.systole.cib.xml.CibReader;
 import io.systole.model.InstanceName;
@@ -10,8 +11,6 @@ import io.systole.scheduler.Schedule;
 import io.systole.scheduler.outage.ResourceImpact.Outage;
 import io.systole.simulator.Simulation;
 import java.util.Optional;
-import java.util.function.Predicate;
-import java.util.function.UnaryOperator;
 
 /// After a switchover an agent gives the new primary the score of the old one. No agent runs in a simulation, so without this
 /// the role would seem to move back as soon as the old primary returns.
@@ -58,18 +57,10 @@ final class Switchovers {
     }
 
     private static Element set(Element root, NodeName node, String name, String value) {
-        return changed(
+        return Edit.each(
                 root,
                 it -> isOf(it, node),
-                owner -> changed(owner, it -> isPair(it, name), it -> it.with("value", value)));
-    }
-
-    private static Element changed(
-            Element element, Predicate<Element> which, UnaryOperator<Element> change) {
-        return which.test(element)
-                ? change.apply(element)
-                : element.withChildren(
-                        element.children().stream().map(it -> changed(it, which, change)).toList());
+                owner -> Edit.each(owner, it -> isPair(it, name), it -> it.with("value", value)));
     }
 
     private static boolean isOf(Element element, NodeName node) {

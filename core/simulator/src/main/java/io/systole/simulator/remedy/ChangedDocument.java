@@ -216,13 +216,6 @@ final class ChangedDocument {
 
     private static Element within(
             Element root, String section, Predicate<Element> which, UnaryOperator<Element> change) {
-        return section(root, section, it -> below(it, which, change));
-    }
-
-    private static Element below(
-            Element element, Predicate<Element> which, UnaryOperator<Element> change) {
-        if (which.test(element)) return change.apply(element);
-        var children = element.children().stream().map(it -> below(it, which, change)).toList();
-        return children.equals(element.children()) ? element : element.withChildren(children);
+        return section(root, section, it -> Edit.each(it, which, change));
     }
 }
