@@ -1,6 +1,6 @@
 package io.systole.cli.access;
 
-import io.systole.cli.command.ExitCodes;
+import io.systole.cli.command.Command;
 import io.systole.cli.command.Failure;
 import io.systole.cli.command.Options;
 import io.systole.cli.command.Options.Value;
@@ -9,13 +9,11 @@ import io.systole.control.request.Names;
 import io.systole.control.request.OperatedCluster;
 import io.systole.control.text.HostStateText;
 import io.systole.model.NodeName;
-import java.io.PrintWriter;
 import java.util.List;
-import java.util.concurrent.Callable;
-import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.UsageMessageSpec;
 
 /// A command that works on a cluster.
-public abstract class ClusterCommand implements Callable<Integer> {
+public abstract class ClusterCommand extends Command {
     private final ClusterAccess access;
     private final Options common = new Options();
 
@@ -25,29 +23,16 @@ public abstract class ClusterCommand implements Callable<Integer> {
                             "URL",
                             "A host of the cluster, as https://xen1:7410 (default: SYSTOLE_SERVER, or the cluster of this host).");
 
-    private final CommandSpec command = CommandSpec.wrapWithoutInspection(this);
-
     protected ClusterCommand(ClusterAccess access) {
         this.access = access;
     }
 
-    /// As picocli knows it.
-    public final CommandSpec command() {
-        return command;
-    }
-
-    /// To be called after all options are declared.
-    protected final void describe(
-            Options options,
-            String name,
-            String header,
-            List<String> exitCodes,
-            String... examples) {
-        options.help();
-        options.addTo(command);
-        common.addTo(command);
-        ExitCodes.describe(command, exitCodes);
-        command.name(name).usageMessage().header(header).footer(examples);
+    @Override
+    protected final UsageMessageSpec describe(
+            String name, String header, List<String> exitCodes, String... examples) {
+        var usage = super.describe(name, header, exitCodes, examples);
+        common.addTo(command());
+        return usage;
     }
 
     public final ClusterAccess access() {
@@ -59,14 +44,6 @@ public abstract class ClusterCommand implements Callable<Integer> {
         if (!CibDocument.isAnyHostOnline(cluster.document()))
             err().println("Warning: " + HostStateText.NOT_JOINED + ".");
         return cluster;
-    }
-
-    public final PrintWriter out() {
-        return command.commandLine().getOut();
-    }
-
-    public final PrintWriter err() {
-        return command.commandLine().getErr();
     }
 
     public static NodeName host(OperatedCluster cluster, String name) {

@@ -1,39 +1,30 @@
 package io.systole.cli.access;
 
 import io.systole.cib.document.Element;
-import io.systole.cli.command.Options;
+import io.systole.cli.command.Command;
 import io.systole.cli.command.Options.Value;
 import io.systole.control.CibDocument;
 import io.systole.control.request.Names;
 import io.systole.model.NodeName;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import picocli.CommandLine;
-import picocli.CommandLine.Model.CommandSpec;
 
 /// `systole __names`: the names of hosts and VMs, a line each, for completion in a shell.
-public final class NamesCommand implements Callable<Integer> {
+public final class NamesCommand extends Command {
     enum Kind {
         hosts,
         vms,
         all
     }
 
-    private final CommandSpec command = CommandSpec.wrapWithoutInspection(this);
     private final ClusterAccess access;
-    private final Value<Kind> kind;
+    private final Value<Kind> kind =
+            options.unnamed("1", Kind.class, "hosts|vms|all", "Which names.");
 
     public NamesCommand(ClusterAccess access) {
         this.access = access;
-        var options = new Options();
-        kind = options.unnamed("1", Kind.class, "hosts|vms|all", "Which names.");
-        options.addTo(command);
-        command.name("__names");
-    }
-
-    public CommandSpec command() {
-        return command;
+        options.addTo(command().name("__names"));
     }
 
     @Override
@@ -48,7 +39,7 @@ public final class NamesCommand implements Callable<Integer> {
                     case vms -> machines.stream();
                     case all -> Stream.concat(machines.stream(), hosts.stream());
                 };
-        names.forEach(command.commandLine().getOut()::println);
+        names.forEach(out()::println);
         return CommandLine.ExitCode.OK;
     }
 }

@@ -3,14 +3,13 @@ package io.systole.cli.command;
 import io.systole.model.Policy;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.AutoComplete;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 
 /// `systole completion`: writes the script for completion in a shell. It describes the parent of this command.
-public final class CompletionCommand implements Callable<Integer> {
+public final class CompletionCommand extends Command {
     enum Shell {
         bash,
         zsh
@@ -26,35 +25,29 @@ public final class CompletionCommand implements Callable<Integer> {
             _systole_names() { timeout 2 systole __names "$1" 2>/dev/null; }
             """;
 
-    private final CommandSpec command = CommandSpec.wrapWithoutInspection(this);
-
     public CompletionCommand() {
         this("1");
     }
 
     /// `generate-completion`, which needs no shell to be named.
     public static CommandSpec byFormerName() {
-        CommandSpec former = new CompletionCommand("0..1").command.name("generate-completion");
+        CommandSpec former = new CompletionCommand("0..1").command().name("generate-completion");
         former.usageMessage().hidden(true);
         return former;
     }
 
     private CompletionCommand(String shells) {
-        var options = new Options();
         options.unnamed(shells, Shell.class, "bash|zsh", "The shell.");
         options.help();
-        options.addTo(command);
-        command.name("completion")
+        options.addTo(command());
+        command()
+                .name("completion")
                 .usageMessage()
                 .header("Print a shell completion script.")
                 .footerHeading("%nExamples:%n")
                 .footer(
                         "  source <(systole completion bash)     in ~/.bashrc",
                         "  source <(systole completion zsh)      in ~/.zshrc");
-    }
-
-    public CommandSpec command() {
-        return command;
     }
 
     /// Values that a shell may complete, if there are any.
@@ -70,8 +63,7 @@ public final class CompletionCommand implements Callable<Integer> {
     /// The script works in both shells.
     @Override
     public Integer call() {
-        var out = command.commandLine().getOut();
-        String script = AutoComplete.bash("systole", command.commandLine().getParent());
+        String script = AutoComplete.bash("systole", command().commandLine().getParent());
         for (Map.Entry<String, String> names : NAMES.entrySet()) {
             String variable = names.getKey().replace("|", "") + "_pos_param_args";
             script =
@@ -84,9 +76,7 @@ public final class CompletionCommand implements Callable<Integer> {
                 script.replace(
                         "compReplyArray \"${FILE_pos_param_args[@]}\" )",
                         "true ); compopt -o default 2>/dev/null");
-        out.print(ASKING);
-        out.print(script);
-        out.flush();
+        print(ASKING + script);
         return CommandLine.ExitCode.OK;
     }
 }

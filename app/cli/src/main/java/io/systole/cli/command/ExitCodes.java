@@ -4,8 +4,6 @@ import io.systole.control.request.ChangePlan;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Model.UsageMessageSpec;
 
 /// The exit codes of commands that work on a cluster, for their help.
 public final class ExitCodes {
@@ -69,13 +67,5 @@ public final class ExitCodes {
         codes.addAll(QUESTION.subList(1, QUESTION.size()));
         codes.add(codes.size() - 1, "75:timed out while still in progress");
         return List.copyOf(codes);
-    }
-
-    public static void describe(CommandSpec command, List<String> codes) {
-        command.usageMessage()
-                .sortOptions(false)
-                .footerHeading("%nExamples:%n")
-                .exitCodeListHeading("%nExit codes:%n")
-                .exitCodeList(UsageMessageSpec.keyValuesMap(codes.toArray(String[]::new)));
     }
 }

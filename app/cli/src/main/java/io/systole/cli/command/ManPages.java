@@ -7,7 +7,6 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import picocli.CommandLine;
 import picocli.CommandLine.Help;
@@ -16,24 +15,17 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
 /// `systole __man FOLDER`: writes the manual pages, from the definitions that `--help` uses. For the package.
-public final class ManPages implements Callable<Integer> {
-    private final CommandSpec command = CommandSpec.wrapWithoutInspection(this);
-    private final Options.Value<Path> folder;
+public final class ManPages extends Command {
+    private final Options.Value<Path> folder =
+            options.unnamed("1", Path.class, "FOLDER", "Where to write them.");
 
     public ManPages() {
-        var options = new Options();
-        folder = options.unnamed("1", Path.class, "FOLDER", "Where to write them.");
-        options.addTo(command);
-        command.name("__man");
-    }
-
-    public CommandSpec command() {
-        return command;
+        options.addTo(command().name("__man"));
     }
 
     @Override
     public Integer call() {
-        write(command.commandLine().getParent(), folder.given().orElseThrow());
+        write(command().commandLine().getParent(), folder.given().orElseThrow());
         return CommandLine.ExitCode.OK;
     }
 

@@ -1,28 +1,21 @@
 package io.systole.cli.conformance;
 
-import io.systole.cli.command.Options;
+import io.systole.cli.command.Command;
 import io.systole.cli.command.Options.Flag;
 import io.systole.cli.command.Options.Value;
 import io.systole.cli.command.Options.Values;
 import io.systole.cli.command.PolicyWord;
 import io.systole.model.Policy;
-import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Model.UsageMessageSpec;
 
 /// `systole conformance DIR`: how many of the recorded cases in a folder we answer alike.
 ///
 /// Exit codes: 0 all are equivalent; 1 some differ; 64 wrong usage; 66 no cases in the directory; 74 `--out` is not writable.
-public final class Conformance implements Callable<Integer> {
-    private final CommandSpec command = CommandSpec.wrapWithoutInspection(this);
-    private final Options options = new Options();
-
+public final class Conformance extends Command {
     final Value<Path> directory =
             options.unnamed(
                     "1",
@@ -59,16 +52,30 @@ public final class Conformance implements Callable<Integer> {
                             "OUTDIR",
                             "Save Systole's results in this directory, in the same layout.");
 
-    final Flag help = options.help();
-
     public Conformance() {
-        describe(command);
-        options.addTo(command);
-    }
-
-    /// As picocli knows it.
-    public CommandSpec command() {
-        return command;
+        describe(
+                        "conformance",
+                        "Compare decisions with Pacemaker's regression tests.",
+                        List.of(
+                                "0:all cases are equivalent",
+                                "1:some cases differ",
+                                "64:invalid usage",
+                                "66:the directory is missing, unreadable or has no cases",
+                                "74:the results could not be saved"))
+                .description(
+                        "",
+                        "Runs the scheduler on each input, and compares its summary, transition graph, dot graph and scores with the"
+                                + " expected ones. A case passes if they are equivalent: everything a user can notice is the same. Strict:"
+                                + " action ids, order and repeated lines are the same as well.",
+                        "",
+                        "Four of Pacemaker's cases need a fixed time:",
+                        "",
+                        "  systole conformance pacemaker/cts/scheduler -t date-1=2005-020 \\",
+                        "    -t date-2=2005-020T12:30 -t date-3=2005-020T11:30 \\",
+                        "    -t 'origin=2014-05-07 00:28:00'",
+                        "",
+                        "At Pacemaker's commit 0a519a6, two other cases have stale expected results; Pacemaker does not run them.",
+                        "");
     }
 
     @Override
@@ -90,24 +97,25 @@ public final class Conformance implements Callable<Integer> {
     }
 
     private void report(List<CaseResult> verdicts, CaseFolder folder) {
-        var out = writer();
         int all = verdicts.size();
-        out.println("%-10s %12s %12s   of %d".formatted("kind", "equivalent", "strict", all));
+        out().println("%-10s %12s %12s   of %d".formatted("kind", "equivalent", "strict", all));
         for (RecordedText kind : RecordedText.values()) {
             long equivalent = count(verdicts, verdict -> verdict.equivalent().contains(kind));
             long strict = count(verdicts, verdict -> verdict.strict().contains(kind));
-            out.println("%-10s %12d %12d".formatted(kind, equivalent, strict));
+            out().println("%-10s %12d %12d".formatted(kind, equivalent, strict));
         }
         long passed = count(verdicts, CaseResult::passes);
-        out.println(
-                "%-10s %12d %12d"
-                        .formatted("all", passed, count(verdicts, CaseResult::passesStrictly)));
+        out().println(
+                        "%-10s %12d %12d"
+                                .formatted(
+                                        "all",
+                                        passed,
+                                        count(verdicts, CaseResult::passesStrictly)));
         if (list.isGiven() || !folder.hasList())
             verdicts.stream()
                     .filter(verdict -> !verdict.passes())
                     .forEach(verdict -> tellDifference(verdict, folder));
-        out.println(passed + " passed, " + (all - passed) + " failed");
-        out.flush();
+        out().println(passed + " passed, " + (all - passed) + " failed");
     }
 
     private void tellDifference(CaseResult verdict, CaseFolder folder) {
@@ -115,56 +123,22 @@ public final class Conformance implements Callable<Integer> {
                 verdict.differing().stream()
                         .map(RecordedText::toString)
                         .collect(Collectors.joining(", "));
-        writer().println("differs: " + verdict.about().name() + " (" + kinds + ")");
+        out().println("differs: " + verdict.about().name() + " (" + kinds + ")");
         verdict.failure()
-                .ifPresent(
-                        reason -> writer().println("  " + reason.lines().findFirst().orElse("")));
+                .ifPresent(reason -> out().println("  " + reason.lines().findFirst().orElse("")));
         RecordedCase about = verdict.about();
         folder.recordedTime(about)
                 .filter(time -> !about.arguments().contains(time))
                 .map(time ->
                         "  recorded at a fixed time; add -t '%s=%s'".formatted(about.name(), time))
-                .ifPresent(writer()::println);
+                .ifPresent(out()::println);
     }
 
     private static long count(List<CaseResult> verdicts, Predicate<CaseResult> wanted) {
         return verdicts.stream().filter(wanted).count();
     }
 
-    private PrintWriter writer() {
-        return command.commandLine().getOut();
-    }
-
     private Path directory() {
         return directory.given().orElseThrow();
-    }
-
-    private static void describe(CommandSpec command) {
-        command.name("conformance")
-                .usageMessage()
-                .header("Compare decisions with Pacemaker's regression tests.")
-                .description(
-                        "",
-                        "Runs the scheduler on each input, and compares its summary, transition graph, dot graph and scores with the"
-                                + " expected ones. A case passes if they are equivalent: everything a user can notice is the same. Strict:"
-                                + " action ids, order and repeated lines are the same as well.",
-                        "",
-                        "Four of Pacemaker's cases need a fixed time:",
-                        "",
-                        "  systole conformance pacemaker/cts/scheduler -t date-1=2005-020 \\",
-                        "    -t date-2=2005-020T12:30 -t date-3=2005-020T11:30 \\",
-                        "    -t 'origin=2014-05-07 00:28:00'",
-                        "",
-                        "At Pacemaker's commit 0a519a6, two other cases have stale expected results; Pacemaker does not run them.",
-                        "")
-                .sortOptions(false)
-                .exitCodeListHeading("%nExit codes:%n")
-                .exitCodeList(
-                        UsageMessageSpec.keyValuesMap(
-                                "0:all cases are equivalent",
-                                "1:some cases differ",
-                                "64:invalid usage",
-                                "66:the directory is missing, unreadable or has no cases",
-                                "74:the results could not be saved"));
     }
 }

@@ -4,7 +4,6 @@ import io.systole.cli.access.ClusterAccess;
 import io.systole.cli.access.ClusterCommand;
 import io.systole.cli.command.ExitCodes;
 import io.systole.cli.command.Failure;
-import io.systole.cli.command.Options;
 import io.systole.cli.command.Options.Flag;
 import io.systole.cli.command.Options.Value;
 import io.systole.cli.command.Options.Values;
@@ -21,29 +20,21 @@ import picocli.CommandLine;
 
 /// `systole depend`: adds, removes and lists dependencies.
 public final class DependCommand extends ClusterCommand {
-    private final Value<String> resource;
-    private final Values<String> on;
-    private final Flag startOnly;
-    private final Flag remove;
-    private final ChangeOptions change;
+    private final Value<String> resource =
+            options.unnamed("0..1", String.class, "VM", "The VM that needs another.");
+    private final Values<String> on =
+            options.named("--on")
+                    .texts("OTHER", "What it needs. Without this, the dependencies are listed.");
+    private final Flag startOnly =
+            options.named("--start-only")
+                    .flag(
+                            "Its start waits for OTHER, but it keeps running when OTHER fails or stops.");
+    private final Flag remove = options.named("--remove").flag("Remove the dependency.");
+    private final ChangeOptions change = new ChangeOptions(options);
 
     public DependCommand(ClusterAccess access) {
         super(access);
-        var options = new Options();
-        resource = options.unnamed("0..1", String.class, "VM", "The VM that needs another.");
-        on =
-                options.named("--on")
-                        .texts(
-                                "OTHER",
-                                "What it needs. Without this, the dependencies are listed.");
-        startOnly =
-                options.named("--start-only")
-                        .flag(
-                                "Its start waits for OTHER, but it keeps running when OTHER fails or stops.");
-        remove = options.named("--remove").flag("Remove the dependency.");
-        change = new ChangeOptions(options);
         describe(
-                options,
                 "depend",
                 "Make a VM depend on another, or list the dependencies.",
                 ExitCodes.change(
@@ -79,13 +70,10 @@ public final class DependCommand extends ClusterCommand {
 
     private int list(DependencyGraph graph, Optional<String> vm) {
         Dependencies listed = vm.map(graph::around).orElseGet(graph::dependencies);
-        out().print(
-                        change.layout.tell(
-                                () -> listed,
-                                () ->
-                                        DependencyTree.format(
-                                                graph, listed, change.display.display())));
-        out().flush();
+        print(
+                change.layout.tell(
+                        () -> listed,
+                        () -> DependencyTree.format(graph, listed, change.display.display())));
         return CommandLine.ExitCode.OK;
     }
 }

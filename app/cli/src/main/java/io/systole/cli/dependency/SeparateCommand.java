@@ -4,7 +4,6 @@ import io.systole.cli.access.ClusterAccess;
 import io.systole.cli.access.ClusterCommand;
 import io.systole.cli.command.ExitCodes;
 import io.systole.cli.command.Failure;
-import io.systole.cli.command.Options;
 import io.systole.cli.command.Options.Flag;
 import io.systole.cli.command.Options.Values;
 import io.systole.cli.request.ChangeOptions;
@@ -15,20 +14,16 @@ import java.util.List;
 
 /// `systole separate`: keeps VMs on different hosts.
 public final class SeparateCommand extends ClusterCommand {
-    private final Values<String> resources;
-    private final Flag always;
-    private final Flag remove;
-    private final ChangeOptions change;
+    private final Values<String> resources =
+            options.unnamedList("VM", "Two or more VMs. The later ones give way.");
+    private final Flag always =
+            options.named("--always").flag("Even if one of them then has no host to run on.");
+    private final Flag remove = options.named("--remove").flag("Let them share a host again.");
+    private final ChangeOptions change = new ChangeOptions(options);
 
     public SeparateCommand(ClusterAccess access) {
         super(access);
-        var options = new Options();
-        resources = options.unnamedList("VM", "Two or more VMs. The later ones give way.");
-        always = options.named("--always").flag("Even if one of them then has no host to run on.");
-        remove = options.named("--remove").flag("Let them share a host again.");
-        change = new ChangeOptions(options);
         describe(
-                options,
                 "separate",
                 "Keep VMs on different hosts.",
                 ExitCodes.change(

@@ -1,8 +1,8 @@
 package io.systole.cli.dev;
 
+import io.systole.cli.command.Command;
 import io.systole.cli.command.Failure;
 import io.systole.cli.command.Layout;
-import io.systole.cli.command.Options;
 import io.systole.cli.command.Options.Flag;
 import io.systole.cli.command.Options.Value;
 import io.systole.cli.command.PolicyWord;
@@ -12,25 +12,18 @@ import io.systole.model.Policy;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
-import java.io.PrintWriter;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.concurrent.Callable;
-import picocli.CommandLine;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Model.UsageMessageSpec;
+import java.util.List;
 
 /// `systole dev`: a whole cluster in one process, to learn, to rehearse, to demonstrate.
 ///
 /// The only clock of the rehearsal is here: how long a simulated second lasts.
-public final class Dev implements Callable<Integer> {
+public final class Dev extends Command {
     private static final String USUAL_PORT = "7410";
-
-    private final CommandSpec command = CommandSpec.wrapWithoutInspection(this);
-    private final Options options = new Options();
 
     final Value<String> example =
             options.named("--example")
@@ -82,16 +75,32 @@ public final class Dev implements Callable<Integer> {
                             "FILE",
                             "Save the final CIB, with its status, to this file.");
 
-    final Flag help = options.help();
-
     public Dev() {
-        describe(command);
-        options.addTo(command);
-    }
-
-    /// As picocli knows it.
-    public CommandSpec command() {
-        return command;
+        describe(
+                        "dev",
+                        "Run a whole cluster in this process, on simulated hosts.",
+                        List.of(
+                                " 0:success",
+                                " 1:a VM was stopped while it ran, ran twice at once, or never ran",
+                                "12:a host can't be emptied",
+                                "64:invalid usage",
+                                "66:there is no such file",
+                                "69:the port is taken",
+                                "74:a file can't be written",
+                                "75:the cluster did not become idle in time",
+                                "78:the CIB is invalid"),
+                        "  systole dev                            the founding scenario",
+                        "  systole dev --example office --speed 120",
+                        "  systole dev --cib my-cib.xml           every host of your cluster, in turn",
+                        "  systole dev --interactive              drain, migrate, kill … by hand",
+                        "  systole dev --example office --serve   with web UI and API",
+                        "  systole dev --speed max --format json  for scripts")
+                .description(
+                        "",
+                        "Without options it runs the founding scenario: two hosts, and two VMs with an ordering between"
+                                + " them. Each host is drained, rebooted and refilled in turn, and no VM is ever stopped."
+                                + " Interruptions are measured on the simulated hosts.",
+                        "");
     }
 
     @Override
@@ -111,12 +120,11 @@ public final class Dev implements Callable<Integer> {
                 isServed
                         ? serve(session, serve.given().get())
                         : isConversation ? converse(session) : session.play(watching());
-        out().print(layout.tell(result::data, () -> String.join("\n", result.table()) + "\n"));
+        print(layout.tell(result::data, () -> String.join("\n", result.table()) + "\n"));
         if (!isConversation && !layout.isData() && Terminal.isThere())
             out().println(
                             "To work with it in a browser: systole dev --serve, then open http://127.0.0.1:"
                                     + USUAL_PORT);
-        out().flush();
         save.given().ifPresent(path -> Documents.write(path, session.document()));
         return result.exitCode();
     }
@@ -210,46 +218,5 @@ public final class Dev implements Callable<Integer> {
             // The other side has hung up, which is the end of the input as well.
         }
         if (serve.given().isEmpty()) keyboard.closed();
-    }
-
-    private PrintWriter out() {
-        return commandLine().getOut();
-    }
-
-    private CommandLine commandLine() {
-        return command.commandLine();
-    }
-
-    private static void describe(CommandSpec command) {
-        command.name("dev")
-                .usageMessage()
-                .header("Run a whole cluster in this process, on simulated hosts.")
-                .description(
-                        "",
-                        "Without options it runs the founding scenario: two hosts, and two VMs with an ordering between"
-                                + " them. Each host is drained, rebooted and refilled in turn, and no VM is ever stopped."
-                                + " Interruptions are measured on the simulated hosts.",
-                        "")
-                .sortOptions(false)
-                .footerHeading("%nExamples:%n")
-                .footer(
-                        "  systole dev                            the founding scenario",
-                        "  systole dev --example office --speed 120",
-                        "  systole dev --cib my-cib.xml           every host of your cluster, in turn",
-                        "  systole dev --interactive              drain, migrate, kill … by hand",
-                        "  systole dev --example office --serve   with web UI and API",
-                        "  systole dev --speed max --format json  for scripts")
-                .exitCodeListHeading("%nExit codes:%n")
-                .exitCodeList(
-                        UsageMessageSpec.keyValuesMap(
-                                " 0:success",
-                                " 1:a VM was stopped while it ran, ran twice at once, or never ran",
-                                "12:a host can't be emptied",
-                                "64:invalid usage",
-                                "66:there is no such file",
-                                "69:the port is taken",
-                                "74:a file can't be written",
-                                "75:the cluster did not become idle in time",
-                                "78:the CIB is invalid"));
     }
 }

@@ -35,10 +35,7 @@ final class DevDocument {
         var cib =
                 options.file
                         .given()
-                        .map(name ->
-                                read(
-                                        Documents.read(
-                                                name, options.command().commandLine().getErr())))
+                        .map(name -> read(Documents.read(name, options.err())))
                         .orElseGet(() -> read(example()));
         if (cib.configuration().nodes().isEmpty()) {
             throw new Failure(
@@ -71,8 +68,7 @@ final class DevDocument {
         // Two resources would share one history, and the cluster would never become idle.
         if (Set.copyOf(ids).size() < ids.size())
             throw new Failure(Failure.CONFIGURATION, Documents.tell(errors));
-        if (!errors.isEmpty())
-            options.command().commandLine().getErr().println(Documents.tell(errors));
+        if (!errors.isEmpty()) options.err().println(Documents.tell(errors));
         return document.cib();
     }
 

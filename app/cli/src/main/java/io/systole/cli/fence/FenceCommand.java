@@ -4,7 +4,6 @@ import io.systole.cli.access.ClusterAccess;
 import io.systole.cli.access.ClusterCommand;
 import io.systole.cli.command.ExitCodes;
 import io.systole.cli.command.Failure;
-import io.systole.cli.command.Options;
 import io.systole.cli.command.Options.Flag;
 import io.systole.cli.command.Options.Value;
 import io.systole.cli.request.ChangeOptions;
@@ -22,19 +21,15 @@ import picocli.CommandLine;
 
 /// `systole fence`: cuts the power of a host, with all that runs there.
 public final class FenceCommand extends ClusterCommand {
-    private final Value<String> host;
-    private final Flag off;
-    private final ChangeOptions change;
+    // Optional, because the other commands are below this one.
+    private final Value<String> host =
+            options.unnamed("0..1", String.class, "HOST", "The host to fence.");
+    private final Flag off = options.named("--off").flag("Power it off (default: reboot).");
+    private final ChangeOptions change = new ChangeOptions(options);
 
     public FenceCommand(ClusterAccess access) {
         super(access);
-        var options = new Options();
-        // Optional, because the other commands are below this one.
-        host = options.unnamed("0..1", String.class, "HOST", "The host to fence.");
-        off = options.named("--off").flag("Power it off (default: reboot).");
-        change = new ChangeOptions(options);
         describe(
-                options,
                 "fence",
                 "Fence a host now, and recover its VMs elsewhere.",
                 ExitCodes.CHANGE,
@@ -65,11 +60,10 @@ public final class FenceCommand extends ClusterCommand {
         ImpactReport impact = cluster.snapshot().scheduleWithout(target).impact();
         if (change.plan.isGiven()) {
             var lost = new Supposition(List.of(), List.of(target), List.of());
-            out().print(
-                            change.layout.tell(
-                                    () -> PlanReport.of(cluster.snapshot(), lost),
-                                    () -> told(impact) + "\n"));
-            out().flush();
+            print(
+                    change.layout.tell(
+                            () -> PlanReport.of(cluster.snapshot(), lost),
+                            () -> told(impact) + "\n"));
             return impact.outages().isEmpty() ? ExitCodes.LIVE : ExitCodes.OUTAGE;
         }
         var teller = new RequestExecution(cluster, change, this);
@@ -78,8 +72,7 @@ public final class FenceCommand extends ClusterCommand {
         new FencingExecution(cluster, change, teller)
                 .fence(target, off.isGiven() ? FenceAction.OFF : FenceAction.REBOOT);
         teller.tell(target + " was fenced. `systole status` shows what runs where.");
-        out().print(change.layout.tell(cluster::status));
-        out().flush();
+        print(change.layout.tell(cluster::status));
         return CommandLine.ExitCode.OK;
     }
 }

@@ -4,7 +4,6 @@ import io.systole.cli.access.ClusterAccess;
 import io.systole.cli.access.ClusterCommand;
 import io.systole.cli.command.ExitCodes;
 import io.systole.cli.command.Failure;
-import io.systole.cli.command.Options;
 import io.systole.cli.command.Options.Flag;
 import io.systole.cli.command.Options.Value;
 import io.systole.cli.command.Terminal;
@@ -17,20 +16,17 @@ import picocli.CommandLine;
 
 /// `systole fence confirm`: tells the cluster that a lost host is off, if no fence device can.
 final class FenceConfirmCommand extends ClusterCommand {
-    private final Value<String> host;
-    private final Flag plan;
-    private final Flag yes;
-    private final Value<String> reason;
+    private final Value<String> host =
+            options.unnamed("1", String.class, "HOST", "The host that you have seen to be off.");
+    private final Flag plan =
+            options.named("--plan").flag("Show what would happen, and change nothing.");
+    private final Flag yes =
+            options.named("-y", "--yes").flag("You are sure that the host is off.");
+    private final Value<String> reason = ChangeOptions.reason(options);
 
     FenceConfirmCommand(ClusterAccess access) {
         super(access);
-        var options = new Options();
-        host = options.unnamed("1", String.class, "HOST", "The host that you have seen to be off.");
-        plan = options.named("--plan").flag("Show what would happen, and change nothing.");
-        yes = options.named("-y", "--yes").flag("You are sure that the host is off.");
-        reason = ChangeOptions.reason(options);
         describe(
-                options,
                 "confirm",
                 "Confirm that a lost host is powered off, so that its VMs are recovered.",
                 List.of(
@@ -63,7 +59,6 @@ final class FenceConfirmCommand extends ClusterCommand {
                                     ? ""
                                     : ", and the cluster would recover " + String.join(", ", there),
                             risk);
-            out().flush();
             return ExitCodes.LIVE;
         }
         boolean isSure =
@@ -86,7 +81,6 @@ final class FenceConfirmCommand extends ClusterCommand {
         out().println(
                         "%s is confirmed to be off. The cluster starts its VMs elsewhere."
                                 .formatted(target));
-        out().flush();
         return CommandLine.ExitCode.OK;
     }
 }

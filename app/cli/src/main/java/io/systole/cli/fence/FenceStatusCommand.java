@@ -4,7 +4,6 @@ import io.systole.cli.access.ClusterAccess;
 import io.systole.cli.access.ClusterCommand;
 import io.systole.cli.command.ExitCodes;
 import io.systole.cli.command.Layout;
-import io.systole.cli.command.Options;
 import io.systole.cli.render.FencingTable;
 import io.systole.control.status.HostFencing;
 import java.time.ZoneId;
@@ -13,14 +12,11 @@ import picocli.CommandLine;
 
 /// `systole fence status`: which hosts can be fenced.
 final class FenceStatusCommand extends ClusterCommand {
-    private final Layout.Choice layout;
+    private final Layout.Choice layout = Layout.option(options);
 
     FenceStatusCommand(ClusterAccess access) {
         super(access);
-        var options = new Options();
-        layout = Layout.option(options);
         describe(
-                options,
                 "status",
                 "Show which devices can fence each host, and when that last worked.",
                 ExitCodes.QUESTION,
@@ -31,8 +27,7 @@ final class FenceStatusCommand extends ClusterCommand {
     public Integer call() {
         var cluster = connect();
         List<HostFencing> hosts = HostFencing.of(cluster.cluster(), cluster.snapshot());
-        out().print(layout.tell(() -> hosts, () -> FencingTable.of(hosts, ZoneId.systemDefault())));
-        out().flush();
+        print(layout.tell(() -> hosts, () -> FencingTable.of(hosts, ZoneId.systemDefault())));
         return CommandLine.ExitCode.OK;
     }
 }

@@ -4,7 +4,6 @@ import io.systole.cli.access.ClusterAccess;
 import io.systole.cli.access.ClusterCommand;
 import io.systole.cli.command.ExitCodes;
 import io.systole.cli.command.Failure;
-import io.systole.cli.command.Options;
 import io.systole.cli.command.Options.Value;
 import io.systole.cli.request.ChangeOptions;
 import io.systole.cli.request.RequestExecution;
@@ -18,16 +17,13 @@ import picocli.CommandLine;
 
 /// `systole fence test`: proves that an empty host can be fenced.
 final class FenceTestCommand extends ClusterCommand {
-    private final Value<String> host;
-    private final ChangeOptions change;
+    private final Value<String> host =
+            options.unnamed("1", String.class, "HOST", "The host, which must be drained.");
+    private final ChangeOptions change = new ChangeOptions(options);
 
     FenceTestCommand(ClusterAccess access) {
         super(access);
-        var options = new Options();
-        host = options.unnamed("1", String.class, "HOST", "The host, which must be drained.");
-        change = new ChangeOptions(options);
         describe(
-                options,
                 "test",
                 "Fence an empty host, to prove that it works. The host reboots.",
                 ExitCodes.CHANGE,

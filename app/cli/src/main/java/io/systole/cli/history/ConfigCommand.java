@@ -3,7 +3,6 @@ package io.systole.cli.history;
 import io.systole.cli.access.ClusterAccess;
 import io.systole.cli.access.ClusterCommand;
 import io.systole.cli.command.ExitCodes;
-import io.systole.cli.command.Options;
 import picocli.CommandLine;
 
 /// `systole config`: the past of the configuration, and the way back.
@@ -11,7 +10,6 @@ public final class ConfigCommand extends ClusterCommand {
     public ConfigCommand(ClusterAccess access) {
         super(access);
         describe(
-                new Options(),
                 "config",
                 "Show configuration changes, or roll them back.",
                 ExitCodes.QUESTION,

@@ -2,7 +2,6 @@ package io.systole.cli.history;
 
 import io.systole.cli.access.ClusterAccess;
 import io.systole.cli.access.ClusterCommand;
-import io.systole.cli.command.Options;
 import io.systole.cli.command.Options.Value;
 import io.systole.control.ConfigurationDifference;
 import io.systole.control.history.ConfigurationHistory;
@@ -12,23 +11,19 @@ import picocli.CommandLine;
 
 /// `systole config diff`: what differs between two configurations.
 final class ConfigDiffCommand extends ClusterCommand {
-    private final Value<String> number;
-    private final Value<String> other;
-    private final HistoryOptions source;
+    private final Value<String> number =
+            options.unnamed(
+                    "1",
+                    String.class,
+                    "N",
+                    "The earlier configuration, as `systole config history` calls it.");
+    private final Value<String> other =
+            options.unnamed("0..1", String.class, "M", "The later one (default: the latest).");
+    private final HistoryOptions source = new HistoryOptions(options);
 
     ConfigDiffCommand(ClusterAccess access) {
         super(access);
-        var options = new Options();
-        number =
-                options.unnamed(
-                        "1",
-                        String.class,
-                        "N",
-                        "The earlier configuration, as `systole config history` calls it.");
-        other = options.unnamed("0..1", String.class, "M", "The later one (default: the latest).");
-        source = new HistoryOptions(options);
         describe(
-                options,
                 "diff",
                 "Show the differences between two configurations.",
                 ConfigHistoryCommand.EXIT_CODES,
@@ -48,14 +43,13 @@ final class ConfigDiffCommand extends ClusterCommand {
         List<String> lines =
                 ConfigurationDifference.between(
                         history.document(earlier), history.document(later), source.disclosure());
-        out().print(
-                        source.layout.tell(
-                                () -> lines,
-                                () ->
-                                        lines.isEmpty()
-                                                ? "They are the same.\n"
-                                                : String.join("\n", lines) + "\n"));
-        out().flush();
+        print(
+                source.layout.tell(
+                        () -> lines,
+                        () ->
+                                lines.isEmpty()
+                                        ? "They are the same.\n"
+                                        : String.join("\n", lines) + "\n"));
         return CommandLine.ExitCode.OK;
     }
 }

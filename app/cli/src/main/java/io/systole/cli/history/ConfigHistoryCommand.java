@@ -23,24 +23,17 @@ final class ConfigHistoryCommand extends ClusterCommand {
 
     private static final String USUAL_TIME = "30d";
 
-    private final Value<String> since;
-    private final Options.Flag all;
-    private final HistoryOptions source;
+    private final Value<String> since =
+            options.named("--since")
+                    .text("TIME", "90m, 12h, 30d (the default) or a date, with or without a time.");
+    private final Options.Flag all =
+            options.named("--all")
+                    .flag("Also what Systole notes for itself during drains and moves.");
+    private final HistoryOptions source = new HistoryOptions(options);
 
     ConfigHistoryCommand(ClusterAccess access) {
         super(access);
-        var options = new Options();
-        since =
-                options.named("--since")
-                        .text(
-                                "TIME",
-                                "90m, 12h, 30d (the default) or a date, with or without a time.");
-        all =
-                options.named("--all")
-                        .flag("Also what Systole notes for itself during drains and moves.");
-        source = new HistoryOptions(options);
         describe(
-                options,
                 "history",
                 "List configuration changes, with times and users.",
                 EXIT_CODES,
@@ -55,11 +48,10 @@ final class ConfigHistoryCommand extends ClusterCommand {
                         now -> Moment.past(since.given().orElse(USUAL_TIME), now, zone),
                         source,
                         PastConfigurations.cluster(this));
-        out().print(
-                        source.layout.tell(
-                                history::changes,
-                                () -> ConfigurationTable.of(history, zone, all.isGiven())));
-        out().flush();
+        print(
+                source.layout.tell(
+                        history::changes,
+                        () -> ConfigurationTable.of(history, zone, all.isGiven())));
         return CommandLine.ExitCode.OK;
     }
 }

@@ -5,7 +5,6 @@ import io.systole.cli.access.ClusterAccess;
 import io.systole.cli.access.ClusterCommand;
 import io.systole.cli.command.ExitCodes;
 import io.systole.cli.command.Failure;
-import io.systole.cli.command.Options;
 import io.systole.cli.command.Options.Value;
 import io.systole.cli.command.Terminal;
 import io.systole.cli.request.ChangeOptions;
@@ -18,23 +17,18 @@ import java.util.Optional;
 
 /// `systole config rollback`: goes back to an earlier configuration.
 final class ConfigRollbackCommand extends ClusterCommand {
-    private final Value<String> number;
-    private final ChangeOptions change;
-    private final HistoryOptions source;
+    private final Value<String> number =
+            options.unnamed(
+                    "1",
+                    String.class,
+                    "N",
+                    "The configuration to go back to, as `systole config history` calls it.");
+    private final ChangeOptions change = new ChangeOptions(options);
+    private final HistoryOptions source = new HistoryOptions(options, change.layout);
 
     ConfigRollbackCommand(ClusterAccess access) {
         super(access);
-        var options = new Options();
-        number =
-                options.unnamed(
-                        "1",
-                        String.class,
-                        "N",
-                        "The configuration to go back to, as `systole config history` calls it.");
-        change = new ChangeOptions(options);
-        source = new HistoryOptions(options, change.layout);
         describe(
-                options,
                 "rollback",
                 "Go back to an earlier configuration. Drains and what else is under way stay as they are.",
                 ExitCodes.CHANGE,

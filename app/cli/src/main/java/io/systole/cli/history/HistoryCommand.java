@@ -4,7 +4,6 @@ import io.systole.cib.document.Element;
 import io.systole.cli.access.ClusterAccess;
 import io.systole.cli.access.ClusterCommand;
 import io.systole.cli.command.Moment;
-import io.systole.cli.command.Options;
 import io.systole.cli.command.Options.Value;
 import io.systole.cli.render.HistoryText;
 import io.systole.control.CibDocument;
@@ -32,22 +31,16 @@ public final class HistoryCommand extends ClusterCommand {
 
     private static final String USUAL_TIME = "7d";
 
-    private final Value<String> name;
-    private final Value<String> since;
-    private final HistoryOptions source;
+    private final Value<String> name =
+            options.unnamed("0..1", String.class, "VM|HOST", "Only what concerns it.");
+    private final Value<String> since =
+            options.named("--since")
+                    .text("TIME", "90m, 12h, 7d (the default) or a date, with or without a time.");
+    private final HistoryOptions source = new HistoryOptions(options);
 
     public HistoryCommand(ClusterAccess access) {
         super(access);
-        var options = new Options();
-        name = options.unnamed("0..1", String.class, "VM|HOST", "Only what concerns it.");
-        since =
-                options.named("--since")
-                        .text(
-                                "TIME",
-                                "90m, 12h, 7d (the default) or a date, with or without a time.");
-        source = new HistoryOptions(options);
         describe(
-                options,
                 "history",
                 "Show what was moved, when and why.",
                 EXIT_CODES,

@@ -3,7 +3,6 @@ package io.systole.cli.history;
 import io.systole.cli.access.ClusterAccess;
 import io.systole.cli.access.ClusterCommand;
 import io.systole.cli.command.Failure;
-import io.systole.cli.command.Options;
 import io.systole.cli.command.Options.Value;
 import io.systole.cli.render.HistoryText;
 import io.systole.control.history.ExplainedDecision;
@@ -17,18 +16,13 @@ import picocli.CommandLine;
 
 /// `systole history show N`: all about one decision. Changes nothing.
 final class HistoryShowCommand extends ClusterCommand {
-    private final Value<String> number;
-    private final HistoryOptions source;
+    private final Value<String> number =
+            options.unnamed("1", String.class, "N", "The decision, as `systole history` calls it.");
+    private final HistoryOptions source = new HistoryOptions(options);
 
     HistoryShowCommand(ClusterAccess access) {
         super(access);
-        var options = new Options();
-        number =
-                options.unnamed(
-                        "1", String.class, "N", "The decision, as `systole history` calls it.");
-        source = new HistoryOptions(options);
         describe(
-                options,
                 "show",
                 "Show one decision in detail: what it moved, why, and what had changed.",
                 HistoryCommand.EXIT_CODES,
@@ -48,19 +42,17 @@ final class HistoryShowCommand extends ClusterCommand {
                     "There is no decision '%s' in the history. `systole history` lists them all."
                             .formatted(wanted));
         var text = new HistoryText(ZoneId.systemDefault());
-        out().print(
-                        source.layout.tell(
-                                () ->
-                                        HistoryText.data(
-                                                new ExplainedHistory(
-                                                        decisions, hosts, List.of(), List.of(),
-                                                        List.of())),
-                                () ->
-                                        text.tellHosts(hosts)
-                                                + decisions.stream()
-                                                        .map(text::tell)
-                                                        .collect(Collectors.joining("\n"))));
-        out().flush();
+        print(
+                source.layout.tell(
+                        () ->
+                                HistoryText.data(
+                                        new ExplainedHistory(
+                                                decisions, hosts, List.of(), List.of(), List.of())),
+                        () ->
+                                text.tellHosts(hosts)
+                                        + decisions.stream()
+                                                .map(text::tell)
+                                                .collect(Collectors.joining("\n"))));
         return CommandLine.ExitCode.OK;
     }
 }

@@ -22,17 +22,14 @@ import picocli.CommandLine;
 /// Controls a maintenance run, and prints its progress.
 final class MaintenanceActionCommand extends ClusterCommand {
     private final Action action;
-    private final Options.Flag plan;
-    private final Value<String> reason;
-    private final DisplayOptions display;
+    private final Options.Flag plan =
+            options.named("--plan").flag("Show what would happen, and change nothing.");
+    private final Value<String> reason = ChangeOptions.reason(options);
+    private final DisplayOptions display = DisplayOptions.of(options);
 
     MaintenanceActionCommand(ClusterAccess access, String name, String header, Action action) {
         super(access);
         this.action = action;
-        var options = new Options();
-        plan = options.named("--plan").flag("Show what would happen, and change nothing.");
-        reason = ChangeOptions.reason(options);
-        display = DisplayOptions.of(options);
         List<String> codes =
                 List.of(
                         " 0:done; with --plan: there is nothing to change",
@@ -43,7 +40,7 @@ final class MaintenanceActionCommand extends ClusterCommand {
                         "64:invalid usage",
                         "69:no cluster answers on this host",
                         "77:not allowed");
-        describe(options, name, header, codes, "  systole maintenance " + name);
+        describe(name, header, codes, "  systole maintenance " + name);
     }
 
     @Override
@@ -53,7 +50,6 @@ final class MaintenanceActionCommand extends ClusterCommand {
         if (plan.isGiven()) return show(requests.plan(action));
         requests.make(action).ifPresent(MaintenanceRunCommand::fail);
         requests.status().forEach(out()::println);
-        out().flush();
         return CommandLine.ExitCode.OK;
     }
 
@@ -67,7 +63,7 @@ final class MaintenanceActionCommand extends ClusterCommand {
         boolean isChange = !CibDocument.isSame(change.before().document(), after.document());
         int exitCode = isChange ? ExitCodes.LIVE : CommandLine.ExitCode.OK;
         if (action == Action.SKIP && isChange) {
-            out().print(change.text(display.display()));
+            print(change.text(display.display()));
             exitCode = ExitCodes.of(change.verdict());
         }
         if (action == Action.SKIP && run.containsValue(MaintenanceRun.State.WAITING)) {
@@ -81,7 +77,6 @@ final class MaintenanceActionCommand extends ClusterCommand {
                             ? ExitCodes.BLOCKED
                             : Math.max(exitCode, ExitCodes.of(rest.verdict()));
         }
-        out().flush();
         return exitCode;
     }
 }

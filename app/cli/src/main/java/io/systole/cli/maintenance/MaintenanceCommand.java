@@ -3,7 +3,6 @@ package io.systole.cli.maintenance;
 import io.systole.cli.access.ClusterAccess;
 import io.systole.cli.access.ClusterCommand;
 import io.systole.cli.command.ExitCodes;
-import io.systole.cli.command.Options;
 import io.systole.cli.request.ResourceCommand;
 import io.systole.control.request.MaintenanceRequests.Action;
 import io.systole.control.request.ManageResource;
@@ -14,7 +13,6 @@ public final class MaintenanceCommand extends ClusterCommand {
     public MaintenanceCommand(ClusterAccess access) {
         super(access);
         describe(
-                new Options(),
                 "maintenance",
                 "Maintain hosts one after the other, or unmanage a VM.",
                 ExitCodes.QUESTION,

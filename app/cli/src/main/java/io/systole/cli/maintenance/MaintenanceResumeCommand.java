@@ -15,18 +15,13 @@ import picocli.CommandLine;
 
 /// `systole maintenance resume`: continues a run that was paused or interrupted.
 final class MaintenanceResumeCommand extends ClusterCommand {
-    private final Value<String> work;
-    private final Options.Flag reboot;
-    private final ChangeOptions change;
+    private final Value<String> work = MaintenanceRunCommand.work(options);
+    private final Options.Flag reboot = MaintenanceRunCommand.reboot(options);
+    private final ChangeOptions change = new ChangeOptions(options);
 
     MaintenanceResumeCommand(ClusterAccess access) {
         super(access);
-        var options = new Options();
-        work = MaintenanceRunCommand.work(options);
-        reboot = MaintenanceRunCommand.reboot(options);
-        change = new ChangeOptions(options);
         describe(
-                options,
                 "resume",
                 "Continue a run that was paused or interrupted.",
                 ExitCodes.DRAIN,
@@ -55,8 +50,7 @@ final class MaintenanceResumeCommand extends ClusterCommand {
         RunPlan plan = RunPlan.ofRest(cluster.snapshot());
         plan.lines(change.display.display()).forEach(teller::tell);
         if (change.plan.isGiven()) {
-            out().print(change.layout.tell(plan::reports));
-            out().flush();
+            print(change.layout.tell(plan::reports));
             return ExitCodes.of(plan.verdict());
         }
         var driver = new MaintenanceDriver(cluster, teller, change, hostWork);
@@ -67,8 +61,7 @@ final class MaintenanceResumeCommand extends ClusterCommand {
             return CommandLine.ExitCode.OK;
         }
         int exitCode = driver.drive(plan, requests::resume);
-        out().print(change.layout.tell(cluster::status));
-        out().flush();
+        print(change.layout.tell(cluster::status));
         return exitCode;
     }
 }

@@ -23,23 +23,17 @@ import picocli.CommandLine;
 
 /// `systole maintenance run`: empties and refills several hosts, one after the other.
 final class MaintenanceRunCommand extends ClusterCommand {
-    private final Values<String> hosts;
-    private final Value<String> work;
-    private final Options.Flag reboot;
-    private final ChangeOptions change;
+    private final Values<String> hosts =
+            options.unnamedList(
+                    "HOST",
+                    "The hosts, in this order. With --reboot, the host on which the command runs comes last.");
+    private final Value<String> work = work(options);
+    private final Options.Flag reboot = reboot(options);
+    private final ChangeOptions change = new ChangeOptions(options).withForce(options);
 
     MaintenanceRunCommand(ClusterAccess access) {
         super(access);
-        var options = new Options();
-        hosts =
-                options.unnamedList(
-                        "HOST",
-                        "The hosts, in this order. With --reboot, the host on which the command runs comes last.");
-        work = work(options);
-        reboot = reboot(options);
-        change = new ChangeOptions(options).withForce(options);
         describe(
-                options,
                 "run",
                 "Empty hosts one after the other, run the work on each, and migrate its VMs back.",
                 ExitCodes.DRAIN,
@@ -77,8 +71,7 @@ final class MaintenanceRunCommand extends ClusterCommand {
                     throw new Failure(ExitCodes.BLOCKED, obstacle + "\nNothing has been changed.");
                 });
         if (change.plan.isGiven()) {
-            out().print(change.layout.tell(plan::reports));
-            out().flush();
+            print(change.layout.tell(plan::reports));
             return ExitCodes.of(plan.verdict());
         }
         var hostWork =
@@ -97,8 +90,7 @@ final class MaintenanceRunCommand extends ClusterCommand {
             return CommandLine.ExitCode.OK;
         }
         int exitCode = driver.drive(plan, requests::run);
-        out().print(change.layout.tell(cluster::status));
-        out().flush();
+        print(change.layout.tell(cluster::status));
         return exitCode;
     }
 

@@ -3,7 +3,6 @@ package io.systole.cli.maintenance;
 import io.systole.cli.access.ClusterAccess;
 import io.systole.cli.access.ClusterCommand;
 import io.systole.cli.command.ExitCodes;
-import io.systole.cli.command.Options;
 import io.systole.control.request.MaintenanceRequests;
 import java.util.Optional;
 import picocli.CommandLine;
@@ -13,7 +12,6 @@ final class MaintenanceStatusCommand extends ClusterCommand {
     MaintenanceStatusCommand(ClusterAccess access) {
         super(access);
         describe(
-                new Options(),
                 "status",
                 "Show the progress of the run.",
                 ExitCodes.QUESTION,
@@ -23,7 +21,6 @@ final class MaintenanceStatusCommand extends ClusterCommand {
     @Override
     public Integer call() {
         new MaintenanceRequests(connect(), Optional.empty()).status().forEach(out()::println);
-        out().flush();
         return CommandLine.ExitCode.OK;
     }
 }

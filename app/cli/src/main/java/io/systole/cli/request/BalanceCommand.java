@@ -4,7 +4,6 @@ import io.systole.cli.access.ClusterAccess;
 import io.systole.cli.access.ClusterCommand;
 import io.systole.cli.command.ExitCodes;
 import io.systole.cli.command.Failure;
-import io.systole.cli.command.Options;
 import io.systole.control.ClusterView;
 import io.systole.control.ResourceSettings;
 import io.systole.control.balance.BalanceMove;
@@ -22,14 +21,11 @@ import picocli.CommandLine;
 
 /// `systole balance`: relieves the fullest hosts by live migrations, one at a time.
 public final class BalanceCommand extends ClusterCommand {
-    private final ChangeOptions change;
+    private final ChangeOptions change = new ChangeOptions(options);
 
     public BalanceCommand(ClusterAccess access) {
         super(access);
-        var options = new Options();
-        change = new ChangeOptions(options);
         describe(
-                options,
                 "balance",
                 "Relieve the fullest hosts by live migration, by measured load.",
                 ExitCodes.CHANGE,
@@ -99,8 +95,7 @@ public final class BalanceCommand extends ClusterCommand {
     }
 
     private int finish(BalancePlan plan, int exitCode) {
-        out().print(change.layout.tell(() -> plan));
-        out().flush();
+        print(change.layout.tell(() -> plan));
         return exitCode;
     }
 }

@@ -5,7 +5,6 @@ import io.systole.cli.access.ClusterAccess;
 import io.systole.cli.access.ClusterCommand;
 import io.systole.cli.command.ExitCodes;
 import io.systole.cli.command.Failure;
-import io.systole.cli.command.Options;
 import io.systole.cli.command.Options.Flag;
 import io.systole.cli.command.Options.Value;
 import io.systole.control.ActiveOnHost;
@@ -20,30 +19,22 @@ import java.util.Optional;
 
 /// `systole check`: sets, runs or removes the check of a VM's service.
 public final class CheckCommand extends ClusterCommand {
-
-    private final Value<String> vm;
-    private final Value<String> spec;
-    private final Value<String> timeout;
-    private final Flag remove;
-    private final ChangeOptions change;
+    private final Value<String> vm = options.unnamed("1", String.class, "VM", "The VM.");
+    private final Value<String> spec =
+            options.unnamed(
+                    "0..1",
+                    String.class,
+                    "SPEC",
+                    ServiceCheck.FORMS + ". Without it, the VM's check runs now.");
+    private final Value<String> timeout =
+            options.named("--timeout")
+                    .text("TIME", "How long a start waits for the service (default: 2m).");
+    private final Flag remove = options.named("--remove").flag("Remove the check.");
+    private final ChangeOptions change = new ChangeOptions(options, false);
 
     public CheckCommand(ClusterAccess access) {
         super(access);
-        var options = new Options();
-        vm = options.unnamed("1", String.class, "VM", "The VM.");
-        spec =
-                options.unnamed(
-                        "0..1",
-                        String.class,
-                        "SPEC",
-                        ServiceCheck.FORMS + ". Without it, the VM's check runs now.");
-        timeout =
-                options.named("--timeout")
-                        .text("TIME", "How long a start waits for the service (default: 2m).");
-        remove = options.named("--remove").flag("Remove the check.");
-        change = new ChangeOptions(options, false);
         describe(
-                options,
                 "check",
                 "Say when the service in a VM is up, or check it now.",
                 ExitCodes.change("12:the check would not work for this VM"),
@@ -99,8 +90,7 @@ public final class CheckCommand extends ClusterCommand {
 
     private int runNow(OperatedCluster cluster, String name, ServiceCheck check) {
         Result result = run(cluster, name, check);
-        out().print(change.layout.tell(() -> result, () -> result.sentence() + "\n"));
-        out().flush();
+        print(change.layout.tell(() -> result, () -> result.sentence() + "\n"));
         if (result.passed()) return 0;
         return result.failure().isPresent() ? ExitCodes.UNHEALTHY : Failure.UNAVAILABLE;
     }

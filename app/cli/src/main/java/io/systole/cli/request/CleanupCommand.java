@@ -4,7 +4,6 @@ import io.systole.cli.access.ClusterAccess;
 import io.systole.cli.access.ClusterCommand;
 import io.systole.cli.command.ExitCodes;
 import io.systole.cli.command.Failure;
-import io.systole.cli.command.Options;
 import io.systole.cli.command.Options.Flag;
 import io.systole.cli.command.Options.Value;
 import io.systole.control.Cluster;
@@ -17,26 +16,22 @@ import picocli.CommandLine;
 
 /// `systole cleanup`: clears the failures of a VM.
 public final class CleanupCommand extends ClusterCommand {
-    private final Value<String> resource;
-    private final Value<String> host;
-    private final Flag plan;
-    private final Flag yes;
-    private final Value<String> reason;
+    private final Value<String> resource =
+            options.unnamed("1", String.class, "VM", "The VM, or any other resource.");
+    private final Value<String> host =
+            options.unnamed("0..1", String.class, "HOST", "Only there (default: on all hosts).");
+    private final Flag plan =
+            options.named("--plan").flag("Show what would happen, and change nothing.");
+    private final Flag yes =
+            options.named("-y", "--yes")
+                    .flag("Accept the risk that a VM in doubt is started twice.");
+    private final Value<String> reason = ChangeOptions.reason(options);
 
     public CleanupCommand(ClusterAccess access) {
         super(access);
-        var options = new Options();
-        resource = options.unnamed("1", String.class, "VM", "The VM, or any other resource.");
-        host = options.unnamed("0..1", String.class, "HOST", "Only there (default: on all hosts).");
-        plan = options.named("--plan").flag("Show what would happen, and change nothing.");
-        yes =
-                options.named("-y", "--yes")
-                        .flag("Accept the risk that a VM in doubt is started twice.");
-        reason = ChangeOptions.reason(options);
         options.named("--no-wait").flag("Accepted for scripts: cleanup never waits.");
         options.named("--timeout").text("TIME", "Accepted for scripts: cleanup never waits.");
         describe(
-                options,
                 "cleanup",
                 "Clear the failures of a VM, so that it can start again.",
                 Stream.concat(
@@ -61,7 +56,6 @@ public final class CleanupCommand extends ClusterCommand {
             out().println(
                             "The failures of %s would be cleared, and the hosts probed for it."
                                     .formatted(name));
-        out().flush();
         if (plan.isGiven()) return risk.isPresent() ? ExitCodes.OUTAGE : ExitCodes.LIVE;
         if (risk.isPresent() && !yes.isGiven())
             RequestExecution.ask("Clean up %s now?".formatted(name), "accept that risk");
@@ -81,7 +75,6 @@ public final class CleanupCommand extends ClusterCommand {
         out().println(
                         "The failures of %s are cleared. The cluster probes it, and starts it if it should run."
                                 .formatted(name));
-        out().flush();
         return CommandLine.ExitCode.OK;
     }
 }

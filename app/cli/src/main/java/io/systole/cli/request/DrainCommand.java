@@ -9,18 +9,14 @@ import io.systole.control.request.Request;
 
 /// `systole drain`: empties hosts live.
 public final class DrainCommand extends ClusterCommand {
-    private final Values<String> hosts;
-    private final Options.Flag partly;
-    private final ChangeOptions change;
+    private final Values<String> hosts = options.unnamedList("HOST", "The hosts to empty.");
+    private final Options.Flag partly =
+            options.named("--partly").flag("Move the other VMs even if some can't leave.");
+    private final ChangeOptions change = new ChangeOptions(options).withForce(options);
 
     public DrainCommand(ClusterAccess access) {
         super(access);
-        var options = new Options();
-        hosts = options.unnamedList("HOST", "The hosts to empty.");
-        partly = options.named("--partly").flag("Move the other VMs even if some can't leave.");
-        change = new ChangeOptions(options).withForce(options);
         describe(
-                options,
                 "drain",
                 "Empty hosts by live migration, for maintenance.",
                 ExitCodes.DRAIN,

@@ -4,7 +4,6 @@ import io.systole.cli.access.ClusterAccess;
 import io.systole.cli.access.ClusterCommand;
 import io.systole.cli.command.ExitCodes;
 import io.systole.cli.command.Failure;
-import io.systole.cli.command.Options;
 import io.systole.cli.command.Options.Value;
 import io.systole.control.request.BestHost;
 import io.systole.control.request.Names;
@@ -18,9 +17,11 @@ import java.util.function.BiFunction;
 /// `systole migrate` and `systole relocate`: moves a VM once, or explains why that is not possible.
 public final class MigrateCommand extends ClusterCommand {
     private final BiFunction<String, NodeName, Request> request;
-    private final Value<String> resource;
-    private final Value<String> host;
-    private final ChangeOptions change;
+    private final Value<String> resource =
+            options.unnamed("1", String.class, "VM", "The VM to move.");
+    private final Value<String> host =
+            options.unnamed("0..1", String.class, "HOST", "Where to (default: the best host).");
+    private final ChangeOptions change = new ChangeOptions(options);
 
     private MigrateCommand(
             ClusterAccess access,
@@ -30,12 +31,8 @@ public final class MigrateCommand extends ClusterCommand {
             String... examples) {
         super(access);
         this.request = request;
-        var options = new Options();
-        resource = options.unnamed("1", String.class, "VM", "The VM to move.");
-        host = options.unnamed("0..1", String.class, "HOST", "Where to (default: the best host).");
-        change = new ChangeOptions(options);
         if (name.equals("migrate")) change.withForce(options);
-        describe(options, name, header, ExitCodes.CHANGE, examples);
+        describe(name, header, ExitCodes.CHANGE, examples);
     }
 
     public static MigrateCommand live(ClusterAccess access) {

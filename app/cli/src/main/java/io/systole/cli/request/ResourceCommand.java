@@ -3,7 +3,6 @@ package io.systole.cli.request;
 import io.systole.cli.access.ClusterAccess;
 import io.systole.cli.access.ClusterCommand;
 import io.systole.cli.command.ExitCodes;
-import io.systole.cli.command.Options;
 import io.systole.cli.command.Options.Value;
 import io.systole.control.request.Names;
 import io.systole.control.request.Request;
@@ -12,8 +11,9 @@ import java.util.function.Function;
 /// A command that changes a single resource, such as `systole stop VM`.
 public final class ResourceCommand extends ClusterCommand {
     private final Function<String, Request> request;
-    private final Value<String> resource;
-    private final ChangeOptions change;
+    private final Value<String> resource =
+            options.unnamed("1", String.class, "VM", "The VM, or any other resource.");
+    private final ChangeOptions change = new ChangeOptions(options);
 
     public ResourceCommand(
             ClusterAccess access,
@@ -23,10 +23,7 @@ public final class ResourceCommand extends ClusterCommand {
             String... examples) {
         super(access);
         this.request = request;
-        var options = new Options();
-        resource = options.unnamed("1", String.class, "VM", "The VM, or any other resource.");
-        change = new ChangeOptions(options);
-        describe(options, name, header, ExitCodes.CHANGE, examples);
+        describe(name, header, ExitCodes.CHANGE, examples);
     }
 
     @Override

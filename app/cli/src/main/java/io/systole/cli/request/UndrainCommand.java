@@ -3,25 +3,21 @@ package io.systole.cli.request;
 import io.systole.cli.access.ClusterAccess;
 import io.systole.cli.access.ClusterCommand;
 import io.systole.cli.command.ExitCodes;
-import io.systole.cli.command.Options;
 import io.systole.cli.command.Options.Flag;
 import io.systole.cli.command.Options.Values;
 import io.systole.control.request.Request;
 
 /// `systole undrain`: puts hosts back in service, and their VMs back on them.
 public final class UndrainCommand extends ClusterCommand {
-    private final Values<String> hosts;
-    private final Flag stay;
-    private final ChangeOptions change;
+    private final Values<String> hosts =
+            options.unnamedList("HOST", "The hosts to put back in service.");
+    private final Flag stay =
+            options.named("--stay").flag("Leave the VMs on the hosts where they are now.");
+    private final ChangeOptions change = new ChangeOptions(options).withForce(options);
 
     public UndrainCommand(ClusterAccess access) {
         super(access);
-        var options = new Options();
-        hosts = options.unnamedList("HOST", "The hosts to put back in service.");
-        stay = options.named("--stay").flag("Leave the VMs on the hosts where they are now.");
-        change = new ChangeOptions(options).withForce(options);
         describe(
-                options,
                 "undrain",
                 "Put hosts back in service, and migrate their VMs back.",
                 ExitCodes.CHANGE,

@@ -6,7 +6,6 @@ import io.systole.cli.command.DisplayOptions;
 import io.systole.cli.command.ExitCodes;
 import io.systole.cli.command.Failure;
 import io.systole.cli.command.Layout;
-import io.systole.cli.command.Options;
 import io.systole.cli.command.Options.Value;
 import io.systole.control.request.Rest;
 import io.systole.control.status.ClusterProblem;
@@ -17,18 +16,13 @@ import picocli.CommandLine;
 
 /// `systole wait`: returns when the cluster is at rest, and says what is wrong then.
 public final class WaitCommand extends ClusterCommand {
-    private final Value<String> timeout;
-    private final Layout.Choice layout;
-    private final DisplayOptions display;
+    private final Value<String> timeout = ChangeOptions.timeout(options);
+    private final Layout.Choice layout = Layout.option(options);
+    private final DisplayOptions display = DisplayOptions.of(options);
 
     public WaitCommand(ClusterAccess access) {
         super(access);
-        var options = new Options();
-        timeout = ChangeOptions.timeout(options);
-        layout = Layout.option(options);
-        display = DisplayOptions.of(options);
         describe(
-                options,
                 "wait",
                 "Wait until the cluster is at rest.",
                 List.of(
@@ -56,8 +50,7 @@ public final class WaitCommand extends ClusterCommand {
                             err().println(words.localized(news));
                             err().flush();
                         });
-        out().print(layout.tell(() -> rest, () -> words.localized(text(rest)) + "\n"));
-        out().flush();
+        print(layout.tell(() -> rest, () -> words.localized(text(rest)) + "\n"));
         if (!rest.atRest()) return Failure.TIMEOUT;
         return rest.troubles().stream()
                 .mapToInt(WaitCommand::exitCode)

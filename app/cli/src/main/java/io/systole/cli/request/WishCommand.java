@@ -4,7 +4,6 @@ import io.systole.cli.access.ClusterAccess;
 import io.systole.cli.access.ClusterCommand;
 import io.systole.cli.command.ExitCodes;
 import io.systole.cli.command.Moment;
-import io.systole.cli.command.Options;
 import io.systole.cli.command.Options.Value;
 import io.systole.control.request.AvoidResource;
 import io.systole.control.request.Names;
@@ -23,25 +22,20 @@ public final class WishCommand extends ClusterCommand {
     }
 
     private final Wish wish;
-    private final Value<String> resource;
-    private final Value<String> host;
-    private final Value<String> until;
-    private final ChangeOptions change;
+    private final Value<String> resource = options.unnamed("1", String.class, "VM", "The VM.");
+    private final Value<String> host = options.unnamed("1", String.class, "HOST", "The host.");
+    private final Value<String> until =
+            options.named("--until")
+                    .text(
+                            "TIME",
+                            "When it expires: 90m, 12h, 7d or a date, with or without a time.");
+    private final ChangeOptions change = new ChangeOptions(options);
 
     private WishCommand(
             ClusterAccess access, String name, String header, Wish wish, String... examples) {
         super(access);
         this.wish = wish;
-        var options = new Options();
-        resource = options.unnamed("1", String.class, "VM", "The VM.");
-        host = options.unnamed("1", String.class, "HOST", "The host.");
-        until =
-                options.named("--until")
-                        .text(
-                                "TIME",
-                                "When it expires: 90m, 12h, 7d or a date, with or without a time.");
-        change = new ChangeOptions(options);
-        describe(options, name, header, ExitCodes.CHANGE, examples);
+        describe(name, header, ExitCodes.CHANGE, examples);
     }
 
     public static WishCommand pin(ClusterAccess access) {

@@ -1,30 +1,25 @@
 package io.systole.cli.review;
 
-import io.systole.cli.command.ExitCodes;
+import io.systole.cli.command.Command;
 import io.systole.cli.command.Failure;
 import io.systole.cli.command.Layout;
-import io.systole.cli.command.Options;
 import io.systole.cli.command.Options.Flag;
 import io.systole.cli.command.Options.Value;
 import io.systole.cli.command.Options.Values;
 import io.systole.cli.command.ProgressBar;
 import io.systole.cli.files.Documents;
 import io.systole.control.review.Review;
-import java.io.PrintWriter;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import picocli.CommandLine;
-import picocli.CommandLine.Model.CommandSpec;
 
 /// `systole review`: what was interrupted in the past, from the scheduler's saved inputs alone.
-public final class ReviewCommand implements Callable<Integer> {
+public final class ReviewCommand extends Command {
     static final String USUAL_FOLDER = "/var/lib/pacemaker/pengine";
 
-    private final Options options = new Options();
     final Values<String> sources =
             options.unnamedList(
                     "0..*",
@@ -50,37 +45,25 @@ public final class ReviewCommand implements Callable<Integer> {
                     .flag(
                             "Number resources and hosts, and leave out all other names and messages.");
     final Layout.Choice layout = Layout.option(options);
-    final Flag help = options.help();
-
-    private final CommandSpec command = CommandSpec.wrapWithoutInspection(this);
 
     public ReviewCommand() {
-        options.addTo(command);
-        command.name("review")
-                .usageMessage()
-                .header("Find past outages in saved scheduler inputs.")
+        describe(
+                        "review",
+                        "Find past outages in saved scheduler inputs.",
+                        List.of(
+                                " 0:done, also if some files are damaged",
+                                "64:invalid usage",
+                                "66:there is no saved input, or no such interruption",
+                                "69:--compare finds no crm_simulate",
+                                "74:the report can't be written"),
+                        "  systole review xen1/ xen2/                  copies from two hosts",
+                        "  systole review report.tar.gz --show 3       all about the third",
+                        "  systole review --html past.html --anonymous a report to share")
                 .description(
                         "",
                         "Pacemaker saves the input of each decision. From these files: which resources were really stopped,"
                                 + " when, for how long and why, and a simulation of the policy continuity for each. Nothing is changed.",
-                        "")
-                .footer(
-                        "  systole review xen1/ xen2/                  copies from two hosts",
-                        "  systole review report.tar.gz --show 3       all about the third",
-                        "  systole review --html past.html --anonymous a report to share");
-        ExitCodes.describe(
-                command,
-                List.of(
-                        " 0:done, also if some files are damaged",
-                        "64:invalid usage",
-                        "66:there is no saved input, or no such interruption",
-                        "69:--compare finds no crm_simulate",
-                        "74:the report can't be written"));
-    }
-
-    /// As picocli knows it.
-    public CommandSpec command() {
-        return command;
+                        "");
     }
 
     @Override
@@ -88,13 +71,11 @@ public final class ReviewCommand implements Callable<Integer> {
         var words = new ReviewWords(ZoneId.systemDefault());
         ReviewReport report = anonymous.isGiven() ? read(words).anonymous() : read(words);
         var text = new ReviewText(words);
-        PrintWriter out = command.commandLine().getOut();
-        out.print(
+        print(
                 show.given()
                         .map(number -> one(report.review(), number, text))
                         .orElseGet(() ->
                                 layout.tell(() -> ReviewData.of(report), () -> text.all(report))));
-        out.flush();
         html.given().ifPresent(file -> Documents.write(file, new ReviewPage(words).of(report)));
         return CommandLine.ExitCode.OK;
     }

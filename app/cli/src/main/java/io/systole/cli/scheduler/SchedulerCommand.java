@@ -1,6 +1,7 @@
 package io.systole.cli.scheduler;
 
 import io.systole.cib.document.Element;
+import io.systole.cli.command.Command;
 import io.systole.cli.command.ExitCodes;
 import io.systole.cli.command.Failure;
 import io.systole.cli.command.Options;
@@ -19,18 +20,15 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import picocli.CommandLine;
-import picocli.CommandLine.Model.CommandSpec;
 
 /// `systole scheduler`: which scheduler decides in a running Pacemaker cluster, and by which policy.
 ///
 /// Exit codes: 0 done; 1 failed; 11 `--plan` has found what needs consent; 12 refused, nothing was changed; 64 wrong usage; 69 no cluster answers, or something is not
 /// installed; 75 still under way when the time was up; 77 not allowed.
-public final class SchedulerCommand implements Callable<Integer> {
-
+public final class SchedulerCommand extends Command {
     /// What a wish of the administrator leads to.
     @FunctionalInterface
     interface Wish {
@@ -40,8 +38,6 @@ public final class SchedulerCommand implements Callable<Integer> {
     private final Programs programs;
     private final Function<Element, Optional<Element>> stock;
     private final Duration second;
-    private final Options options = new Options();
-    private final CommandSpec command = CommandSpec.wrapWithoutInspection(this);
 
     public SchedulerCommand() {
         this(
@@ -58,13 +54,14 @@ public final class SchedulerCommand implements Callable<Integer> {
         this.programs = programs;
         this.second = second;
         options.help();
-        options.addTo(command);
-        command.name("scheduler")
-                .addSubcommand("status", new SchedulerStatusCommand(this).command)
-                .addSubcommand("use", new SchedulerUseCommand(this).command)
-                .addSubcommand("policy", new SchedulerPolicyCommand(this).command)
-                .addSubcommand("restart", new SchedulerRestartCommand(this).command)
-                .addSubcommand("finish", new SchedulerFinishCommand(this).command)
+        options.addTo(command());
+        command()
+                .name("scheduler")
+                .addSubcommand("status", new SchedulerStatusCommand(this).command())
+                .addSubcommand("use", new SchedulerUseCommand(this).command())
+                .addSubcommand("policy", new SchedulerPolicyCommand(this).command())
+                .addSubcommand("restart", new SchedulerRestartCommand(this).command())
+                .addSubcommand("finish", new SchedulerFinishCommand(this).command())
                 .usageMessage()
                 .header("Show or change the cluster's scheduler and policy.")
                 .footerHeading("%nExamples:%n")
@@ -75,14 +72,9 @@ public final class SchedulerCommand implements Callable<Integer> {
                         "  systole scheduler use stock --yes     on each host: the way back");
     }
 
-    /// As picocli knows it.
-    public CommandSpec command() {
-        return command;
-    }
-
     @Override
     public Integer call() {
-        command.commandLine().usage(command.commandLine().getOut());
+        command().commandLine().usage(out());
         return CommandLine.ExitCode.OK;
     }
 
@@ -111,20 +103,20 @@ public final class SchedulerCommand implements Callable<Integer> {
     }
 
     /// Does it, and tells what came of it.
-    int answer(CommandLine asked, Consent consent, Optional<String> why, Wish wish) {
+    int answer(Command asked, Consent consent, Optional<String> why, Wish wish) {
         try {
             return switch (wish.fulfil(handover(asked), consent)) {
                 case Outcome.Done(var text) -> {
                     if (consent != Consent.PLAN_ONLY) why.ifPresent(it -> note(it, asked));
-                    asked.getOut().println(text);
+                    asked.out().println(text);
                     yield CommandLine.ExitCode.OK;
                 }
                 case Outcome.Planned(var text, var needsConsent) -> {
-                    asked.getOut().println(text);
+                    asked.out().println(text);
                     yield needsConsent ? ExitCodes.OUTAGE : CommandLine.ExitCode.OK;
                 }
                 case Outcome.Refused(var reason, var remedy) -> {
-                    asked.getErr().println(reason + "\nNothing has been changed. " + remedy);
+                    asked.err().println(reason + "\nNothing has been changed. " + remedy);
                     yield ExitCodes.BLOCKED;
                 }
             };
@@ -133,22 +125,22 @@ public final class SchedulerCommand implements Callable<Integer> {
         }
     }
 
-    private void note(String reason, CommandLine asked) {
+    private void note(String reason, Command asked) {
         try {
             new PacemakerTools(programs).setClusterOption(CibDocument.REASON, reason);
         } catch (ToolException failure) {
-            asked.getErr().println("The reason could not be noted: " + failure.getMessage());
+            asked.err().println("The reason could not be noted: " + failure.getMessage());
         }
     }
 
-    Handover handover(CommandLine asked) {
+    Handover handover(Command asked) {
         var folder = Path.of(System.getProperty("systole.installation", "/usr/lib/systole"));
         return new Handover(
                 new PacemakerTools(programs),
                 new SchedulerSwitch(programs, folder),
                 new Forecaster(new PacemakerTools(programs), stock, InstantSource.system()),
                 second,
-                asked.getErr()::println);
+                asked.err()::println);
     }
 
     public static Failure failure(ToolException failure) {

@@ -11,18 +11,21 @@ final class SchedulerFinishCommand extends SchedulerSubcommand {
 
     SchedulerFinishCommand(SchedulerCommand parent) {
         super(parent);
-        usage().header("Finish an interrupted change of the scheduler.")
+        describe(
+                        "finish",
+                        "Finish an interrupted change of the scheduler.",
+                        EXIT_CODES,
+                        "  systole scheduler finish")
                 .description(
                         "",
                         "Waits until the host has joined again, brings its transient attributes back, and ends the maintenance mode that the exchange has set.",
-                        "")
-                .footer("  systole scheduler finish");
+                        "");
     }
 
     @Override
     public Integer call() {
         return parent.answer(
-                command.commandLine(),
+                this,
                 plan.isGiven() ? Consent.PLAN_ONLY : Consent.IF_HARMLESS,
                 Optional.empty(),
                 (handover, _) -> plan.isGiven() ? handover.planFinish() : handover.finish());

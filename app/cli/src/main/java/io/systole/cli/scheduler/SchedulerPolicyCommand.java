@@ -7,7 +7,6 @@ import java.util.function.Supplier;
 
 /// `systole scheduler policy`: by which policy Systole decides in the whole cluster.
 final class SchedulerPolicyCommand extends SchedulerSubcommand {
-
     final Value<Policy> policy =
             options.unnamed(
                     "1",
@@ -23,20 +22,22 @@ final class SchedulerPolicyCommand extends SchedulerSubcommand {
 
     SchedulerPolicyCommand(SchedulerCommand parent) {
         super(parent);
-        usage().header("Set the cluster's scheduling policy.")
+        describe(
+                        "policy",
+                        "Set the cluster's scheduling policy.",
+                        EXIT_CODES,
+                        "  systole scheduler policy continuity",
+                        "  systole scheduler policy pacemaker --plan   what would happen by it")
                 .description(
                         "",
                         "Plans with both policies first, and shows where they differ. Then sets the cluster option scheduling-policy. It takes effect at once, on all hosts.",
-                        "")
-                .footer(
-                        "  systole scheduler policy continuity",
-                        "  systole scheduler policy pacemaker --plan   what would happen by it");
+                        "");
     }
 
     @Override
     public Integer call() {
         return parent.answer(
-                command.commandLine(),
+                this,
                 consent.get(),
                 reason.given(),
                 (handover, given) -> handover.usePolicy(policy.given().orElseThrow(), given));

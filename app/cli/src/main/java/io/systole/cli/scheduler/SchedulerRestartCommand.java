@@ -7,22 +7,23 @@ import java.util.function.Supplier;
 
 /// `systole scheduler restart`: starts the installed version of Systole in place of the running one.
 final class SchedulerRestartCommand extends SchedulerSubcommand {
-
     final Supplier<Consent> consent = SchedulerCommand.consent(options, "");
 
     SchedulerRestartCommand(SchedulerCommand parent) {
         super(parent);
-        usage().header("Start the installed version of Systole in place of the running one.")
+        describe(
+                        "restart",
+                        "Start the installed version of Systole in place of the running one.",
+                        EXIT_CODES,
+                        "  systole scheduler restart")
                 .description(
                         "",
                         "An upgrade of the package does this by itself, unless the new version would stop or move something.",
-                        "")
-                .footer("  systole scheduler restart");
+                        "");
     }
 
     @Override
     public Integer call() {
-        return parent.answer(
-                command.commandLine(), consent.get(), Optional.empty(), Handover::restart);
+        return parent.answer(this, consent.get(), Optional.empty(), Handover::restart);
     }
 }

@@ -1,15 +1,11 @@
 package io.systole.cli.scheduler;
 
-import io.systole.cli.command.ExitCodes;
-import io.systole.cli.command.Options;
+import io.systole.cli.command.Command;
 import java.util.List;
-import java.util.concurrent.Callable;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Model.UsageMessageSpec;
 
 /// A command below `systole scheduler`.
-abstract class SchedulerSubcommand implements Callable<Integer> {
-    private static final List<String> EXIT_CODES =
+abstract class SchedulerSubcommand extends Command {
+    static final List<String> EXIT_CODES =
             List.of(
                     "0:done",
                     "1:failed",
@@ -21,18 +17,8 @@ abstract class SchedulerSubcommand implements Callable<Integer> {
                     "77:only root may do this");
 
     final SchedulerCommand parent;
-    final Options options = new Options();
-    final CommandSpec command = CommandSpec.wrapWithoutInspection(this);
 
     SchedulerSubcommand(SchedulerCommand parent) {
         this.parent = parent;
-    }
-
-    /// To be called once, after all options are declared.
-    final UsageMessageSpec usage() {
-        options.help();
-        options.addTo(command);
-        ExitCodes.describe(command, EXIT_CODES);
-        return command.usageMessage();
     }
 }

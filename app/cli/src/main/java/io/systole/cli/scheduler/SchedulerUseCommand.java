@@ -29,24 +29,26 @@ final class SchedulerUseCommand extends SchedulerSubcommand {
 
     SchedulerUseCommand(SchedulerCommand parent) {
         super(parent);
-        usage().header("Change the scheduler of this host.")
+        describe(
+                        "use",
+                        "Change the scheduler of this host.",
+                        EXIT_CODES,
+                        "  systole scheduler use systole       Systole decides here",
+                        "  systole scheduler use systole --plan   what it would do differently",
+                        "  systole scheduler use stock         Pacemaker's own scheduler decides here",
+                        "  systole scheduler use stock --yes   the same, and ends the policy continuity")
                 .description(
                         "",
                         "Both schedulers plan for the cluster first; where they differ, this is shown with the reason."
                                 + " If this host is the DC, the cluster is in maintenance mode for some seconds, so that the"
                                 + " other hosts don't consider it lost. Go from host to host, the DC last.",
-                        "")
-                .footer(
-                        "  systole scheduler use systole       Systole decides here",
-                        "  systole scheduler use systole --plan   what it would do differently",
-                        "  systole scheduler use stock         Pacemaker's own scheduler decides here",
-                        "  systole scheduler use stock --yes   the same, and ends the policy continuity");
+                        "");
     }
 
     @Override
     public Integer call() {
         return parent.answer(
-                command.commandLine(),
+                this,
                 consent.get(),
                 reason.given(),
                 (handover, given) ->

@@ -2,90 +2,67 @@ package io.systole.cli.simulate;
 
 import io.systole.cib.Problem;
 import io.systole.cib.check.DocumentChecks;
+import io.systole.cli.command.Command;
 import io.systole.cli.command.DisplayOptions;
+import io.systole.cli.command.ExitCodes;
 import io.systole.cli.command.Failure;
 import io.systole.cli.command.Layout;
-import io.systole.cli.command.Options;
-import io.systole.cli.command.Options.Flag;
 import io.systole.cli.command.Options.Value;
 import io.systole.cli.files.Documents;
 import io.systole.cli.render.AuditJson;
 import io.systole.cli.render.AuditText;
 import io.systole.simulator.audit.Audit;
 import java.time.Instant;
-import java.util.concurrent.Callable;
+import java.util.List;
 import picocli.CommandLine;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Model.UsageMessageSpec;
 
 /// `systole audit`: what would hurt one day, from a document alone.
-public final class AuditCommand implements Callable<Integer> {
-    private static final int OUTAGE = 11;
-
-    private final Options options = new Options();
-
+public final class AuditCommand extends Command {
     final Value<String> file =
             options.unnamed("1", String.class, "FILE", "The CIB; - for standard input.");
 
     final Layout.Choice layout = Layout.option(options);
 
     final DisplayOptions display = DisplayOptions.of(options);
-    final Flag help = options.help();
-
-    private final CommandSpec command = CommandSpec.wrapWithoutInspection(this);
 
     public AuditCommand() {
-        options.addTo(command);
-        command.name("audit")
-                .usageMessage()
-                .header("Simulate the drain and failure of each host, and suggest fixes.")
+        describe(
+                        "audit",
+                        "Simulate the drain and failure of each host, and suggest fixes.",
+                        List.of(
+                                " 0:nothing would be interrupted needlessly",
+                                "11:something would",
+                                "64:invalid usage",
+                                "66:there is no such input",
+                                "78:the CIB is invalid"),
+                        "  cibadmin -Q | systole audit -     the cluster of this host",
+                        "  systole audit cib.xml -o json     for programs")
                 .description(
                         "",
                         "Simulates the drain, the failure and the return of each host, and reports the outages that could be"
                                 + " avoided: of resources on other hosts, of those that can migrate live, and of those that would"
                                 + " stay down or lose their primary. Every suggested fix has been simulated. Nothing is changed.",
-                        "")
-                .sortOptions(false)
-                .footerHeading("%nExamples:%n")
-                .footer(
-                        "  cibadmin -Q | systole audit -     the cluster of this host",
-                        "  systole audit cib.xml -o json     for programs")
-                .exitCodeListHeading("%nExit codes:%n")
-                .exitCodeList(
-                        UsageMessageSpec.keyValuesMap(
-                                " 0:nothing would be interrupted needlessly",
-                                "11:something would",
-                                "64:invalid usage",
-                                "66:there is no such input",
-                                "78:the CIB is invalid"));
-    }
-
-    /// As picocli knows it.
-    public CommandSpec command() {
-        return command;
+                        "");
     }
 
     @Override
     public Integer call() {
-        CommandLine line = command.commandLine();
-        var document = Documents.read(file.given().orElseThrow(), line.getErr());
+        var document = Documents.read(file.given().orElseThrow(), err());
         var errors =
                 DocumentChecks.check(document.cib(), document.title()).stream()
                         .filter(Problem::isError)
                         .toList();
-        if (!errors.isEmpty()) line.getErr().println(Documents.tell(errors));
+        if (!errors.isEmpty()) err().println(Documents.tell(errors));
         if (document.cib().status().nodes().isEmpty())
             throw new Failure(
                     Failure.CONFIGURATION,
                     "%s has no status, so it does not show what runs where.%nUse the CIB of a running cluster: cibadmin -Q"
                             .formatted(document.title()));
         var audit = Audit.of(document.cib(), Instant.now(), AuditWorkers.showingProgress());
-        line.getOut()
-                .print(
-                        layout.tell(
-                                () -> AuditJson.data(audit),
-                                () -> AuditText.tell(audit, display.display())));
-        line.getOut().flush();
-        return audit.findings().isEmpty() ? CommandLine.ExitCode.OK : OUTAGE;
+        print(
+                layout.tell(
+                        () -> AuditJson.data(audit),
+                        () -> AuditText.tell(audit, display.display())));
+        return audit.findings().isEmpty() ? CommandLine.ExitCode.OK : ExitCodes.OUTAGE;
     }
 }

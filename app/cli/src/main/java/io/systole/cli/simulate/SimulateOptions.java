@@ -21,11 +21,10 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
-import picocli.CommandLine.Model.CommandSpec;
 
 /// The options of `systole simulate`, and the request they make.
 final class SimulateOptions {
-    private final Options options = new Options();
+    final Options options = new Options();
 
     final Value<String> file =
             options.unnamed(
@@ -74,17 +73,9 @@ final class SimulateOptions {
                                     + " interrupted where that can be avoided). Default: the cluster option"
                                     + " scheduling-policy, else pacemaker.");
 
-    final Flag help = options.help();
-
     final ModificationOptions modifications = new ModificationOptions();
 
     final OutputOptions output = new OutputOptions();
-
-    void addTo(CommandSpec command) {
-        options.addTo(command);
-        modifications.options.addTo(command);
-        output.options.addTo(command);
-    }
 
     /// @param warn is told of options that are ignored
     SimulationRequest request(Cib cib, Instant present, Consumer<String> warn) {

@@ -5,7 +5,6 @@ import io.systole.cli.access.ClusterCommand;
 import io.systole.cli.command.DisplayOptions;
 import io.systole.cli.command.ExitCodes;
 import io.systole.cli.command.Layout;
-import io.systole.cli.command.Options;
 import io.systole.cli.render.CheckupText;
 import io.systole.cli.simulate.AuditWorkers;
 import io.systole.control.Snapshot;
@@ -25,16 +24,12 @@ public final class DoctorCommand extends ClusterCommand {
     /// Hosts times VMs up to which the drain and the loss of each host are tried. That takes some seconds.
     private static final int MOST_TRIED = 2000;
 
-    private final Layout.Choice layout;
-    private final DisplayOptions display;
+    private final Layout.Choice layout = Layout.option(options);
+    private final DisplayOptions display = DisplayOptions.of(options);
 
     public DoctorCommand(ClusterAccess access) {
         super(access);
-        var options = new Options();
-        layout = Layout.option(options);
-        display = DisplayOptions.of(options);
         describe(
-                options,
                 "doctor",
                 "Check the cluster for risks and suggest fixes.",
                 List.of(
@@ -73,11 +68,10 @@ public final class DoctorCommand extends ClusterCommand {
                                 audit,
                                 access().schedulers(),
                                 access().isRecorded()));
-        out().print(
-                        layout.tell(
-                                () -> findings,
-                                () -> CheckupText.tell(status, findings, display.display())));
-        out().flush();
+        print(
+                layout.tell(
+                        () -> findings,
+                        () -> CheckupText.tell(status, findings, display.display())));
         Severity worst = findings.isEmpty() ? Severity.ADVICE : findings.getFirst().severity();
         return switch (worst) {
             case DANGER -> ExitCodes.OUTAGE;

@@ -20,8 +20,8 @@ final class QueryOutput {
         OutputRequest request = request(query, layout, display);
         Optional<String> quick =
                 layout.given() == Layout.yaml ? Optional.empty() : command.access().output(request);
-        command.out().print(quick.orElseGet(() -> compute(command.connect(), request, layout)));
-        command.out().flush();
+        command.print(quick.orElseGet(() -> compute(command.connect(), request, layout)));
+
         return CommandLine.ExitCode.OK;
     }
 

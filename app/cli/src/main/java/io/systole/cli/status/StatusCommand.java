@@ -5,7 +5,6 @@ import io.systole.cli.access.ClusterAccess;
 import io.systole.cli.access.ClusterCommand;
 import io.systole.cli.command.ExitCodes;
 import io.systole.cli.command.Layout;
-import io.systole.cli.command.Options;
 import io.systole.cli.command.Options.Flag;
 import io.systole.cli.command.Options.Values;
 import io.systole.cli.command.Terminal;
@@ -43,19 +42,15 @@ public final class StatusCommand extends ClusterCommand {
     /// The progress of a migration changes without the document.
     private static final Duration REFRESH = Duration.ofSeconds(5);
 
-    private final Flag watch;
-    private final Values<Boolean> ofCrmMon;
-    private final Layout.Choice layout;
+    private final Flag watch =
+            options.named("-w", "--watch").flag("Keep running, and show each change.");
+    private final Values<Boolean> ofCrmMon =
+            options.named(OF_CRM_MON).hidden().flags("Options of crm_mon, which are ignored.");
+    private final Layout.Choice layout = Layout.option(options);
 
     public StatusCommand(ClusterAccess access) {
         super(access);
-        var options = new Options();
-        watch = options.named("-w", "--watch").flag("Keep running, and show each change.");
-        ofCrmMon =
-                options.named(OF_CRM_MON).hidden().flags("Options of crm_mon, which are ignored.");
-        layout = Layout.option(options);
         describe(
-                options,
                 "status",
                 "Show the cluster's health, and what runs where.",
                 ExitCodes.QUESTION,
@@ -95,8 +90,7 @@ public final class StatusCommand extends ClusterCommand {
                 Instant outdated = cluster.now().plus(REFRESH);
                 String text = QueryOutput.compute(cluster, request, layout);
                 if (!text.equals(shown))
-                    out().print(isScreen ? Screen.filled(text, height.getAsInt()) : text + "\n");
-                out().flush();
+                    print(isScreen ? Screen.filled(text, height.getAsInt()) : text + "\n");
                 shown = text;
                 while (cluster.document() == document && cluster.now().isBefore(outdated))
                     cluster.pause();

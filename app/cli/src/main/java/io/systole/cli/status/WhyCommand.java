@@ -5,24 +5,19 @@ import io.systole.cli.access.ClusterCommand;
 import io.systole.cli.command.DisplayOptions;
 import io.systole.cli.command.ExitCodes;
 import io.systole.cli.command.Layout;
-import io.systole.cli.command.Options;
 import io.systole.cli.command.Options.Value;
 import io.systole.control.output.Query;
 
 /// `systole why`: explains the state of a VM or a host.
 public final class WhyCommand extends ClusterCommand {
-    private final Value<String> thing;
-    private final Layout.Choice layout;
-    private final DisplayOptions display;
+    private final Value<String> thing =
+            options.unnamed("1", String.class, "VM|HOST", "The VM or host.");
+    private final Layout.Choice layout = Layout.option(options);
+    private final DisplayOptions display = DisplayOptions.of(options);
 
     public WhyCommand(ClusterAccess access) {
         super(access);
-        var options = new Options();
-        thing = options.unnamed("1", String.class, "VM|HOST", "The VM or host.");
-        layout = Layout.option(options);
-        display = DisplayOptions.of(options);
         describe(
-                options,
                 "why",
                 "Explain where a VM runs, or the state of a host.",
                 ExitCodes.QUESTION,

@@ -5,26 +5,20 @@ import io.systole.cli.access.ClusterCommand;
 import io.systole.cli.command.DisplayOptions;
 import io.systole.cli.command.ExitCodes;
 import io.systole.cli.command.Layout;
-import io.systole.cli.command.Options;
 import io.systole.cli.command.Options.Value;
 import io.systole.control.output.Query;
 
 /// `systole why-not`: what keeps a VM away from a host.
 public final class WhyNotCommand extends ClusterCommand {
-    private final Value<String> resource;
-    private final Value<String> host;
-    private final Layout.Choice layout;
-    private final DisplayOptions display;
+    private final Value<String> resource = options.unnamed("1", String.class, "VM", "The VM.");
+    private final Value<String> host =
+            options.unnamed("1", String.class, "HOST", "The host on which it does not run.");
+    private final Layout.Choice layout = Layout.option(options);
+    private final DisplayOptions display = DisplayOptions.of(options);
 
     public WhyNotCommand(ClusterAccess access) {
         super(access);
-        var options = new Options();
-        resource = options.unnamed("1", String.class, "VM", "The VM.");
-        host = options.unnamed("1", String.class, "HOST", "The host on which it does not run.");
-        layout = Layout.option(options);
-        display = DisplayOptions.of(options);
         describe(
-                options,
                 "why-not",
                 "Explain why a VM does not run on a host.",
                 ExitCodes.QUESTION,

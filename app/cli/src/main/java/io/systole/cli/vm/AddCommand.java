@@ -3,7 +3,6 @@ package io.systole.cli.vm;
 import io.systole.cli.access.ClusterAccess;
 import io.systole.cli.access.ClusterCommand;
 import io.systole.cli.command.Failure;
-import io.systole.cli.command.Options;
 import io.systole.cli.command.Options.Flag;
 import io.systole.cli.command.Options.Value;
 import io.systole.cli.command.Options.Values;
@@ -34,41 +33,34 @@ final class AddCommand extends ClusterCommand {
     private static final String REPEAT =
             "The cluster is unchanged. Repeat the command to continue.";
 
-    private final Values<String> names;
-    private final Value<Path> file;
-    private final Value<String> id;
-    private final Value<Path> directory;
-    private final Values<String> parameters;
-    private final Flag stopped;
-    private final Flag force;
-    private final ChangeOptions change;
+    private final Values<String> names =
+            options.unnamedList("0..*", "DOMAIN", "A libvirt domain or Xen guest on any host.");
+    private final Value<Path> file =
+            options.named("--file")
+                    .value(
+                            Path.class,
+                            "FILE",
+                            "A domain XML or an xl configuration, instead of a domain.");
+    private final Value<String> id =
+            options.named("--name")
+                    .text("NAME", "The name of the resource (default: that of the domain).");
+    private final Value<Path> directory =
+            options.named("--directory")
+                    .value(
+                            Path.class,
+                            "DIR",
+                            "Where the hosts keep the definition (default: with those of the other VMs).");
+    private final Values<String> parameters =
+            options.named("--param").texts("NAME=VALUE", "A parameter of the resource agent.");
+    private final Flag stopped =
+            options.named("--stopped").flag("Don't start a guest that is shut off.");
+    private final Flag force =
+            options.named("--force").flag("Accept a disk that seems to be local or missing.");
+    private final ChangeOptions change = new ChangeOptions(options);
 
     AddCommand(ClusterAccess access) {
         super(access);
-        var options = new Options();
-        names = options.unnamedList("0..*", "DOMAIN", "A libvirt domain or Xen guest on any host.");
-        file =
-                options.named("--file")
-                        .value(
-                                Path.class,
-                                "FILE",
-                                "A domain XML or an xl configuration, instead of a domain.");
-        id =
-                options.named("--name")
-                        .text("NAME", "The name of the resource (default: that of the domain).");
-        directory =
-                options.named("--directory")
-                        .value(
-                                Path.class,
-                                "DIR",
-                                "Where the hosts keep the definition (default: with those of the other VMs).");
-        parameters =
-                options.named("--param").texts("NAME=VALUE", "A parameter of the resource agent.");
-        stopped = options.named("--stopped").flag("Don't start a guest that is shut off.");
-        force = options.named("--force").flag("Accept a disk that seems to be local or missing.");
-        change = new ChangeOptions(options);
         describe(
-                options,
                 "add",
                 "Put VMs under the cluster's control, without a restart.",
                 Hosts.EXIT_CODES,

@@ -4,7 +4,6 @@ import io.systole.cli.access.ClusterAccess;
 import io.systole.cli.access.ClusterCommand;
 import io.systole.cli.command.ExitCodes;
 import io.systole.cli.command.Failure;
-import io.systole.cli.command.Options;
 import io.systole.cli.command.Options.Flag;
 import io.systole.cli.command.Options.Value;
 import io.systole.cli.command.Options.Values;
@@ -44,31 +43,26 @@ final class EditCommand extends ClusterCommand {
     }
 
     private final Editor editor;
-    private final Values<String> names;
-    private final Value<Path> file;
-    private final Flag sync;
-    private final Value<String> from;
-    private final Flag force;
-    private final ChangeOptions change;
+    private final Values<String> names =
+            options.unnamedList("0..*", "VM", "The VM. With --sync any number (default: all).");
+    private final Value<Path> file =
+            options.named("--file")
+                    .value(Path.class, "FILE", "The new definition (default: open $EDITOR).");
+    private final Flag sync =
+            options.named("--sync").flag("Only copy the definition to the other hosts.");
+    private final Value<String> from =
+            options.named("--from")
+                    .text(
+                            "HOST",
+                            "Start from the copy on this host (default: where the VM runs, or here).");
+    private final Flag force =
+            options.named("--force").flag("Accept a disk that seems to be local or missing.");
+    private final ChangeOptions change = new ChangeOptions(options);
 
     EditCommand(ClusterAccess access, Editor editor) {
         super(access);
         this.editor = editor;
-        var options = new Options();
-        names = options.unnamedList("0..*", "VM", "The VM. With --sync any number (default: all).");
-        file =
-                options.named("--file")
-                        .value(Path.class, "FILE", "The new definition (default: open $EDITOR).");
-        sync = options.named("--sync").flag("Only copy the definition to the other hosts.");
-        from =
-                options.named("--from")
-                        .text(
-                                "HOST",
-                                "Start from the copy on this host (default: where the VM runs, or here).");
-        force = options.named("--force").flag("Accept a disk that seems to be local or missing.");
-        change = new ChangeOptions(options);
         describe(
-                options,
                 "edit",
                 "Change the definition of a VM on all hosts.",
                 Hosts.EXIT_CODES,

@@ -5,7 +5,6 @@ import io.systole.cli.access.ClusterAccess;
 import io.systole.cli.access.ClusterCommand;
 import io.systole.cli.command.ExitCodes;
 import io.systole.cli.command.Failure;
-import io.systole.cli.command.Options;
 import io.systole.cli.command.Options.Flag;
 import io.systole.cli.command.Options.Value;
 import io.systole.cli.request.ChangeOptions;
@@ -18,20 +17,16 @@ import java.util.ArrayList;
 
 /// `systole remove`. Even with `--no-wait` it returns only when the VM has left the cluster, because no daemon would continue.
 final class RemoveCommand extends ClusterCommand {
-    private final Value<String> vm;
-    private final Flag stop;
-    private final ChangeOptions change;
+    private final Value<String> vm =
+            options.unnamed(
+                    "1", String.class, "VM", "The VM. Its disks and its definition are kept.");
+    private final Flag stop =
+            options.named("--stop").flag("Stop it first. What depends on it keeps running.");
+    private final ChangeOptions change = new ChangeOptions(options);
 
     RemoveCommand(ClusterAccess access) {
         super(access);
-        var options = new Options();
-        vm =
-                options.unnamed(
-                        "1", String.class, "VM", "The VM. Its disks and its definition are kept.");
-        stop = options.named("--stop").flag("Stop it first. What depends on it keeps running.");
-        change = new ChangeOptions(options);
         describe(
-                options,
                 "remove",
                 "Take a VM out of the cluster, and leave it running.",
                 ExitCodes.CHANGE,
