@@ -13,23 +13,11 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /// `balance=auto`: on the DC, requests the move that relieves a full host.
-final class Balancer {
-    private final Cluster cluster;
-    private final Predicate<Element> isCoordinator;
-    private final InstantSource clock;
-    private final Consumer<String> log;
-
-    Balancer(
-            Cluster cluster,
-            Predicate<Element> isCoordinator,
-            InstantSource clock,
-            Consumer<String> log) {
-        this.cluster = cluster;
-        this.isCoordinator = isCoordinator;
-        this.clock = clock;
-        this.log = log;
-    }
-
+record Balancer(
+        Cluster cluster,
+        Predicate<Element> isCoordinator,
+        InstantSource clock,
+        Consumer<String> log) {
     /// @return why the cluster has refused a move, if it has
     Optional<String> step() {
         Element document = cluster.document();

@@ -15,24 +15,10 @@ import java.util.function.Predicate;
 ///
 /// How far a request has come stands in the document, so any host can go on with it. Only that of the DC does. While the DC
 /// changes there may be two for a moment: then the slower one's step is refused.
-final class RequestDriver {
-    private final Cluster cluster;
-    private final Predicate<Element> isCoordinator;
-    private final InstantSource clock;
-    private final TaskStatus status;
-
-    /// @param isCoordinator whether this host coordinates the cluster, by its document
-    RequestDriver(
-            Cluster cluster,
-            Predicate<Element> isCoordinator,
-            InstantSource clock,
-            TaskStatus status) {
-        this.cluster = cluster;
-        this.isCoordinator = isCoordinator;
-        this.clock = clock;
-        this.status = status;
-    }
-
+///
+/// @param isCoordinator whether this host coordinates the cluster, by its document
+record RequestDriver(
+        Cluster cluster, Predicate<Element> isCoordinator, InstantSource clock, TaskStatus status) {
     /// Takes the next step, if one is due. To be called after each change, and from time to time.
     void step() {
         takeStep()

@@ -16,7 +16,7 @@ import java.util.TreeMap;
 ///
 /// Each change of an attribute makes the controller ask again, so only differences are written, and only when
 /// no transition would be aborted by it.
-final class ToldAttributes {
+record ToldAttributes(NodeAttributes attributes) {
     private static final String PREFIX = "stays-";
 
     private record Place(String node, String attribute) implements Comparable<Place> {
@@ -25,12 +25,6 @@ final class ToldAttributes {
             int byNode = node.compareTo(other.node);
             return byNode != 0 ? byNode : attribute.compareTo(other.attribute);
         }
-    }
-
-    private final NodeAttributes attributes;
-
-    ToldAttributes(NodeAttributes attributes) {
-        this.attributes = attributes;
     }
 
     /// @param document as it is, with the attributes written before

@@ -14,18 +14,10 @@ import org.eclipse.jetty.io.SocketChannelEndPoint;
 import org.eclipse.jetty.server.ConnectionMetaData;
 
 /// Finds out who calls.
-final class Callers {
+record Callers(SignIn signIn, Users users) {
     static final String COOKIE = "systole";
 
     private static final String ROOT = "root";
-
-    private final SignIn signIn;
-    private final Users users;
-
-    Callers(SignIn signIn, Users users) {
-        this.signIn = signIn;
-        this.users = users;
-    }
 
     /// Empty if nobody is signed in who may see the cluster.
     Optional<User> of(Context context) {

@@ -13,7 +13,7 @@ import java.lang.System.Logger.Level;
 import java.util.Optional;
 
 /// Lets requests in, or refuses them.
-final class Gate {
+record Gate(Callers callers) {
     private static final System.Logger LOG = System.getLogger(Gate.class.getName());
 
     /// The page may load nothing from elsewhere, and run no script that is written into it.
@@ -23,12 +23,6 @@ final class Gate {
 
     private static final int BUSY = 503;
     private static final long LONGEST_SKIPPED = 1_000_000;
-
-    private final Callers callers;
-
-    Gate(Callers callers) {
-        this.callers = callers;
-    }
 
     void handle(Context context, Route route) throws IOException, InterruptedException {
         guard(

@@ -12,7 +12,11 @@ import java.util.function.Consumer;
 /// The hypervisor of a simulated host. It counts rounds as QEMU 10 does: one for each pass, and after the first one more every 5 s.
 ///
 /// The first pass takes two thirds of the migration. Then the backlog of a calm guest falls steadily; that of a busy one stays.
-final class SimulatedHypervisor implements Hypervisor {
+///
+/// @param pauses of the last migration of each busy guest; shared by all hosts
+record SimulatedHypervisor(
+        Host host, SimulatedTime time, Agents agents, Map<String, Duration> pauses)
+        implements Hypervisor {
     /// How long a request takes to have its effect. A migration may end meanwhile.
     private static final Duration REACTION = Duration.ofMillis(300);
 
@@ -22,20 +26,6 @@ final class SimulatedHypervisor implements Hypervisor {
     private static final long RATE = 100_000;
 
     private static final long ROUND_MILLIS = 5000;
-
-    private final Host host;
-    private final SimulatedTime time;
-    private final Agents agents;
-    private final Map<String, Duration> pauses;
-
-    /// @param pauses of the last migration of each busy guest; shared by all hosts
-    SimulatedHypervisor(
-            Host host, SimulatedTime time, Agents agents, Map<String, Duration> pauses) {
-        this.host = host;
-        this.time = time;
-        this.agents = agents;
-        this.pauses = pauses;
-    }
 
     /// An agent that hangs has not begun to copy.
     private Optional<Host.Call> copying(Guest guest) {

@@ -10,13 +10,7 @@ import java.util.List;
 import java.util.Optional;
 
 /// The servers whose certificates this user trusts although no authority has signed them, as `ssh` knows its hosts.
-final class KnownServers {
-    private final String server;
-
-    KnownServers(String server) {
-        this.server = server;
-    }
-
+record KnownServers(String server) {
     private static Path file() {
         Path folder =
                 Optional.ofNullable(System.getenv("XDG_CONFIG_HOME"))

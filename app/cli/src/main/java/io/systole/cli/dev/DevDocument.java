@@ -17,13 +17,7 @@ import java.util.List;
 import java.util.Set;
 
 /// The document that `systole dev` plays: an example, or a file.
-final class DevDocument {
-    private final Dev options;
-
-    DevDocument(Dev options) {
-        this.options = options;
-    }
-
+record DevDocument(Dev options) {
     String title() {
         return options.file.given().orElseGet(() -> example().title());
     }

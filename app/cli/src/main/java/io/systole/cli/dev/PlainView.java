@@ -5,13 +5,7 @@ import java.io.PrintWriter;
 import java.util.List;
 
 /// A line per event, with the simulated time. For files, pipes and people who scroll.
-final class PlainView implements View {
-    private final PrintWriter out;
-
-    PlainView(PrintWriter out) {
-        this.out = out;
-    }
-
+record PlainView(PrintWriter out) implements View {
     @Override
     public void show(DevCluster dev, String headline, List<Event> news) {
         for (Event event : news) out.println(line(event));

@@ -28,26 +28,15 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /// The past out of a host's journal.
-final class JournalHistory implements PastDecisions {
+record JournalHistory(
+        Path folder,
+        PastDocuments journal,
+        Disclosure disclosure,
+        Supplier<Reported<List<PastFencing>>> fencer)
+        implements PastDecisions {
     /// Most questions are about the last days; journals are kept for 90.
     private static final List<Duration> REACH =
             List.of(Duration.ofDays(2), Duration.ofDays(14), Duration.ofDays(91));
-
-    private final Path folder;
-    private final PastDocuments journal;
-    private final Disclosure disclosure;
-    private final Supplier<Reported<List<PastFencing>>> fencer;
-
-    JournalHistory(
-            Path folder,
-            PastDocuments journal,
-            Disclosure disclosure,
-            Supplier<Reported<List<PastFencing>>> fencer) {
-        this.fencer = fencer;
-        this.folder = folder;
-        this.journal = journal;
-        this.disclosure = disclosure;
-    }
 
     @FunctionalInterface
     private interface Reader<T> {

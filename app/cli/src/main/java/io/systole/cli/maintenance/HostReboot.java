@@ -17,19 +17,9 @@ import java.util.function.UnaryOperator;
 
 /// Does the work on an empty host, and reboots it. The cluster refills the host when it is back with a new boot id, also if this
 /// command has ended by then.
-final class HostReboot {
+record HostReboot(OperatedCluster cluster, RequestExecution teller, NodeName host) {
     /// How long a host may take to begin its shutdown after a command whose result is unclear.
     private static final Duration GOING_DOWN = Duration.ofSeconds(30);
-
-    private final OperatedCluster cluster;
-    private final RequestExecution teller;
-    private final NodeName host;
-
-    HostReboot(OperatedCluster cluster, RequestExecution teller, NodeName host) {
-        this.cluster = cluster;
-        this.teller = teller;
-        this.host = host;
-    }
 
     static String unknownBoot(NodeName host) {
         return "The reboot of %s could not be seen, because systoled does not run there. Start it: systemctl enable --now systoled"

@@ -24,16 +24,11 @@ import java.util.Map;
 import java.util.Optional;
 
 /// Decisions of the past: a table with a row for each movement, a decision with all its reasons, or the same as data.
-public final class HistoryText {
+///
+/// @param zone in which times are told to people
+public record HistoryText(ZoneId zone) {
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss", Locale.ROOT);
-
-    private final ZoneId zone;
-
-    /// @param zone in which times are told to people
-    public HistoryText(ZoneId zone) {
-        this.zone = zone;
-    }
 
     public String time(Instant moment) {
         return TIME.format(moment.atZone(zone));

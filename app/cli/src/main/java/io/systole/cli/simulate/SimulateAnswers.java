@@ -19,13 +19,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /// Answers what was asked by `--why` and `--why-not`; without a question, what is worth telling all the same.
-final class SimulateAnswers {
-    private final SimulateOptions options;
-
-    SimulateAnswers(SimulateOptions options) {
-        this.options = options;
-    }
-
+record SimulateAnswers(SimulateOptions options) {
     Answers answer(SimulationReport report, Optional<ImpactReport> impact) {
         return report.schedule().map(schedule -> answers(schedule, impact)).orElse(Answers.NONE);
     }

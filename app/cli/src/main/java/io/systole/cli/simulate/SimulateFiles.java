@@ -9,15 +9,7 @@ import java.nio.file.Path;
 import java.util.function.Consumer;
 
 /// Writes the files that the options ask for.
-final class SimulateFiles {
-    private final SimulateOptions options;
-    private final Consumer<String> warn;
-
-    SimulateFiles(SimulateOptions options, Consumer<String> warn) {
-        this.options = options;
-        this.warn = warn;
-    }
-
+record SimulateFiles(SimulateOptions options, Consumer<String> warn) {
     void save(SimulationReport report) {
         options.output.input().ifPresent(path -> Documents.write(path, report.input().root()));
         report.schedule().ifPresent(this::save);

@@ -15,7 +15,9 @@ import java.lang.invoke.MethodHandles;
 
 /// Asks the host, as each login does, whether a password is right and its user may come in (PAM). So users of a directory, expired
 /// accounts and locks after too many attempts are respected.
-final class Pam {
+///
+/// @param service the name of its rules in `/etc/pam.d`
+record Pam(String service) {
     // From pam_appl.h and _pam_types.h, which all versions share.
     private static final int SUCCESS = 0;
     private static final int CONVERSATION_ERROR = 19;
@@ -44,13 +46,6 @@ final class Pam {
 
     private static final FunctionDescriptor CONVERSATION =
             FunctionDescriptor.of(JAVA_INT, JAVA_INT, ADDRESS, ADDRESS, ADDRESS);
-
-    private final String service;
-
-    /// @param service the name of its rules in `/etc/pam.d`
-    Pam(String service) {
-        this.service = service;
-    }
 
     private static MethodHandle function(
             SymbolLookup library, String name, MemoryLayout result, MemoryLayout... parameters) {

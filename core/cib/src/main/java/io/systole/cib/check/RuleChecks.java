@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Locale;
 
 /// Checks the conditions of rules. An invalid condition never passes.
-final class RuleChecks {
+record RuleChecks(ProblemCollector problems) {
     private static final AllowedValues COMPARISONS =
             AllowedValues.of("defined", "not_defined", "eq", "ne", "lt", "lte", "gt", "gte");
     private static final AllowedValues TYPES =
@@ -22,12 +22,6 @@ final class RuleChecks {
     private static final String NEVER = "The condition never passes.";
     private static final String DATE_EXAMPLES =
             "Write 2025-03-01, 2025-03-01T20:15 or 2025-03-01 20:15:00+01:00.";
-
-    private final ProblemCollector problems;
-
-    private RuleChecks(ProblemCollector problems) {
-        this.problems = problems;
-    }
 
     static void check(Element root, ProblemCollector problems) {
         var checks = new RuleChecks(problems);

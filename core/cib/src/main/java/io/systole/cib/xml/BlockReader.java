@@ -11,13 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /// Reads name/value blocks and rules.
-final class BlockReader {
-    private final ReferenceResolver references;
-
-    BlockReader(ReferenceResolver references) {
-        this.references = references;
-    }
-
+record BlockReader(ReferenceResolver references) {
     /// All blocks with that name among the children of an element, in document order.
     List<NameValueBlock> blocks(Element parent, String name) {
         List<NameValueBlock> blocks = List.of();

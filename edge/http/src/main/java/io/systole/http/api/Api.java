@@ -31,17 +31,17 @@ public final class Api {
         var routes = new ArrayList<Route>();
         routes.addAll(StateRoutes.of(feed));
         routes.addAll(SessionRoutes.of(users, host));
-        routes.addAll(QuestionRoutes.of(cluster, feed, questions));
+        routes.addAll(new QuestionRoutes(cluster, feed, questions).routes());
         routes.add(OutputRoutes.of(operated, questions));
-        routes.addAll(DrainRoutes.of(feed, changes));
+        routes.addAll(new DrainRoutes(feed, changes).routes());
         routes.addAll(BalanceRoutes.of(feed, changes, questions));
-        routes.addAll(MaintenanceRoutes.of(feed, changes, operated));
-        routes.addAll(ResourceRoutes.of(cluster, feed, changes, questions));
-        routes.addAll(DependencyRoutes.of(feed, changes));
-        routes.addAll(FencingRoutes.of(cluster, feed));
-        routes.addAll(HistoryRoutes.of(feed, past, questions));
+        routes.addAll(new MaintenanceRoutes(feed, changes, operated).routes());
+        routes.addAll(new ResourceRoutes(cluster, feed, changes, questions).routes());
+        routes.addAll(new DependencyRoutes(feed, changes).routes());
+        routes.addAll(new FencingRoutes(cluster, feed).routes());
+        routes.addAll(new HistoryRoutes(feed, past, questions).routes());
         var former = new PastConfigurationRoutes(feed, past, questions);
-        routes.addAll(ConfigurationRoutes.of(cluster, feed, questions, former::document));
+        routes.addAll(new ConfigurationRoutes(cluster, feed, questions, former::document).routes());
         routes.addAll(former.routes());
         routes.add(
                 Route.getText(

@@ -24,39 +24,23 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /// The documents of the cluster, as Pacemaker has them.
-final class ConfigurationRoutes {
+///
+/// @param past finds a document by the number of its configuration
+record ConfigurationRoutes(
+        Cluster cluster,
+        ClusterFeed feed,
+        Questions questions,
+        Function<String, Optional<Element>> past) {
     private static final String XML = "application/xml";
     private static final String TAG = "ETag";
 
-    private final Cluster cluster;
-    private final ClusterFeed feed;
-    private final Questions questions;
-    private final Function<String, Optional<Element>> past;
-
-    private ConfigurationRoutes(
-            Cluster cluster,
-            ClusterFeed feed,
-            Questions questions,
-            Function<String, Optional<Element>> past) {
-        this.cluster = cluster;
-        this.feed = feed;
-        this.questions = questions;
-        this.past = past;
-    }
-
-    /// @param past finds a document by the number of its configuration
-    static List<Route> of(
-            Cluster cluster,
-            ClusterFeed feed,
-            Questions questions,
-            Function<String, Optional<Element>> past) {
-        var routes = new ConfigurationRoutes(cluster, feed, questions, past);
+    List<Route> routes() {
         return List.of(
                 Route.getText(
                                 "/v1/configuration",
                                 XML,
                                 "The configuration, as Pacemaker has it",
-                                routes::configuration)
+                                this::configuration)
                         .with(Route.SECRETS),
                 new Route(
                         Verb.PUT,
@@ -66,12 +50,12 @@ final class ConfigurationRoutes {
                         List.of(Route.REASON),
                         new Content.Text(XML),
                         new Content.Nothing(),
-                        routes::replace),
+                        this::replace),
                 Route.getText(
                                 "/v1/document",
                                 XML,
                                 "Configuration and status, as Pacemaker has them",
-                                routes::document)
+                                this::document)
                         .with(Route.SECRETS));
     }
 

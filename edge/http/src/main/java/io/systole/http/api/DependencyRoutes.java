@@ -12,7 +12,7 @@ import io.systole.http.feed.ClusterFeed;
 import java.util.List;
 
 /// Changes of the constraints between resources.
-final class DependencyRoutes {
+record DependencyRoutes(ClusterFeed feed, Changes changes) {
     private static final String DEPENDENCIES = "/v1/dependencies";
     private static final String SEPARATIONS = "/v1/separations";
     private static final String ACCEPT = "acceptOutages";
@@ -23,40 +23,31 @@ final class DependencyRoutes {
     /// @param always even if one of them then has no host
     public record NewSeparation(List<String> vms, boolean always, boolean acceptOutages) {}
 
-    private final ClusterFeed feed;
-    private final Changes changes;
-
-    private DependencyRoutes(ClusterFeed feed, Changes changes) {
-        this.feed = feed;
-        this.changes = changes;
-    }
-
-    static List<Route> of(ClusterFeed feed, Changes changes) {
-        var routes = new DependencyRoutes(feed, changes);
+    List<Route> routes() {
         return List.of(
                 Route.change(
                         Verb.POST,
                         DEPENDENCIES,
                         NewDependency.class,
                         "Make a VM depend on another",
-                        routes::add),
+                        this::add),
                 Route.change(
                                 Verb.DELETE,
                                 DEPENDENCIES + "/{vm}/{on}",
                                 "Remove a dependency",
-                                routes::removeDependency)
+                                this::removeDependency)
                         .with(ACCEPT),
                 Route.change(
                         Verb.POST,
                         SEPARATIONS,
                         NewSeparation.class,
                         "Keep VMs on different hosts",
-                        routes::separate),
+                        this::separate),
                 Route.change(
                                 Verb.DELETE,
                                 SEPARATIONS + "/{vms}",
                                 "Let VMs, with commas between them, share a host again",
-                                routes::removeSeparation)
+                                this::removeSeparation)
                         .with(ACCEPT));
     }
 

@@ -13,40 +13,31 @@ import java.util.List;
 import java.util.Optional;
 
 /// Drains: hosts are emptied, and refilled.
-final class DrainRoutes {
+record DrainRoutes(ClusterFeed feed, Changes changes) {
     /// @param acceptOutages else a drain that would interrupt something or override a pin is refused
     /// @param partly        else a drain that can't empty its hosts is refused
     public record NewDrain(
             List<String> hosts, Optional<String> reason, boolean acceptOutages, boolean partly) {}
 
-    private final ClusterFeed feed;
-    private final Changes changes;
-
-    private DrainRoutes(ClusterFeed feed, Changes changes) {
-        this.feed = feed;
-        this.changes = changes;
-    }
-
-    static List<Route> of(ClusterFeed feed, Changes changes) {
-        var routes = new DrainRoutes(feed, changes);
+    List<Route> routes() {
         return List.of(
                 Route.change(
                                 Verb.POST,
                                 "/v1/drains",
                                 NewDrain.class,
                                 "Empty hosts by live migration",
-                                routes::drain)
+                                this::drain)
                         .with(Route.FORCE),
                 Route.get(
                         "/v1/drains/{host}",
                         Event.Drain.class,
                         "How far the drain of a host is",
-                        call -> Data.of(routes.drain(call.part("host")))),
+                        call -> Data.of(drain(call.part("host")))),
                 Route.change(
                                 Verb.DELETE,
                                 "/v1/drains/{host}",
                                 "Put a host back in service, with what ran there unless stay=true",
-                                routes::undrain)
+                                this::undrain)
                         .with("stay", "acceptOutages", Route.FORCE));
     }
 

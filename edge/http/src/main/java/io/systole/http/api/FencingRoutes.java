@@ -22,7 +22,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /// Fencing: the power of hosts is cut, whatever runs there.
-final class FencingRoutes {
+record FencingRoutes(Cluster cluster, ClusterFeed feed) {
     private static final String PATH = "/v1/fencings";
 
     /// How long to wait for a refusal. The fencing itself takes longer.
@@ -47,33 +47,24 @@ final class FencingRoutes {
             List<PastFencing> history,
             Optional<String> historyUnknown) {}
 
-    private final Cluster cluster;
-    private final ClusterFeed feed;
-
-    private FencingRoutes(Cluster cluster, ClusterFeed feed) {
-        this.cluster = cluster;
-        this.feed = feed;
-    }
-
-    static List<Route> of(Cluster cluster, ClusterFeed feed) {
-        var routes = new FencingRoutes(cluster, feed);
+    List<Route> routes() {
         return List.of(
                 Route.get(
                         PATH,
                         Fencings.class,
                         "The fence devices, and what they did",
-                        _ -> Data.of(routes.fencings())),
+                        _ -> Data.of(fencings())),
                 Route.change(
                         Verb.POST,
                         PATH,
                         NewFencing.class,
                         "Cut the power of a host, with all that runs there",
-                        routes::fence),
+                        this::fence),
                 Route.change(
                         Verb.POST,
                         PATH + "/{host}/confirm",
                         "Somebody has seen that a lost host is off",
-                        routes::confirm));
+                        this::confirm));
     }
 
     private Fencings fencings() {

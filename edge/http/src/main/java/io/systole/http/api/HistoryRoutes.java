@@ -31,7 +31,7 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /// What moved in the past, and why.
-final class HistoryRoutes {
+record HistoryRoutes(ClusterFeed feed, PastDocuments past, Questions questions) {
     private static final int USUAL_LIMIT = 50;
     private static final int HIGHEST_LIMIT = 500;
 
@@ -76,38 +76,27 @@ final class HistoryRoutes {
         }
     }
 
-    private final ClusterFeed feed;
-    private final PastDocuments past;
-    private final Questions questions;
-
-    private HistoryRoutes(ClusterFeed feed, PastDocuments past, Questions questions) {
-        this.feed = feed;
-        this.past = past;
-        this.questions = questions;
-    }
-
-    static List<Route> of(ClusterFeed feed, PastDocuments past, Questions questions) {
-        var routes = new HistoryRoutes(feed, past, questions);
+    List<Route> routes() {
         return List.of(
-                Route.get("/v1/moves", Moves.class, "What moved where", routes::moves)
+                Route.get("/v1/moves", Moves.class, "What moved where", this::moves)
                         .with("from", "until"),
                 Route.get(
                                 "/v1/decisions",
                                 Decisions.class,
                                 "The decisions that moved something, the newest first",
-                                routes::decisions)
+                                this::decisions)
                         .with("before", "limit"),
                 Route.get(
                                 "/v1/decisions/{number}",
                                 Explained.class,
                                 "A decision with its reasons",
-                                routes::decision)
+                                this::decision)
                         .with(Route.SECRETS),
                 Route.getText(
                                 "/v1/journal",
                                 "application/octet-stream",
                                 "For hosts that were off: all that this one knows of a time",
-                                routes::journal)
+                                this::journal)
                         .with("from", "until", Route.SECRETS));
     }
 

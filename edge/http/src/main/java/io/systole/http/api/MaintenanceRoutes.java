@@ -25,7 +25,8 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /// Maintenance runs: one host after the other is emptied, worked on and refilled.
-final class MaintenanceRoutes {
+record MaintenanceRoutes(
+        ClusterFeed feed, Changes changes, Function<User, OperatedCluster> operated) {
     private static final String PATH = "/v1/maintenance";
 
     public record NewRun(List<String> hosts) {}
@@ -89,54 +90,40 @@ final class MaintenanceRoutes {
         }
     }
 
-    private final ClusterFeed feed;
-    private final Changes changes;
-    private final Function<User, OperatedCluster> operated;
-
-    private MaintenanceRoutes(
-            ClusterFeed feed, Changes changes, Function<User, OperatedCluster> operated) {
-        this.feed = feed;
-        this.changes = changes;
-        this.operated = operated;
-    }
-
-    static List<Route> of(
-            ClusterFeed feed, Changes changes, Function<User, OperatedCluster> operated) {
-        var routes = new MaintenanceRoutes(feed, changes, operated);
+    List<Route> routes() {
         return List.of(
                 Route.get(
                         PATH,
                         Run.class,
                         "The present maintenance run, or else the last one",
-                        call -> Data.of(Run.of(routes.present(call)))),
+                        call -> Data.of(Run.of(present(call)))),
                 Route.get(
                         PATH + "/command",
                         Command.class,
                         "Whether a command holds the lease of the run",
-                        call -> Data.of(new Command(routes.cluster(call).runCommand()))),
+                        call -> Data.of(new Command(cluster(call).runCommand()))),
                 Route.change(
                         Verb.POST,
                         PATH + "/command",
                         Lease.class,
                         "Take, renew or give up that lease",
-                        routes::lease),
+                        this::lease),
                 Route.change(
                                 Verb.POST,
                                 PATH,
                                 NewRun.class,
                                 "Take these hosts out of service one after the other",
-                                routes::begin)
+                                this::begin)
                         .with(Route.FORCE),
-                routes.control("pause", "Begin with no further host", it -> it.make(Action.PAUSE)),
-                routes.control("resume", "Go on after a pause", MaintenanceRequests::resume),
-                routes.control("skip", "Leave out the present host", it -> it.make(Action.SKIP)),
-                routes.control(
-                        "abort", "Leave out all hosts that remain", it -> it.make(Action.ABORT)),
+                control("pause", "Begin with no further host", it -> it.make(Action.PAUSE)),
+                control("resume", "Go on after a pause", MaintenanceRequests::resume),
+                control("skip", "Leave out the present host", it -> it.make(Action.SKIP)),
+                control("abort", "Leave out all hosts that remain", it -> it.make(Action.ABORT)),
                 Route.change(
                         Verb.POST,
                         PATH + "/worked",
                         "The work on the present host is done",
-                        routes::worked));
+                        this::worked));
     }
 
     private Cluster cluster(Call call) {

@@ -20,7 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /// How the configuration has changed.
-final class PastConfigurationRoutes {
+record PastConfigurationRoutes(ClusterFeed feed, PastDocuments past, Questions questions) {
     private static final String PATH = "/v1/configurations";
     private static final String XML = "application/xml";
 
@@ -29,16 +29,6 @@ final class PastConfigurationRoutes {
 
     /// @param configurations the oldest first
     public record Configurations(List<Change> configurations) {}
-
-    private final ClusterFeed feed;
-    private final PastDocuments past;
-    private final Questions questions;
-
-    PastConfigurationRoutes(ClusterFeed feed, PastDocuments past, Questions questions) {
-        this.feed = feed;
-        this.past = past;
-        this.questions = questions;
-    }
 
     List<Route> routes() {
         return List.of(

@@ -14,42 +14,31 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /// What would happen, and why it is as it is.
-final class QuestionRoutes {
-    private final Cluster cluster;
-    private final ClusterFeed feed;
-    private final Questions questions;
-
-    private QuestionRoutes(Cluster cluster, ClusterFeed feed, Questions questions) {
-        this.cluster = cluster;
-        this.feed = feed;
-        this.questions = questions;
-    }
-
-    static List<Route> of(Cluster cluster, ClusterFeed feed, Questions questions) {
-        var routes = new QuestionRoutes(cluster, feed, questions);
+record QuestionRoutes(Cluster cluster, ClusterFeed feed, Questions questions) {
+    List<Route> routes() {
         return List.of(
                 Route.ask(
                         "/v1/plan",
                         PlanQuestion.class,
                         PlanReport.class,
                         "What would follow from changes and failures",
-                        (_, question) -> routes.plan(question)),
+                        (_, question) -> plan(question)),
                 Route.get(
                                 "/v1/checks",
                                 HostChecks.class,
                                 "What the hosts have found against migrations; with repeat=true they check again",
-                                routes::checks)
+                                this::checks)
                         .with("repeat"),
                 Route.get(
                         "/v1/why/{thing}",
                         WhyReport.class,
                         "Why a host or a resource is as it is",
-                        call -> routes.why(call.part("thing"))),
+                        call -> why(call.part("thing"))),
                 Route.get(
                         "/v1/why-not/{resource}/{host}",
                         WhyReport.class,
                         "Why a resource is not on a host",
-                        call -> routes.whyNot(call.part("resource"), call.part("host"))));
+                        call -> whyNot(call.part("resource"), call.part("host"))));
     }
 
     private Data<PlanReport> plan(PlanQuestion question) throws InterruptedException {

@@ -29,7 +29,7 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /// Changes of single resources.
-final class ResourceRoutes {
+record ResourceRoutes(Cluster cluster, ClusterFeed feed, Changes changes, Questions questions) {
     private static final String RESOURCE = "/v1/resources/";
     private static final String WISH = "/v1/wishes/{vm}";
     private static final String ACCEPT = "acceptOutages";
@@ -47,41 +47,27 @@ final class ResourceRoutes {
     /// @param until when it ends by itself
     public record NewWish(Wish.Kind kind, String host, Optional<Instant> until) {}
 
-    private final Cluster cluster;
-    private final ClusterFeed feed;
-    private final Changes changes;
-    private final Questions questions;
-
-    private ResourceRoutes(
-            Cluster cluster, ClusterFeed feed, Changes changes, Questions questions) {
-        this.cluster = cluster;
-        this.feed = feed;
-        this.changes = changes;
-        this.questions = questions;
-    }
-
-    static List<Route> of(Cluster cluster, ClusterFeed feed, Changes changes, Questions questions) {
-        var routes = new ResourceRoutes(cluster, feed, changes, questions);
+    List<Route> routes() {
         return List.of(
-                Route.change(Verb.POST, "/v1/moves", NewMove.class, "Move a VM once", routes::move)
+                Route.change(Verb.POST, "/v1/moves", NewMove.class, "Move a VM once", this::move)
                         .with(Route.FORCE),
-                routes.action("start", "Start a resource that was stopped", StartResource::new),
-                routes.action("stop", "Stop a resource until it is started", StopResource::new),
-                routes.action("restart", "Stop a resource, and start it", RestartResource::new),
-                routes.action("cancel", "Abort the live migration of a VM", CancelMigration::new),
+                action("start", "Start a resource that was stopped", StartResource::new),
+                action("stop", "Stop a resource until it is started", StopResource::new),
+                action("restart", "Stop a resource, and start it", RestartResource::new),
+                action("cancel", "Abort the live migration of a VM", CancelMigration::new),
                 Route.change(
                                 Verb.POST,
                                 RESOURCE + "{id}/cleanup",
                                 "Clear the failures of a resource, and probe it again",
-                                routes::cleanUp)
+                                this::cleanUp)
                         .with(ACCEPT),
                 Route.change(
                         Verb.PUT,
                         WISH,
                         NewWish.class,
                         "Keep a VM on a host, or away from it",
-                        routes::wish),
-                Route.change(Verb.DELETE, WISH, "End all wishes for a VM", routes::endWishes));
+                        this::wish),
+                Route.change(Verb.DELETE, WISH, "End all wishes for a VM", this::endWishes));
     }
 
     private static String movable(int status, Element document, String name) {

@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// The checks that the root helper makes. What it leaves unanswered is [CheckResult.Unchecked].
-final class HelperChecks {
+record HelperChecks(RootHelper helper) {
     /// The parameters from which the agents make the address of the target.
     private static final List<String> CONNECTION =
             List.of(
@@ -28,12 +28,6 @@ final class HelperChecks {
                     "migration_user",
                     "migration_network_suffix",
                     "node_ip_attribute");
-
-    private final RootHelper helper;
-
-    HelperChecks(RootHelper helper) {
-        this.helper = helper;
-    }
 
     /// The guests that would migrate over the same connections.
     static Collection<List<Guest>> byConnection(List<Guest> guests) {
