@@ -8,6 +8,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
@@ -21,22 +22,17 @@ final class GraphContent {
     private GraphContent() {}
 
     static boolean same(String expected, String actual) {
-        return switch (XmlTreeReader.parse(new StringReader(expected), "expected")) {
-            case XmlTreeReader.Parsed.Broken _ -> false;
-            case XmlTreeReader.Parsed.Tree(var one) ->
-                    switch (XmlTreeReader.parse(new StringReader(actual), "actual")) {
-                        case XmlTreeReader.Parsed.Broken _ -> false;
-                        case XmlTreeReader.Parsed.Tree(var other) -> of(one).equals(of(other));
-                    };
-        };
+        var content = read(expected);
+        return content.isPresent() && content.equals(read(actual));
     }
 
     /// All it says; nothing if it cannot be read.
     static Set<String> statements(String graph) {
-        return switch (XmlTreeReader.parse(new StringReader(graph), "graph")) {
-            case XmlTreeReader.Parsed.Broken _ -> Set.of();
-            case XmlTreeReader.Parsed.Tree(var root) -> of(root).keySet();
-        };
+        return read(graph).map(Map::keySet).orElse(Set.of());
+    }
+
+    private static Optional<Map<String, Integer>> read(String graph) {
+        return XmlTreeReader.parse(new StringReader(graph), "graph").tree().map(GraphContent::of);
     }
 
     private static Map<String, Integer> of(Element root) {

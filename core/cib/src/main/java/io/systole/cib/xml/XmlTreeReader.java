@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 import javax.xml.stream.XMLInputFactory;
 import javax.xml.stream.XMLStreamConstants;
 import javax.xml.stream.XMLStreamException;
@@ -31,6 +32,18 @@ public final class XmlTreeReader {
         record Tree(Element root) implements Parsed {}
 
         record Broken(Problem problem) implements Parsed {}
+
+        /// For a caller that has no use for the problem.
+        default Optional<Element> tree() {
+            return this instanceof Tree(var root) ? Optional.of(root) : Optional.empty();
+        }
+
+        default <E extends Exception> Element orElseThrow(Function<Problem, E> failure) throws E {
+            return switch (this) {
+                case Tree(var root) -> root;
+                case Broken(var problem) -> throw failure.apply(problem);
+            };
+        }
     }
 
     private XmlTreeReader() {}

@@ -143,14 +143,11 @@ record ConfigurationRoutes(
 
     private static Element read(String xml, Element basis) {
         Element configuration =
-                switch (XmlTreeReader.parse(
-                        new StringReader(xml),
-                        "configuration",
-                        Limits.ofRequests(Runtime.getRuntime().maxMemory()))) {
-                    case XmlTreeReader.Parsed.Tree(var root) -> root;
-                    case XmlTreeReader.Parsed.Broken(var problem) ->
-                            throw malformed(List.of(problem));
-                };
+                XmlTreeReader.parse(
+                                new StringReader(xml),
+                                "configuration",
+                                Limits.ofRequests(Runtime.getRuntime().maxMemory()))
+                        .orElseThrow(problem -> malformed(List.of(problem)));
         if (!configuration.is("configuration"))
             throw Refusal.of(
                     400, "Malformed request", "The root must be the element 'configuration'.");

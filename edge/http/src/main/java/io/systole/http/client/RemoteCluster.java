@@ -110,11 +110,8 @@ public final class RemoteCluster implements Cluster, ClusterTime, AutoCloseable 
     }
 
     private static Element parsed(String xml) {
-        return switch (XmlTreeReader.parse(new StringReader(xml), "document")) {
-            case XmlTreeReader.Parsed.Tree(var root) -> root;
-            case XmlTreeReader.Parsed.Broken(var problem) ->
-                    throw new RemoteException(Reason.REFUSED, problem.toString());
-        };
+        return XmlTreeReader.parse(new StringReader(xml), "document")
+                .orElseThrow(problem -> new RemoteException(Reason.REFUSED, problem.toString()));
     }
 
     private synchronized void refresh() {

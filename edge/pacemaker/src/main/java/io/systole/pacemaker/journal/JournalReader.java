@@ -159,10 +159,7 @@ public final class JournalReader implements PastDocuments {
     }
 
     private static Element parsed(String text, String file) throws IOException {
-        return switch (XmlTreeReader.parseWithComments(new StringReader(text), file)) {
-            case XmlTreeReader.Parsed.Tree(var root) -> root;
-            case XmlTreeReader.Parsed.Broken(var problem) ->
-                    throw new IOException(problem.toString());
-        };
+        return XmlTreeReader.parseWithComments(new StringReader(text), file)
+                .orElseThrow(problem -> new IOException(problem.toString()));
     }
 }

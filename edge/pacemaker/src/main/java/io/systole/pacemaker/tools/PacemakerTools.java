@@ -269,14 +269,12 @@ public final class PacemakerTools {
     }
 
     private static Element parse(String tool, Result result) throws ToolException {
-        return switch (XmlTreeReader.parse(new StringReader(result.output()), tool)) {
-            case XmlTreeReader.Parsed.Tree(var root) -> root;
-            case XmlTreeReader.Parsed.Broken(var problem) ->
-                    throw new ToolException(
-                            Reason.FAILED,
-                            "%s answered in an unknown form (%s). Pacemaker 2.1 or newer is needed."
-                                    .formatted(tool, problem));
-        };
+        return XmlTreeReader.parse(new StringReader(result.output()), tool)
+                .orElseThrow(problem ->
+                        new ToolException(
+                                Reason.FAILED,
+                                "%s answered in an unknown form (%s). Pacemaker 2.1 or newer is needed."
+                                        .formatted(tool, problem)));
     }
 
     private Result run(String... command) throws ToolException {

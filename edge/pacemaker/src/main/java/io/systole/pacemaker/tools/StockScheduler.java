@@ -48,20 +48,14 @@ public final class StockScheduler {
                 try (var out = process.getOutputStream()) {
                     document.transferTo(out);
                 }
-                return graphIn(process.getInputStream());
+                return XmlTreeReader.parse(process.getInputStream(), "crm_simulate")
+                        .tree()
+                        .filter(root -> root.is("transition_graph"));
             } finally {
                 process.destroyForcibly();
             }
         } catch (IOException unusable) {
             return Optional.empty();
         }
-    }
-
-    private static Optional<Element> graphIn(InputStream text) {
-        return switch (XmlTreeReader.parse(text, "crm_simulate")) {
-            case XmlTreeReader.Parsed.Tree(var root) when root.is("transition_graph") ->
-                    Optional.of(root);
-            case XmlTreeReader.Parsed.Tree _, XmlTreeReader.Parsed.Broken _ -> Optional.empty();
-        };
     }
 }

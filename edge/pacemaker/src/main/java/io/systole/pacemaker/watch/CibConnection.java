@@ -83,11 +83,8 @@ final class CibConnection implements AutoCloseable {
 
     private static Element parsed(Message message) throws MalformedMessageException {
         var text = new InputStreamReader(new ByteArrayInputStream(message.text().whole()), UTF_8);
-        return switch (XmlTreeReader.parseWithComments(text, "a message of the CIB manager")) {
-            case XmlTreeReader.Parsed.Tree(var root) -> root;
-            case XmlTreeReader.Parsed.Broken(var problem) ->
-                    throw new MalformedMessageException(problem.toString());
-        };
+        return XmlTreeReader.parseWithComments(text, "a message of the CIB manager")
+                .orElseThrow(problem -> new MalformedMessageException(problem.toString()));
     }
 
     @Override
