@@ -16,7 +16,6 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 
 /// `systole dev`: a whole cluster in one process, to learn, to rehearse, to demonstrate.
@@ -115,11 +114,11 @@ public final class Dev extends Command {
             throw new Failure(Failure.USAGE, "With --serve, --speed needs a number, not 'max'.");
         var document = new DevDocument(this).read();
         var session =
-                new DevSession(document, title(), pace(), seed.given().orElse(1L), Dev::pause);
+                new DevSession(document, title(), pace(), seed.given().orElse(1L), Thread::sleep);
         MaintenanceSummary result =
                 isServed
                         ? serve(session, serve.given().get())
-                        : isConversation ? converse(session) : session.play(watching());
+                        : isConversation ? converse(session) : session.play(view());
         print(layout.tell(result::data, () -> String.join("\n", result.table()) + "\n"));
         if (!isConversation && !layout.isData() && Terminal.isThere())
             out().println(
@@ -131,10 +130,6 @@ public final class Dev extends Command {
 
     private String speed() {
         return speed.given().orElse(serve.given().isPresent() ? "1" : "30");
-    }
-
-    private static void pause(Duration real) throws InterruptedException {
-        Thread.sleep(real);
     }
 
     private ClockSpeed pace() {
@@ -163,11 +158,11 @@ public final class Dev extends Command {
 
     // ---- The terminal.
 
-    private DevSession.Watching watching() {
-        if (layout.isData()) return new DevSession.Watching.Nothing();
-        if (!isWatchedLive() || isMax()) return new DevSession.Watching.Plainly(out());
-        Terminal.writeAtTheEnd(DevSession.restoration());
-        return new DevSession.Watching.Live(out(), Terminal.presentHeight());
+    private View view() {
+        if (layout.isData()) return View.NONE;
+        if (!isWatchedLive() || isMax()) return new PlainView(out());
+        Terminal.writeAtTheEnd(LiveView.restoration());
+        return new LiveView(out(), title(), Terminal.presentHeight());
     }
 
     private boolean isWatchedLive() {

@@ -3,7 +3,6 @@ package io.systole.cli.dev;
 import io.systole.cib.document.Element;
 import io.systole.cib.xml.CibWriter;
 import io.systole.control.output.AnsiColors;
-import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,7 +10,6 @@ import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.Consumer;
-import java.util.function.IntSupplier;
 
 /// One run of `systole dev`.
 public final class DevSession {
@@ -36,28 +34,9 @@ public final class DevSession {
         this.clock = clock;
     }
 
-    /// How the story is shown.
-    public sealed interface Watching {
-        /// A picture, redrawn in place.
-        ///
-        /// @param lines how many lines the terminal has now
-        record Live(PrintWriter out, IntSupplier lines) implements Watching {}
-
-        /// A line per event.
-        record Plainly(PrintWriter out) implements Watching {}
-
-        record Nothing() implements Watching {}
-    }
-
     /// Empties and refills every host in turn.
-    public MaintenanceSummary play(Watching watching) throws InterruptedException {
-        View view =
-                switch (watching) {
-                    case Watching.Live(var out, var lines) -> new LiveView(out, title, lines);
-                    case Watching.Plainly(var out) -> new PlainView(out);
-                    case Watching.Nothing() -> (_, _, _) -> {};
-                };
-        return MaintenanceSummary.of(dev, new Playback(dev, view, pace, clock::pause).play());
+    MaintenanceSummary play(View view) throws InterruptedException {
+        return MaintenanceSummary.of(dev, new Playback(dev, view, pace, clock).play());
     }
 
     /// Serves the API and the web page of the cluster while this thread lets its time pass.
@@ -93,13 +72,7 @@ public final class DevSession {
     public MaintenanceSummary converse(Keyboard keyboard, boolean isScript, Consumer<String> output)
             throws InterruptedException {
         var partner = new InteractiveSession.Partner(keyboard::next, output, isScript);
-        return MaintenanceSummary.of(
-                dev, new InteractiveSession(dev, partner, pace, clock::pause).run());
-    }
-
-    /// What to write to a terminal that a live picture was cut short on.
-    public static String restoration() {
-        return LiveView.restoration();
+        return MaintenanceSummary.of(dev, new InteractiveSession(dev, partner, pace, clock).run());
     }
 
     /// The words that a command can consist of.

@@ -33,7 +33,7 @@ final class InteractiveSession {
     private final Interpreter interpreter;
     private final Partner partner;
     private final ClockSpeed pace;
-    private final Playback.Pause pause;
+    private final DevSession.Clock clock;
     private int told;
 
     /// Until when the next line waits at most.
@@ -44,13 +44,13 @@ final class InteractiveSession {
 
     private boolean isSettled = true;
 
-    InteractiveSession(DevCluster dev, Partner partner, ClockSpeed pace, Playback.Pause pause) {
+    InteractiveSession(DevCluster dev, Partner partner, ClockSpeed pace, DevSession.Clock clock) {
         this.dev = dev;
         this.interpreter =
                 new Interpreter(dev, partner.isScript() ? AnsiColors.NONE : AnsiColors.ANSI);
         this.partner = partner;
         this.pace = pace;
-        this.pause = pause;
+        this.clock = clock;
         this.waiting = Optional.of(dev.now().plus(LONGEST_WAIT));
     }
 
@@ -123,13 +123,13 @@ final class InteractiveSession {
     private void pass() throws InterruptedException {
         switch (pace) {
             case ClockSpeed.Max() -> {
-                if (waiting.isEmpty()) pause.of(Playback.FRAME);
+                if (waiting.isEmpty()) clock.pause(Playback.FRAME);
                 else if (isSleeping && dev.nextEvent().isAfter(waiting.get()))
                     dev.runTo(waiting.get());
                 else dev.step();
             }
             case ClockSpeed.Times times -> {
-                pause.of(Playback.FRAME);
+                clock.pause(Playback.FRAME);
                 dev.runTo(dev.now().plus(times.of(Playback.FRAME)));
             }
         }

@@ -11,21 +11,15 @@ final class Playback {
     private final MaintenanceDemo story;
     private final View view;
     private final ClockSpeed pace;
-    private final Pause pause;
+    private final DevSession.Clock clock;
     private int shown;
 
-    /// Lets real time pass.
-    @FunctionalInterface
-    interface Pause {
-        void of(Duration real) throws InterruptedException;
-    }
-
-    Playback(DevCluster dev, View view, ClockSpeed pace, Pause pause) {
+    Playback(DevCluster dev, View view, ClockSpeed pace, DevSession.Clock clock) {
         this.dev = dev;
         this.story = new MaintenanceDemo(dev);
         this.view = view;
         this.pace = pace;
-        this.pause = pause;
+        this.clock = clock;
     }
 
     MaintenanceDemo.Ending play() throws InterruptedException {
@@ -33,7 +27,7 @@ final class Playback {
             switch (pace) {
                 case ClockSpeed.Max() -> advance();
                 case ClockSpeed.Times times -> {
-                    pause.of(FRAME);
+                    clock.pause(FRAME);
                     Instant end = dev.now().plus(times.of(FRAME));
                     while (story.ending().isEmpty() && !dev.nextEvent().isAfter(end)) advance();
                     if (story.ending().isEmpty()) dev.runTo(end);

@@ -5,6 +5,8 @@ import java.util.List;
 
 /// How the cluster is shown.
 interface View {
+    View NONE = (_, _, _) -> {};
+
     /// @param headline what is going on, in a sentence
     /// @param news     what has happened since the last call
     void show(DevCluster dev, String headline, List<Event> news);

@@ -25,7 +25,7 @@ class ExamplesTest {
                 CibDocument.withOption(
                         Documents.read(example).root(), "scheduling-policy", policy.toString());
         return new DevSession(document, example.title(), new ClockSpeed.Max(), 1, _ -> {})
-                .play(new DevSession.Watching.Plainly(new PrintWriter(text)));
+                .play(new PlainView(new PrintWriter(text)));
     }
 
     @ParameterizedTest

@@ -12,25 +12,24 @@ class PlaybackTest {
     private final StringWriter text = new StringWriter();
     private final PrintWriter out = new PrintWriter(text);
 
-    private static MaintenanceSummary play(ClockSpeed pace, DevSession.Watching watching)
-            throws InterruptedException {
+    private static MaintenanceSummary play(ClockSpeed pace, View view) throws InterruptedException {
         var document = Documents.read(Example.FOUNDING).root();
-        return new DevSession(document, "a story", pace, 1, _ -> {}).play(watching);
+        return new DevSession(document, "a story", pace, 1, _ -> {}).play(view);
     }
 
     @Test
     void whatHappensDoesNotDependOnThePace() throws InterruptedException {
-        play(new ClockSpeed.Max(), new DevSession.Watching.Plainly(out));
+        play(new ClockSpeed.Max(), new PlainView(out));
         String atOnce = text.toString();
         text.getBuffer().setLength(0);
-        play(new ClockSpeed.Times(30), new DevSession.Watching.Plainly(out));
+        play(new ClockSpeed.Times(30), new PlainView(out));
         assertEquals(atOnce, text.toString());
     }
 
     @Test
     void thePictureShowsTheProgressOfAMigrationAndWhenAHostIsSafeToPowerOff()
             throws InterruptedException {
-        play(new ClockSpeed.Times(30), new DevSession.Watching.Live(out, () -> 40));
+        play(new ClockSpeed.Times(30), new LiveView(out, "a story", () -> 40));
         assertTrue(text.toString().contains("migrating to xen1"));
         assertTrue(text.toString().contains("█████"));
         assertTrue(text.toString().contains("safe to power off"));
@@ -38,7 +37,7 @@ class PlaybackTest {
 
     @Test
     void theTableTellsWhatWasMeasured() throws InterruptedException {
-        var result = play(new ClockSpeed.Max(), new DevSession.Watching.Nothing());
+        var result = play(new ClockSpeed.Max(), View.NONE);
         assertEquals(
                 """
                 VM     MIGRATIONS  STOPS  INTERRUPTION
