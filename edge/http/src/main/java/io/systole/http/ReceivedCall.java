@@ -59,7 +59,7 @@ record ReceivedCall(Context context, Optional<User> caller, Content expected) im
         try {
             bytes = context.bodyInputStream().readNBytes(longest + 1);
         } catch (IOException unreadable) {
-            throw Refusal.of(400, "Malformed request", "The body can't be read.");
+            throw Refusal.malformed("The body can't be read.");
         }
         if (bytes.length > longest)
             throw Refusal.of(

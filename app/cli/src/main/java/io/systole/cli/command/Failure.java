@@ -32,6 +32,11 @@ public final class Failure extends RuntimeException {
         this.exitCode = exitCode;
     }
 
+    /// @param reason as the cluster gives it
+    public static void refusedByCluster(String reason) {
+        throw new Failure(ExitCodes.FAILED, "The cluster refused it: " + reason);
+    }
+
     public int exitCode() {
         return exitCode;
     }

@@ -1,12 +1,15 @@
 package io.systole.cli.conformance;
 
-import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 
 /// One recorded case.
 ///
 /// @param arguments further command line arguments, as a shell would split them
 public record RecordedCase(String name, List<String> arguments) {
+    private static final Pattern QUOTED = Pattern.compile("'([^']*)'?|\"([^\"]*)\"?");
+    private static final Pattern WORD = Pattern.compile("(?:" + QUOTED + "|[^ ])++");
+
     public RecordedCase {
         arguments = List.copyOf(arguments);
     }
@@ -19,28 +22,9 @@ public record RecordedCase(String name, List<String> arguments) {
 
     /// Splits at blanks, save between quotation marks.
     private static List<String> words(String text) {
-        var words = new ArrayList<String>();
-        var word = new StringBuilder();
-        boolean inWord = false;
-        char quote = 0;
-        for (int i = 0; i < text.length(); i++) {
-            char c = text.charAt(i);
-            if (quote != 0) {
-                if (c == quote) quote = 0;
-                else word.append(c);
-            } else if (c == '"' || c == '\'') {
-                quote = c;
-                inWord = true;
-            } else if (c == ' ') {
-                if (inWord) words.add(word.toString());
-                word.setLength(0);
-                inWord = false;
-            } else {
-                word.append(c);
-                inWord = true;
-            }
-        }
-        if (inWord) words.add(word.toString());
-        return words;
+        return WORD.matcher(text)
+                .results()
+                .map(word -> QUOTED.matcher(word.group()).replaceAll("$1$2"))
+                .toList();
     }
 }

@@ -72,11 +72,7 @@ final class FenceConfirmCommand extends ClusterCommand {
                     "%s Nothing has been changed. To confirm that it is off, add --yes."
                             .formatted(risk));
         try (var _ = new FencingReason(cluster, target, reason.given())) {
-            cluster.cluster()
-                    .confirmOff(target)
-                    .ifPresent(refusal -> {
-                        throw new Failure(ExitCodes.FAILED, "The cluster refused it: " + refusal);
-                    });
+            cluster.cluster().confirmOff(target).ifPresent(Failure::refusedByCluster);
         }
         out().println(
                         "%s is confirmed to be off. The cluster starts its VMs elsewhere."

@@ -4,9 +4,7 @@ import io.systole.cib.document.Element;
 import io.systole.cli.access.ClusterAccess;
 import io.systole.cli.access.ClusterCommand;
 import io.systole.cli.command.ExitCodes;
-import io.systole.cli.command.Failure;
 import io.systole.cli.command.Options.Value;
-import io.systole.cli.command.Terminal;
 import io.systole.cli.request.ChangeOptions;
 import io.systole.cli.request.RequestExecution;
 import io.systole.control.ConfigurationDifference;
@@ -53,16 +51,9 @@ final class ConfigRollbackCommand extends ClusterCommand {
                 !change.plan.isGiven()
                         && !change.yes.isGiven()
                         && request.objection(present).isEmpty();
-        if (isQuestion) ask(earlier.number());
+        if (isQuestion)
+            RequestExecution.ask(
+                    "Go back to %s?".formatted(earlier.number()), "go back to " + earlier.number());
         return execution.run(request);
-    }
-
-    private static void ask(String number) {
-        if (!Terminal.isThere())
-            throw new Failure(
-                    ExitCodes.OUTAGE,
-                    "Nothing has been changed. To go back to %s, add --yes.".formatted(number));
-        if (!Terminal.isAgreed("Go back to %s?".formatted(number)))
-            throw new Failure(ExitCodes.OUTAGE, "Nothing has been changed.");
     }
 }

@@ -230,8 +230,6 @@ final class MaintenanceDriver {
                         LiveReturn.only(
                                 cluster.snapshot().with(document),
                                 MaintenanceRun.undrained(cluster.snapshot().with(document), host)))
-                .ifPresent(refusal -> {
-                    throw new Failure(ExitCodes.FAILED, "The cluster refused it: " + refusal);
-                });
+                .ifPresent(Failure::refusedByCluster);
     }
 }

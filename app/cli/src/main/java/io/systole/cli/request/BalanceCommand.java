@@ -73,9 +73,7 @@ public final class BalanceCommand extends ClusterCommand {
             if (!move.equals(plan.moves().get(i)))
                 execution.tell("The plan has changed. Next: " + move.sentence());
             cluster.change(view.document(), move.in(view.snapshot(), change.reason.given()))
-                    .ifPresent(refusal -> {
-                        throw new Failure(ExitCodes.FAILED, "The cluster refused it: " + refusal);
-                    });
+                    .ifPresent(Failure::refusedByCluster);
             if (change.noWait.isGiven()) {
                 made.add(move);
                 execution.tell(move.request().meanwhile());

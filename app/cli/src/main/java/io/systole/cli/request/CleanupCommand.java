@@ -69,9 +69,7 @@ public final class CleanupCommand extends ClusterCommand {
                                 : where.map(it -> port.cleanUp(name, it))
                                         .orElseGet(() -> port.cleanUp(name)))
                 .or(() -> cluster.dismissFailedChecks(name))
-                .ifPresent(refusal -> {
-                    throw new Failure(ExitCodes.FAILED, "The cluster refused it: " + refusal);
-                });
+                .ifPresent(Failure::refusedByCluster);
         out().println(
                         "The failures of %s are cleared. The cluster probes it, and starts it if it should run."
                                 .formatted(name));

@@ -187,7 +187,7 @@ public final class RequestExecution implements Submission.Requester {
         return true;
     }
 
-    static void ask(String question, String purpose) {
+    public static void ask(String question, String purpose) {
         if (!Terminal.isThere())
             throw new Failure(
                     ExitCodes.OUTAGE,

@@ -9,7 +9,6 @@ import io.systole.cli.command.Options.Values;
 import io.systole.simulator.ReportText.Extra;
 import java.nio.file.Path;
 import java.util.EnumSet;
-import java.util.Optional;
 import java.util.Set;
 
 /// What is told, and where to.
@@ -61,22 +60,6 @@ final class OutputOptions {
     final Value<Path> output =
             options.named("-O", "--save-output")
                     .value(Path.class, "FILE", "Save the resulting CIB.");
-
-    Optional<Path> graph() {
-        return graph.given();
-    }
-
-    Optional<Path> picture() {
-        return picture.given();
-    }
-
-    Optional<Path> input() {
-        return input.given();
-    }
-
-    Optional<Path> output() {
-        return output.given();
-    }
 
     boolean isVerbose() {
         return !verbose.given().isEmpty();

@@ -11,28 +11,37 @@ import java.util.function.Consumer;
 /// Writes the files that the options ask for.
 record SimulateFiles(SimulateOptions options, Consumer<String> warn) {
     void save(SimulationReport report) {
-        options.output.input().ifPresent(path -> Documents.write(path, report.input().root()));
+        options.output
+                .input
+                .given()
+                .ifPresent(path -> Documents.write(path, report.input().root()));
         report.schedule().ifPresent(this::save);
         if (report.execution().isEmpty()) {
             options.output
-                    .output()
+                    .output
+                    .given()
                     .ifPresent(path ->
                             warn.accept(
                                     path
                                             + " is not written: -O saves the result of the simulation, so it needs -S."));
             return;
         }
-        options.output.output().ifPresent(path -> Documents.write(path, report.output().root()));
+        options.output
+                .output
+                .given()
+                .ifPresent(path -> Documents.write(path, report.output().root()));
         if (options.inPlace.isGiven())
             Documents.write(Path.of(options.documentName()), report.output().root());
     }
 
     private void save(Schedule schedule) {
         options.output
-                .graph()
+                .graph
+                .given()
                 .ifPresent(path -> Documents.write(path, GraphXml.write(schedule.graph())));
         options.output
-                .picture()
+                .picture
+                .given()
                 .ifPresent(path ->
                         Documents.write(
                                 path,

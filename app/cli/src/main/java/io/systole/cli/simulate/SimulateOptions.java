@@ -129,8 +129,8 @@ final class SimulateOptions {
                 || output.scores.isGiven()
                 || output.utilization.isGiven()
                 || output.quiet.isGiven()
-                || output.graph().isPresent()
-                || output.picture().isPresent()
+                || output.graph.given().isPresent()
+                || output.picture.given().isPresent()
                 || !failures.given().isEmpty();
     }
 

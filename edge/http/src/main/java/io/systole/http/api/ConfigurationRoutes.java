@@ -149,8 +149,7 @@ record ConfigurationRoutes(
                                 Limits.ofRequests(Runtime.getRuntime().maxMemory()))
                         .orElseThrow(problem -> malformed(List.of(problem)));
         if (!configuration.is("configuration"))
-            throw Refusal.of(
-                    400, "Malformed request", "The root must be the element 'configuration'.");
+            throw Refusal.malformed("The root must be the element 'configuration'.");
         Element changed =
                 basis.replacing(basis.child("configuration").orElseThrow(), configuration);
         // What was wrong before is no reason to refuse a change.

@@ -63,8 +63,7 @@ record DependencyRoutes(ClusterFeed feed, Changes changes) {
             int status, Element document, List<String> vms, Separate.Variant variant) {
         List<String> known = Names.movable(document);
         var request = new Separate(vms, variant);
-        if (request.misuse().isPresent())
-            throw Refusal.of(400, "Malformed request", request.misuse().get());
+        if (request.misuse().isPresent()) throw Refusal.malformed(request.misuse().get());
         for (String vm : request.resources()) Known.name(status, "VM", vm, known);
         return request;
     }

@@ -105,8 +105,7 @@ record HistoryRoutes(ClusterFeed feed, PastDocuments past, Questions questions) 
     private Data<Moves> moves(Call call) throws InterruptedException {
         Instant until = time(call, "until").orElseGet(() -> feed.present().now());
         Instant from = time(call, "from").orElseGet(() -> until.minus(Duration.ofDays(1)));
-        if (from.isAfter(until))
-            throw Refusal.of(400, "Malformed request", "'from' is later than 'until'.");
+        if (from.isAfter(until)) throw Refusal.malformed("'from' is later than 'until'.");
         return questions.ask(
                 feed.latest().document(),
                 "moves %s %s".formatted(from, until),
@@ -235,9 +234,7 @@ record HistoryRoutes(ClusterFeed feed, PastDocuments past, Questions questions) 
                     try {
                         return Instant.parse(text);
                     } catch (DateTimeException wrong) {
-                        throw Refusal.of(
-                                400,
-                                "Malformed request",
+                        throw Refusal.malformed(
                                 "'%s' must be a time as 2026-12-17T08:00:00Z.".formatted(name));
                     }
                 });
@@ -247,7 +244,6 @@ record HistoryRoutes(ClusterFeed feed, PastDocuments past, Questions questions) 
         String text = call.query("limit").orElse("");
         if (text.isEmpty()) return USUAL_LIMIT;
         if (text.matches("\\d{1,3}")) return Math.clamp(Integer.parseInt(text), 1, HIGHEST_LIMIT);
-        throw Refusal.of(
-                400, "Malformed request", "'limit' must be a number up to " + HIGHEST_LIMIT + ".");
+        throw Refusal.malformed("'limit' must be a number up to " + HIGHEST_LIMIT + ".");
     }
 }

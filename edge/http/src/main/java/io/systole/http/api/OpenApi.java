@@ -16,6 +16,14 @@ import java.util.regex.Pattern;
 final class OpenApi {
     private static final Pattern PART = Pattern.compile("\\{(\\w+)}");
 
+    private static final Map<String, Object> TEXT = Map.of("type", "string");
+
+    private record Parameter(String name, String in, boolean required, Object schema) {}
+
+    private record Body(boolean required, Object content) {}
+
+    private record Response(String description, Object content) {}
+
     private final Schemas schemas = new Schemas();
 
     private OpenApi() {}
@@ -46,9 +54,11 @@ final class OpenApi {
         switch (route.takes()) {
             case Content.Nothing() -> {}
             case Content.Data(var type) ->
-                    operation.put("requestBody", body("application/json", schemas.taken(type)));
+                    operation.put(
+                            "requestBody",
+                            new Body(true, content("application/json", schemas.taken(type))));
             case Content.Text(var type) ->
-                    operation.put("requestBody", body(type, Map.of("type", "string")));
+                    operation.put("requestBody", new Body(true, content(type, TEXT)));
         }
         operation.put("responses", responses(route));
         return operation;
@@ -57,25 +67,10 @@ final class OpenApi {
     private static List<Object> parameters(Route route) {
         var parameters = new ArrayList<Object>();
         for (var part = PART.matcher(route.path()); part.find(); )
-            parameters.add(parameter(part.group(1), "path", true));
-        for (String query : route.queries()) parameters.add(parameter(query, "query", false));
+            parameters.add(new Parameter(part.group(1), "path", true, TEXT));
+        for (String query : route.queries())
+            parameters.add(new Parameter(query, "query", false, TEXT));
         return parameters;
-    }
-
-    private static Map<String, Object> parameter(String name, String place, boolean isRequired) {
-        var parameter = new LinkedHashMap<String, Object>();
-        parameter.put("name", name);
-        parameter.put("in", place);
-        parameter.put("required", isRequired);
-        parameter.put("schema", Map.of("type", "string"));
-        return parameter;
-    }
-
-    private static Map<String, Object> body(String type, Map<String, Object> schema) {
-        var body = new LinkedHashMap<String, Object>();
-        body.put("required", true);
-        body.put("content", Map.of(type, Map.of("schema", schema)));
-        return body;
     }
 
     private Map<String, Object> responses(Route route) {
@@ -85,9 +80,8 @@ final class OpenApi {
                     responses.put(
                             "2XX", Map.of("description", "Accepted. See the Location header"));
             case Content.Data(var type) ->
-                    responses.put("200", response("application/json", schemas.given(type)));
-            case Content.Text(var type) ->
-                    responses.put("200", response(type, Map.of("type", "string")));
+                    responses.put("200", answer("application/json", schemas.given(type)));
+            case Content.Text(var type) -> responses.put("200", answer(type, TEXT));
         }
         responses.put("default", problem("What is wrong, and what to do about it"));
         if (route.access() == Access.OPERATORS)
@@ -101,20 +95,17 @@ final class OpenApi {
         return responses;
     }
 
-    private Map<String, Object> problem(String description) {
-        return response(
-                description, "application/problem+json", schemas.given(Refusal.Problem.class));
+    private Response problem(String description) {
+        return new Response(
+                description,
+                content("application/problem+json", schemas.given(Refusal.Problem.class)));
     }
 
-    private static Map<String, Object> response(String type, Map<String, Object> schema) {
-        return response("The answer", type, schema);
+    private static Response answer(String type, Map<String, Object> schema) {
+        return new Response("The answer", content(type, schema));
     }
 
-    private static Map<String, Object> response(
-            String description, String type, Map<String, Object> schema) {
-        var response = new LinkedHashMap<String, Object>();
-        response.put("description", description);
-        response.put("content", Map.of(type, Map.of("schema", schema)));
-        return response;
+    private static Map<String, Object> content(String type, Map<String, Object> schema) {
+        return Map.of(type, Map.of("schema", schema));
     }
 }

@@ -56,6 +56,10 @@ public final class Refusal extends RuntimeException {
         return new Refusal(new Problem(BLANK, title, status, detail, Optional.of(remedy)));
     }
 
+    public static Refusal malformed(String detail) {
+        return of(400, "Malformed request", detail);
+    }
+
     /// @param outages as sentences
     static Refusal wouldInterrupt(String outages) {
         return needsConsent("It would interrupt what runs", outages);

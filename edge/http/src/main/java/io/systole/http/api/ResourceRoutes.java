@@ -101,11 +101,8 @@ record ResourceRoutes(Cluster cluster, ClusterFeed feed, Changes changes, Questi
         Picture now = feed.latest();
         return questions
                 .work(() -> BestHost.of(now.snapshot(), now.view(), move))
-                .orElseThrow(() ->
-                        Refusal.of(
-                                409,
-                                "Not possible",
-                                "No other host is available for %s.".formatted(vm)));
+                .orElseThrow(
+                        () -> Changes.refusal("No other host is available for %s.".formatted(vm)));
     }
 
     // ---- Start, stop and so on.
