@@ -91,31 +91,24 @@ final class ClusterOptionChecks {
                         "default-resource-stickiness")) {
             TYPES.put(name, new Type.Numeric());
         }
-        TYPES.put(
-                "no-quorum-policy",
-                new Type.OneOf(
-                        AllowedValues.of(
-                                "stop", "freeze", "ignore", "demote", "fence", "suicide")));
-        TYPES.put(
-                "fencing-action",
-                new Type.OneOf(AllowedValues.of("reboot", "off").orLegacy("poweroff")));
-        TYPES.put(
-                "stonith-action",
-                new Type.OneOf(AllowedValues.of("reboot", "off").orLegacy("poweroff")));
-        TYPES.put("fencing-reaction", new Type.OneOf(AllowedValues.of("stop", "panic")));
-        TYPES.put("fence-reaction", new Type.OneOf(AllowedValues.of("stop", "panic")));
-        TYPES.put(
+        oneOf("no-quorum-policy", "stop", "freeze", "ignore", "demote", "fence", "suicide");
+        var action = new Type.OneOf(AllowedValues.of("reboot", "off").orLegacy("poweroff"));
+        TYPES.put("fencing-action", action);
+        TYPES.put("stonith-action", action);
+        oneOf("fencing-reaction", "stop", "panic");
+        oneOf("fence-reaction", "stop", "panic");
+        oneOf(
                 "node-health-strategy",
-                new Type.OneOf(
-                        AllowedValues.of(
-                                "none", "migrate-on-red", "only-green", "progressive", "custom")));
-        TYPES.put("scheduling-policy", new Type.OneOf(AllowedValues.of("pacemaker", "continuity")));
-        TYPES.put("balance", new Type.OneOf(AllowedValues.of("off", "auto")));
+                "none",
+                "migrate-on-red",
+                "only-green",
+                "progressive",
+                "custom");
+        oneOf("scheduling-policy", "pacemaker", "continuity");
+        oneOf("balance", "off", "auto");
         TYPES.put("balance-cpu", new Type.Percent());
         TYPES.put("balance-memory", new Type.Percent());
-        TYPES.put(
-                "placement-strategy",
-                new Type.OneOf(AllowedValues.of("default", "utilization", "minimal", "balanced")));
+        oneOf("placement-strategy", "default", "utilization", "minimal", "balanced");
         for (String name :
                 List.of(
                         "dc-version",
@@ -140,6 +133,10 @@ final class ClusterOptionChecks {
     }
 
     private ClusterOptionChecks() {}
+
+    private static void oneOf(String option, String... words) {
+        TYPES.put(option, new Type.OneOf(AllowedValues.of(words)));
+    }
 
     static void check(Element root, PacemakerVersion pacemaker, ProblemCollector problems) {
         var spelling = new SpellingSuggestion(TYPES.keySet());
@@ -194,9 +191,16 @@ final class ClusterOptionChecks {
         String subject = "cluster option '" + name + "'";
         switch (type) {
             case Type.Bool() ->
-                    problems.bool(Severity.WARNING, pair, subject, "the value", value, IGNORED);
+                    problems.bool(
+                            Severity.WARNING,
+                            new Setting(pair, subject, "the value", value),
+                            IGNORED);
             case Type.OneOf(var words) ->
-                    problems.oneOf(Severity.WARNING, pair, subject, "value", value, words, IGNORED);
+                    problems.oneOf(
+                            Severity.WARNING,
+                            new Setting(pair, subject, "value", value),
+                            words,
+                            IGNORED);
             case Type.Time() -> {
                 if (Interval.parse(value).isEmpty()) {
                     problems.warning(

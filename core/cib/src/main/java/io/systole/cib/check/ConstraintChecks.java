@@ -56,13 +56,9 @@ final class ConstraintChecks {
         if (!hasSets(element)) {
             boolean named = element.attribute("rsc").isPresent();
             if (named) resource(element, "rsc");
-            if (!named && element.attribute("rsc-pattern").isEmpty()) {
-                problems.error(
-                        element,
-                        ElementLabel.of(element) + ": it names no resource",
-                        ElementLabel.ignored(element),
-                        "Give it an rsc or an rsc-pattern.");
-            }
+            if (!named && element.attribute("rsc-pattern").isEmpty())
+                problems.ignored(
+                        element, "it names no resource", "Give it an rsc or an rsc-pattern.");
             element.attribute("rsc-pattern").ifPresent(pattern -> pattern(element, pattern));
         }
         problems.score(Severity.ERROR, element, "score", ElementLabel.ignored(element));
@@ -87,11 +83,7 @@ final class ConstraintChecks {
                                 .anyMatch(set -> set.attribute("score").isPresent());
         if (!ruled && (node.isEmpty() || !scored)) {
             String missing = node.isEmpty() ? "a node" : "a score";
-            problems.error(
-                    location,
-                    ElementLabel.of(location) + ": " + missing + " is missing",
-                    ElementLabel.ignored(location),
-                    "It needs both, or a rule.");
+            problems.ignored(location, missing + " is missing", "It needs both, or a rule.");
         }
         if (node.isEmpty() || !names.hasNodes() || names.isNode(node.get())) return;
         problems.warning(
@@ -105,12 +97,10 @@ final class ConstraintChecks {
         try {
             Pattern.compile(pattern.startsWith("!") ? pattern.substring(1) : pattern);
         } catch (PatternSyntaxException malformed) {
-            problems.error(
+            problems.ignored(
                     location,
-                    "%s: the pattern '%s' can't be understood: %s"
-                            .formatted(
-                                    ElementLabel.of(location), pattern, malformed.getDescription()),
-                    ElementLabel.ignored(location));
+                    "the pattern '%s' can't be understood: %s"
+                            .formatted(pattern, malformed.getDescription()));
         }
     }
 
@@ -142,9 +132,8 @@ final class ConstraintChecks {
 
     private void ticket(Element element) {
         String ignored = ElementLabel.ignored(element);
-        if (element.attribute("ticket", "").isEmpty()) {
-            problems.error(element, ElementLabel.of(element) + ": the ticket is missing", ignored);
-        }
+        if (element.attribute("ticket", "").isEmpty())
+            problems.ignored(element, "the ticket is missing");
         if (!hasSets(element)) resource(element, "rsc");
         problems.oneOf(Severity.ERROR, element, "rsc-role", OperationChecks.ROLES, ignored);
         problems.oneOf(Severity.WARNING, element, "loss-policy", LOSS_POLICIES, ATTRIBUTE_IGNORED);
@@ -190,13 +179,8 @@ final class ConstraintChecks {
 
     private void resource(Element constraint, String attribute) {
         String id = constraint.attribute(attribute, "");
-        String ignored = ElementLabel.ignored(constraint);
-        if (id.isEmpty())
-            problems.error(
-                    constraint,
-                    "%s: '%s' is missing".formatted(ElementLabel.of(constraint), attribute),
-                    ignored);
-        else resource(constraint, constraint, id, ignored);
+        if (id.isEmpty()) problems.ignored(constraint, "'%s' is missing".formatted(attribute));
+        else resource(constraint, constraint, id, ElementLabel.ignored(constraint));
     }
 
     private void resource(Element constraint, Element at, String id, String consequence) {

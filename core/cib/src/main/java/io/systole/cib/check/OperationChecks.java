@@ -78,30 +78,12 @@ final class OperationChecks {
                                 subject + ": the timeout is '" + text + "'",
                                 "20s is used instead.",
                                 TIMEOUT_EXAMPLES));
-        op.attribute("role")
-                .ifPresent(text ->
-                        problems.oneOf(
-                                Severity.ERROR,
-                                op,
-                                subject,
-                                "role",
-                                text,
-                                ROLES,
-                                IGNORED_IF_RECURRING));
-        op.attribute("on-fail")
-                .ifPresent(text ->
-                        problems.oneOf(
-                                Severity.WARNING,
-                                op,
-                                subject,
-                                "on-fail",
-                                text,
-                                ON_FAIL,
-                                "It is ignored."));
-        op.attribute("enabled")
-                .ifPresent(text ->
-                        problems.bool(
-                                Severity.WARNING, op, subject, "enabled", text, "It is ignored."));
+        Setting.of(op, subject, "role")
+                .ifPresent(it -> problems.oneOf(Severity.ERROR, it, ROLES, IGNORED_IF_RECURRING));
+        Setting.of(op, subject, "on-fail")
+                .ifPresent(it -> problems.oneOf(Severity.WARNING, it, ON_FAIL, "It is ignored."));
+        Setting.of(op, subject, "enabled")
+                .ifPresent(it -> problems.bool(Severity.WARNING, it, "It is ignored."));
     }
 
     private static boolean isTimeout(String text) {

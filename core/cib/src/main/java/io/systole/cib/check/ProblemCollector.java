@@ -39,6 +39,19 @@ final class ProblemCollector {
         error(at, what, consequence, "");
     }
 
+    /// An error for which the whole element is ignored. The message begins with its label.
+    void ignored(Element element, String what, String advice) {
+        error(
+                element,
+                ElementLabel.of(element) + ": " + what,
+                ElementLabel.ignored(element),
+                advice);
+    }
+
+    void ignored(Element element, String what) {
+        ignored(element, what, "");
+    }
+
     void warning(Element at, String what, String consequence, String advice) {
         add(Severity.WARNING, at, what, consequence, advice);
     }
@@ -61,64 +74,31 @@ final class ProblemCollector {
             String attribute,
             AllowedValues allowed,
             String consequence) {
-        String subject = ElementLabel.of(element);
-        element.attribute(attribute)
-                .ifPresent(text ->
-                        oneOf(severity, element, subject, attribute, text, allowed, consequence));
+        Setting.of(element, attribute).ifPresent(it -> oneOf(severity, it, allowed, consequence));
     }
 
-    void oneOf(
-            Severity severity,
-            Element at,
-            String subject,
-            String name,
-            String text,
-            AllowedValues allowed,
-            String consequence) {
-        if (allowed.contains(text)) return;
-        add(
-                severity,
-                at,
-                "%s: there is no %s '%s'".formatted(subject, name, text),
-                consequence,
-                allowed.advice());
+    void oneOf(Severity severity, Setting setting, AllowedValues allowed, String consequence) {
+        if (allowed.contains(setting.text())) return;
+        String what = setting.message("there is no %s '%s'");
+        add(severity, setting.at(), what, consequence, allowed.advice());
     }
 
     void bool(Severity severity, Element element, String attribute, String consequence) {
-        String subject = ElementLabel.of(element);
-        element.attribute(attribute)
-                .ifPresent(text -> bool(severity, element, subject, attribute, text, consequence));
+        Setting.of(element, attribute).ifPresent(it -> bool(severity, it, consequence));
     }
 
-    void bool(
-            Severity severity,
-            Element at,
-            String subject,
-            String name,
-            String text,
-            String consequence) {
-        if (LenientParser.bool(text).isPresent()) return;
-        add(
-                severity,
-                at,
-                "%s: %s is neither true nor false, but '%s'".formatted(subject, name, text),
-                consequence,
-                BOOLEANS);
+    void bool(Severity severity, Setting setting, String consequence) {
+        if (LenientParser.bool(setting.text()).isPresent()) return;
+        String what = setting.message("%s is neither true nor false, but '%s'");
+        add(severity, setting.at(), what, consequence, BOOLEANS);
     }
 
     void score(Severity severity, Element element, String attribute, String consequence) {
-        String subject = ElementLabel.of(element);
-        element.attribute(attribute)
-                .ifPresent(text -> score(severity, element, subject, attribute, text, consequence));
+        Setting.of(element, attribute).ifPresent(it -> score(severity, it, consequence));
     }
 
-    void score(
-            Severity severity,
-            Element at,
-            String subject,
-            String name,
-            String text,
-            String consequence) {
+    void score(Severity severity, Setting setting, String consequence) {
+        String text = setting.text();
         boolean isHealthColor =
                 List.of("red", "yellow", "green").contains(text.toLowerCase(java.util.Locale.ROOT));
         if (isHealthColor) return;
@@ -127,20 +107,20 @@ final class ProblemCollector {
             boolean isWhole = text.endsWith("INFINITY") || WHOLE_NUMBER.matcher(text).matches();
             if (!isWhole)
                 warning(
-                        at,
-                        "%s: the %s '%s' is read as %s".formatted(subject, name, text, read.get()),
+                        setting.at(),
+                        setting.message("the %s '%s' is read as ") + read.get(),
                         "What follows the first digits is ignored.",
                         "Write all digits.");
             return;
         }
         String what =
-                name.equals("score")
-                        ? "'%s' is not a score".formatted(text)
-                        : "%s is not a score: '%s'".formatted(name, text);
+                setting.name().equals("score")
+                        ? "'%2$s' is not a score"
+                        : "%s is not a score: '%s'";
         add(
                 severity,
-                at,
-                subject + ": " + what,
+                setting.at(),
+                setting.message(what),
                 consequence,
                 "A score is a whole number, INFINITY or -INFINITY.");
     }

@@ -131,15 +131,11 @@ final class ResourceChecks {
         if (template.isEmpty()) {
             agent(element);
         } else if (template.equals(element.id())) {
-            problems.error(
-                    element,
-                    ElementLabel.of(element) + ": it names itself as its template",
-                    ElementLabel.ignored(element));
+            problems.ignored(element, "it names itself as its template");
         } else if (!names.isTemplate(template)) {
-            problems.error(
+            problems.ignored(
                     element,
-                    "%s: there is no template '%s'".formatted(ElementLabel.of(element), template),
-                    ElementLabel.ignored(element),
+                    "there is no template '%s'".formatted(template),
                     templates.advice(template));
         }
     }
@@ -175,11 +171,7 @@ final class ResourceChecks {
                 element.children().stream()
                         .filter(child -> kind(child).equals("primitive"))
                         .toList();
-        if (members.isEmpty())
-            problems.error(
-                    element,
-                    ElementLabel.of(element) + ": it has no members",
-                    ElementLabel.ignored(element));
+        if (members.isEmpty()) problems.ignored(element, "it has no members");
         members.forEach(this::resource);
     }
 
@@ -190,11 +182,8 @@ final class ResourceChecks {
                                 kind(child).equals("primitive") || kind(child).equals("group"))
                         .toList();
         if (children.isEmpty()) {
-            problems.error(
-                    element,
-                    ElementLabel.of(element) + ": there is nothing to copy",
-                    ElementLabel.ignored(element),
-                    "It needs a primitive or a group in it.");
+            problems.ignored(
+                    element, "there is nothing to copy", "It needs a primitive or a group in it.");
         } else if (children.size() > 1) {
             problems.error(
                     children.get(1),
@@ -206,11 +195,11 @@ final class ResourceChecks {
         children.forEach(this::resource);
     }
 
-    private void copies(Element at, String subject, String name, String value, int most) {
-        if (LenientParser.atLeast(value, 0) <= most) return;
+    private void copies(Setting setting, int most) {
+        if (LenientParser.atLeast(setting.text(), 0) <= most) return;
         problems.warning(
-                at,
-                "%s: %s is too high: '%s'".formatted(subject, name, value),
+                setting.at(),
+                setting.message("%s is too high: '%s'"),
                 "%d is used, because each copy takes memory and time in every decision."
                         .formatted(most),
                 "Ask for as many as the nodes can run.");
@@ -219,24 +208,12 @@ final class ResourceChecks {
     private void bundle(Element element) {
         for (String engine : BundleDefinition.ENGINES) {
             element.child(engine)
-                    .ifPresent(container ->
-                            container
-                                    .attribute("replicas")
-                                    .ifPresent(text ->
-                                            copies(
-                                                    container,
-                                                    ElementLabel.of(element),
-                                                    "replicas",
-                                                    text,
-                                                    BundleDefinition.MOST_REPLICAS)));
+                    .flatMap(it -> Setting.of(it, ElementLabel.of(element), "replicas"))
+                    .ifPresent(it -> copies(it, BundleDefinition.MOST_REPLICAS));
         }
-        if (BundleDefinition.ENGINES.stream().allMatch(engine -> element.child(engine).isEmpty())) {
-            problems.error(
-                    element,
-                    ElementLabel.of(element) + ": it has no container",
-                    ElementLabel.ignored(element),
-                    "It needs <podman> or <docker> in it.");
-        }
+        if (BundleDefinition.ENGINES.stream().allMatch(engine -> element.child(engine).isEmpty()))
+            problems.ignored(
+                    element, "it has no container", "It needs <podman> or <docker> in it.");
         var primitive = element.child("primitive");
         if (primitive.isEmpty()) return;
         resource(primitive.get());
@@ -245,14 +222,11 @@ final class ResourceChecks {
                 network.isPresent()
                         && (network.get().attribute("ip-range-start").isPresent()
                                 || network.get().attribute("control-port").isPresent());
-        if (!reachable) {
-            problems.error(
+        if (!reachable)
+            problems.ignored(
                     element,
-                    ElementLabel.of(element)
-                            + ": there is no way to reach what runs in its containers",
-                    ElementLabel.ignored(element),
+                    "there is no way to reach what runs in its containers",
                     "Give its <network> an ip-range-start or a control-port.");
-        }
     }
 
     private void metaAttributes(Element owner, String subject) {
@@ -273,71 +247,45 @@ final class ResourceChecks {
                 || value.equalsIgnoreCase("#default")
                 || value.equalsIgnoreCase("default")) return;
         metaAttributeName(pair, subject, name);
+        var setting = new Setting(pair, subject, name, value);
         if (BOOLEANS.contains(name))
             problems.bool(
                     Severity.WARNING,
-                    pair,
-                    subject,
-                    name,
-                    value,
+                    setting,
                     TRUE_UNLESS_FALSE.contains(name)
                             ? "It counts as true."
                             : "It counts as false.");
-        if (SCORES.contains(name))
-            problems.score(Severity.WARNING, pair, subject, name, value, IGNORED);
+        if (SCORES.contains(name)) problems.score(Severity.WARNING, setting, IGNORED);
         switch (name) {
             case "target-role" ->
-                    problems.oneOf(
-                            Severity.ERROR,
-                            pair,
-                            subject,
-                            name,
-                            value,
-                            OperationChecks.ROLES,
-                            IGNORED);
+                    problems.oneOf(Severity.ERROR, setting, OperationChecks.ROLES, IGNORED);
             case "multiple-active" ->
                     problems.oneOf(
                             Severity.WARNING,
-                            pair,
-                            subject,
-                            name + " policy",
-                            value,
+                            setting.called(name + " policy"),
                             MULTIPLE_ACTIVE,
                             IGNORED);
             case "requires" ->
                     problems.oneOf(
-                            Severity.WARNING,
-                            pair,
-                            subject,
-                            "requirement",
-                            value,
-                            REQUIRES,
-                            IGNORED);
+                            Severity.WARNING, setting.called("requirement"), REQUIRES, IGNORED);
             case "on-change" ->
                     problems.oneOf(
                             Severity.WARNING,
-                            pair,
-                            subject,
-                            "value of " + name,
-                            value,
+                            setting.called("value of " + name),
                             ON_CHANGE,
                             IGNORED);
             case "on-preference" ->
                     problems.oneOf(
                             Severity.WARNING,
-                            pair,
-                            subject,
-                            name + " policy",
-                            value,
+                            setting.called(name + " policy"),
                             AllowedValues.of("live", "relocate"),
                             IGNORED);
-            case "clone-max" -> copies(pair, subject, name, value, CloneDefinition.MOST_COPIES);
+            case "clone-max" -> copies(setting, CloneDefinition.MOST_COPIES);
             case "monitor-retries" -> {
                 if (!value.strip().matches("[0-9]"))
                     problems.warning(
                             pair,
-                            "%s: %s is not a number from 0 to 9: '%s'"
-                                    .formatted(subject, name, value),
+                            setting.message("%s is not a number from 0 to 9: '%s'"),
                             "The nearest such number is used, or else the default.",
                             "It sets how often a failed monitor is repeated.");
             }
@@ -345,7 +293,7 @@ final class ResourceChecks {
                 if (Interval.parse(value).isEmpty()) {
                     problems.warning(
                             pair,
-                            "%s: %s is not a duration: '%s'".formatted(subject, name, value),
+                            setting.message("%s is not a duration: '%s'"),
                             IGNORED,
                             OperationChecks.INTERVAL_EXAMPLES);
                 }

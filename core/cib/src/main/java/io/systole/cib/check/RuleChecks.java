@@ -38,13 +38,9 @@ record RuleChecks(ProblemCollector problems) {
     /// Unlike other rules, the rule of a location also needs a score.
     private void locationRule(Element rule) {
         if (rule.attribute("id-ref").isPresent()) return;
-        if (rule.attribute("score").isEmpty() && rule.attribute("score-attribute").isEmpty()) {
-            problems.error(
-                    rule,
-                    ElementLabel.of(rule) + ": the score is missing",
-                    ElementLabel.ignored(rule),
-                    "It needs a score or a score-attribute.");
-        }
+        if (rule.attribute("score").isEmpty() && rule.attribute("score-attribute").isEmpty())
+            problems.ignored(
+                    rule, "the score is missing", "It needs a score or a score-attribute.");
         problems.score(Severity.ERROR, rule, "score", ElementLabel.ignored(rule));
         problems.oneOf(
                 Severity.ERROR,
@@ -87,44 +83,29 @@ record RuleChecks(ProblemCollector problems) {
     }
 
     private void nodeAttribute(Element element) {
-        String subject = ElementLabel.of(element);
         if (element.attribute("attribute", "").isEmpty())
-            problems.error(element, subject + ": the attribute is missing", NEVER);
+            never(element, "the attribute is missing");
         String operation = element.attribute("operation", "").toLowerCase(Locale.ROOT);
-        if (operation.isEmpty()) {
-            problems.error(
-                    element, subject + ": the operation is missing", NEVER, COMPARISONS.advice());
-        }
+        if (operation.isEmpty()) never(element, "the operation is missing", COMPARISONS.advice());
         if (!operation.isEmpty())
             problems.oneOf(Severity.ERROR, element, "operation", COMPARISONS, NEVER);
         boolean compares = List.of("eq", "ne", "lt", "lte", "gt", "gte").contains(operation);
         boolean hasValue = element.attribute("value").isPresent();
-        if (compares && !hasValue) {
-            problems.error(element, "%s: '%s' needs a value".formatted(subject, operation), NEVER);
-        }
-        if (operation.endsWith("defined") && hasValue) {
-            problems.error(
-                    element,
-                    "%s: '%s' takes no value".formatted(subject, operation),
-                    NEVER,
-                    "Leave the value out.");
-        }
+        if (compares && !hasValue) never(element, "'%s' needs a value".formatted(operation));
+        if (operation.endsWith("defined") && hasValue)
+            never(element, "'%s' takes no value".formatted(operation), "Leave the value out.");
         problems.oneOf(Severity.ERROR, element, "type", TYPES, NEVER);
         problems.oneOf(Severity.ERROR, element, "value-source", SOURCES, NEVER);
     }
 
     private void operation(Element element) {
-        if (element.attribute("name", "").isEmpty()) {
-            problems.error(element, ElementLabel.of(element) + ": the name is missing", NEVER);
-        }
+        if (element.attribute("name", "").isEmpty()) never(element, "the name is missing");
         element.attribute("interval")
                 .filter(text -> Interval.parse(text).isEmpty())
                 .ifPresent(text ->
-                        problems.error(
+                        never(
                                 element,
-                                "%s: the interval is '%s'"
-                                        .formatted(ElementLabel.of(element), text),
-                                NEVER,
+                                "the interval is '%s'".formatted(text),
                                 OperationChecks.INTERVAL_EXAMPLES));
     }
 
@@ -133,40 +114,41 @@ record RuleChecks(ProblemCollector problems) {
         problems.oneOf(Severity.ERROR, element, "operation", DATE_OPERATIONS, NEVER);
         switch (element.attribute("operation", "in_range").toLowerCase(Locale.ROOT)) {
             case "gt" -> {
-                if (!instant(element, "start")) missing(element, "'gt' needs a start");
+                if (!instant(element, "start")) never(element, "'gt' needs a start");
             }
             case "lt" -> {
-                if (!instant(element, "end")) missing(element, "'lt' needs an end");
+                if (!instant(element, "end")) never(element, "'lt' needs an end");
             }
             case "in_range" -> {
                 boolean hasStart = instant(element, "start");
                 boolean hasEnd = instant(element, "end");
-                if (!hasStart && !hasEnd) missing(element, "'in_range' needs a start or an end");
+                if (!hasStart && !hasEnd) never(element, "'in_range' needs a start or an end");
                 element.child("duration").ifPresent(this::duration);
             }
             case "date_spec" ->
                     element.child("date_spec")
                             .ifPresentOrElse(
-                                    this::spec, () -> missing(element, "it has no <date_spec>"));
+                                    this::spec, () -> never(element, "it has no <date_spec>"));
             default -> {}
         }
     }
 
-    private void missing(Element element, String what) {
-        problems.error(element, ElementLabel.of(element) + ": " + what, NEVER);
+    private void never(Element condition, String what) {
+        never(condition, what, "");
+    }
+
+    private void never(Element condition, String what, String advice) {
+        problems.error(condition, ElementLabel.of(condition) + ": " + what, NEVER, advice);
     }
 
     private boolean instant(Element element, String attribute) {
         var text = element.attribute(attribute);
         if (text.isEmpty()) return false;
-        if (DateText.parse(text.get(), Instant.EPOCH).isEmpty()) {
-            problems.error(
+        if (DateText.parse(text.get(), Instant.EPOCH).isEmpty())
+            never(
                     element,
-                    "%s: the %s is not a date: '%s'"
-                            .formatted(ElementLabel.of(element), attribute, text.get()),
-                    NEVER,
+                    "the %s is not a date: '%s'".formatted(attribute, text.get()),
                     DATE_EXAMPLES);
-        }
         return true;
     }
 
@@ -176,11 +158,7 @@ record RuleChecks(ProblemCollector problems) {
             duration.attribute(unit)
                     .filter(text -> LenientParser.integer(text).isEmpty())
                     .ifPresent(text ->
-                            problems.error(
-                                    duration,
-                                    "%s: %s is not a number: '%s'"
-                                            .formatted(ElementLabel.of(duration), unit, text),
-                                    NEVER));
+                            never(duration, "%s is not a number: '%s'".formatted(unit, text)));
         }
     }
 
@@ -190,11 +168,9 @@ record RuleChecks(ProblemCollector problems) {
                     if (field.equals("id")
                             || field.equals("moon")
                             || NumberRange.parse(text).isPresent()) return;
-                    problems.error(
+                    never(
                             spec,
-                            "%s: %s is not a range: '%s'"
-                                    .formatted(ElementLabel.of(spec), field, text),
-                            NEVER,
+                            "%s is not a range: '%s'".formatted(field, text),
                             "Write 5, 1-5, 9- or -17.");
                 });
     }
