@@ -187,6 +187,7 @@ final class Daemon {
     private void watchDomains(LiveCluster cluster) throws InterruptedException {
         var watch =
                 new DomainWatch(
+                        Xl.ofThisHost(),
                         tools,
                         cluster::document,
                         clock,
@@ -212,6 +213,7 @@ final class Daemon {
                 new CheckRunner(
                         thisHost.awaitName(),
                         tools,
+                        LocalHypervisor.HELPER,
                         facts,
                         () -> snapshot(cluster),
                         tasks.task("checks", "Migrations are checked again."),

@@ -83,23 +83,6 @@ public final class CheckRunner {
     public CheckRunner(
             NodeName host,
             PacemakerTools tools,
-            FactReporter facts,
-            Supplier<Snapshot> cluster,
-            TaskStatus status,
-            Consumer<String> log) {
-        this(
-                host,
-                tools,
-                RootHelper.at(LocalHypervisor.HELPER_SOCKET),
-                facts,
-                cluster,
-                status,
-                log);
-    }
-
-    public CheckRunner(
-            NodeName host,
-            PacemakerTools tools,
             RootHelper helper,
             FactReporter facts,
             Supplier<Snapshot> cluster,

@@ -15,7 +15,8 @@ import java.util.concurrent.TimeUnit;
 
 /// libvirt and Xen on this host. Xen reports neither progress nor pauses, and needs no steering: `xl` stops after five rounds.
 public final class LocalHypervisor implements Hypervisor {
-    static final String HELPER_SOCKET = "/run/systole-migration.sock";
+    /// `migration-helper`, which also checks VMs before a migration.
+    public static final RootHelper HELPER = RootHelper.at("/run/systole-migration.sock");
 
     /// One guest in its final pause must not hold up the others.
     private static final Duration PATIENCE = Duration.ofMillis(700);
@@ -34,8 +35,7 @@ public final class LocalHypervisor implements Hypervisor {
     }
 
     public static Hypervisor ofThisHost() {
-        return new LocalHypervisor(
-                Programs.ofThisHost(), RootHelper.at(HELPER_SOCKET), AgentErrors.USUAL_LOG);
+        return new LocalHypervisor(Programs.ofThisHost(), HELPER, AgentErrors.USUAL_LOG);
     }
 
     @Override

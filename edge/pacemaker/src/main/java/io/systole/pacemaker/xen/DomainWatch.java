@@ -35,15 +35,6 @@ public final class DomainWatch {
     private List<String> logged = List.of();
 
     public DomainWatch(
-            PacemakerTools tools,
-            Supplier<Element> document,
-            InstantSource clock,
-            TaskStatus status,
-            Consumer<String> log) {
-        this(Xl.ofThisHost(), tools, document, clock, status, log);
-    }
-
-    DomainWatch(
             Xl xl,
             PacemakerTools tools,
             Supplier<Element> document,
