@@ -78,6 +78,7 @@ final class HistoryReplay {
             if (!expired) noteWithoutEvaluation(entry);
             // It may have replaced the only entry that showed the resource here.
             raiseToActive();
+            if (migrations.cancelsFailures(entry)) forgetFailure();
             return;
         }
         boolean masked = OperationResult.isMaskedProbe(entry) && !resource.isBundled();
