@@ -2,7 +2,9 @@ package io.systole.random.walk;
 
 import io.systole.cib.document.Element;
 import io.systole.cib.status.FailedCheck;
+import io.systole.control.FailedChecks;
 import io.systole.control.Snapshot;
+import io.systole.model.NodeName;
 import io.systole.model.Policy;
 import io.systole.rehearsal.RehearsedCluster;
 import java.util.HashMap;
@@ -62,6 +64,13 @@ final class CheckJudge {
 
     void dismissed(String vm) {
         found.remove(vm);
+    }
+
+    /// Until `systoled` has written its note, only the host's history has the failure. `docs/checks.md` names this limit.
+    void historyLost(NodeName host) {
+        var noted =
+                FailedChecks.noted(cluster.document()).stream().map(FailedCheck::resource).toList();
+        found.keySet().removeIf(vm -> cluster.running().runs(vm, host) && !noted.contains(vm));
     }
 
     void atRest() {

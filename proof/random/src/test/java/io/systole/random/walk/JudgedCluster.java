@@ -382,6 +382,7 @@ final class JudgedCluster {
             if (call.call().is(Task.STOP)) health.faulty.add(call.call().resource());
         layout.machines().forEach(this::forgetHistory);
         events.dropped(host.name());
+        checks.historyLost(host.name());
         health.leaving.remove(host.name());
         cluster.membership().killController(host.name());
     }
