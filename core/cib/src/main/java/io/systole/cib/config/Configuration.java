@@ -1,8 +1,6 @@
 package io.systole.cib.config;
 
-import io.systole.cib.document.Attributed;
 import java.util.List;
-import java.util.Map;
 
 /// The configuration section of a CIB.
 ///
@@ -11,7 +9,6 @@ import java.util.Map;
 /// @param templates         the ids of all templates, in document order
 /// @param resourceDefaults  `meta_attributes` of `rsc_defaults`
 /// @param operationDefaults `meta_attributes` of `op_defaults`
-/// @param fencingLevels     attributes of each `fencing-level`
 /// @param mentionsUnfencing some meta-attribute `requires` or `provides` has the literal value `unfencing`
 public record Configuration(
         List<NameValueBlock> properties,
@@ -22,9 +19,4 @@ public record Configuration(
         List<Tag> tags,
         List<NameValueBlock> resourceDefaults,
         List<NameValueBlock> operationDefaults,
-        List<Level> fencingLevels,
-        boolean mentionsUnfencing) {
-
-    /// One `fencing-level` of the topology.
-    public record Level(Map<String, String> attributes) implements Attributed {}
-}
+        boolean mentionsUnfencing) {}

@@ -48,14 +48,10 @@ record BlockReader(ReferenceResolver references) {
         if (target.isEmpty()) return Optional.empty();
         var name = target.get().attribute("name");
         if (target.get() != element && references.namesOfReferencesCount())
-            name = element.attribute("name").or(nameOf(target.get()));
+            name = element.attribute("name").or(() -> target.get().attribute("name"));
         var value = target.get().attribute("value");
         if (name.isEmpty() || value.isEmpty()) return Optional.empty();
         return Optional.of(new NameValue(target.get().id(), name.get(), value.get()));
-    }
-
-    private static java.util.function.Supplier<Optional<String>> nameOf(Element pair) {
-        return () -> pair.attribute("name");
     }
 
     /// A rule without an id, which never passes, if the reference can't be resolved.

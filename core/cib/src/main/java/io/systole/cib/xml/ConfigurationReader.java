@@ -40,7 +40,6 @@ final class ConfigurationReader {
                 tags(sections.get("tags")),
                 inSection("rsc_defaults", "meta_attributes"),
                 inSection("op_defaults", "meta_attributes"),
-                fencingLevels(sections.get("fencing-topology")),
                 mentionsUnfencing(resources, sections.get("rsc_defaults")));
     }
 
@@ -77,14 +76,6 @@ final class ConfigurationReader {
             tags.add(new Tag(tag.id(), List.copyOf(members)));
         }
         return List.copyOf(tags);
-    }
-
-    private static List<Configuration.Level> fencingLevels(Optional<Element> section) {
-        return section.map(it ->
-                        it.children("fencing-level")
-                                .map(level -> new Configuration.Level(level.attributes()))
-                                .toList())
-                .orElse(List.of());
     }
 
     /// Compares the text only, and ignores rules, references and whether a template is used.

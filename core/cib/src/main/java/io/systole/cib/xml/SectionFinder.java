@@ -11,14 +11,7 @@ import java.util.Set;
 /// missing.
 final class SectionFinder {
     private static final Set<String> NAMES =
-            Set.of(
-                    "op_defaults",
-                    "rsc_defaults",
-                    "crm_config",
-                    "nodes",
-                    "fencing-topology",
-                    "tags",
-                    "status");
+            Set.of("op_defaults", "rsc_defaults", "crm_config", "nodes", "tags", "status");
 
     private final Map<String, Element> found = new HashMap<>();
     private final Set<String> repeated = new HashSet<>();

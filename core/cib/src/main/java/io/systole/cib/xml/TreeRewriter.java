@@ -24,9 +24,14 @@ final class TreeRewriter {
         return changed == null ? parent : parent.withChildren(changed);
     }
 
+    /// Replaces each child by one element.
+    static Element each(Element parent, UnaryOperator<Element> change) {
+        return children(parent, child -> List.of(change.apply(child)));
+    }
+
     /// Replaces each child of that name.
     static Element each(Element parent, String name, UnaryOperator<Element> change) {
-        return children(parent, child -> List.of(child.is(name) ? change.apply(child) : child));
+        return each(parent, child -> child.is(name) ? change.apply(child) : child);
     }
 
     /// Replaces each name/value pair of a block by any number of elements, also inside an `attributes` wrapper.

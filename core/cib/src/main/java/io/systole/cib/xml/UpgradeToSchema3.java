@@ -50,27 +50,22 @@ final class UpgradeToSchema3 {
 
     private Element configuration(Element original) {
         Element upgraded =
-                TreeRewriter.children(
+                TreeRewriter.each(
                         original,
                         section ->
-                                List.of(
-                                        switch (section.name()) {
-                                            case "crm_config" ->
-                                                    TreeRewriter.each(
-                                                            section,
-                                                            "cluster_property_set",
-                                                            this::propertySet);
-                                            case "nodes" ->
-                                                    TreeRewriter.each(
-                                                            section,
-                                                            "node",
-                                                            UpgradeToSchema3::node);
-                                            case "resources" ->
-                                                    TreeRewriter.children(
-                                                            section,
-                                                            child -> List.of(resource(child)));
-                                            default -> section;
-                                        }));
+                                switch (section.name()) {
+                                    case "crm_config" ->
+                                            TreeRewriter.each(
+                                                    section,
+                                                    "cluster_property_set",
+                                                    this::propertySet);
+                                    case "nodes" ->
+                                            TreeRewriter.each(
+                                                    section, "node", UpgradeToSchema3::node);
+                                    case "resources" ->
+                                            TreeRewriter.each(section, UpgradeToSchema3::resource);
+                                    default -> section;
+                                });
         upgraded = withDefaults(upgraded, "rsc_defaults", resourceDefaults);
         return withDefaults(upgraded, "op_defaults", operationDefaults);
     }
@@ -152,26 +147,21 @@ final class UpgradeToSchema3 {
     private static Element resource(Element original) {
         var required = new ArrayList<Element>();
         Element upgraded =
-                TreeRewriter.children(
+                TreeRewriter.each(
                         original,
                         child ->
-                                List.of(
-                                        switch (child.name()) {
-                                            case "primitive", "group", "clone", "master" ->
-                                                    resource(child);
-                                            case "instance_attributes" ->
-                                                    TreeRewriter.pairs(
-                                                            child, UpgradeToSchema3::parameter);
-                                            case "meta_attributes" ->
-                                                    TreeRewriter.pairs(
-                                                            child, UpgradeToSchema3::metaAttribute);
-                                            case "operations" ->
-                                                    TreeRewriter.each(
-                                                            child,
-                                                            "op",
-                                                            op -> operation(op, required));
-                                            default -> child;
-                                        }));
+                                switch (child.name()) {
+                                    case "primitive", "group", "clone", "master" -> resource(child);
+                                    case "instance_attributes" ->
+                                            TreeRewriter.pairs(child, UpgradeToSchema3::parameter);
+                                    case "meta_attributes" ->
+                                            TreeRewriter.pairs(
+                                                    child, UpgradeToSchema3::metaAttribute);
+                                    case "operations" ->
+                                            TreeRewriter.each(
+                                                    child, "op", op -> operation(op, required));
+                                    default -> child;
+                                });
         if (required.isEmpty()) return upgraded;
         var children = new ArrayList<>(upgraded.children());
         children.addFirst(
@@ -220,34 +210,29 @@ final class UpgradeToSchema3 {
         boolean isStart = Set.of("start", "promote").contains(original.attribute("name", ""));
         var settings = new ArrayList<Element>();
         Element upgraded =
-                TreeRewriter.children(
+                TreeRewriter.each(
                         original,
                         child ->
-                                List.of(
-                                        switch (child.name()) {
-                                            case "meta_attributes" ->
-                                                    TreeRewriter.pairs(
-                                                            child,
-                                                            pair ->
-                                                                    withoutRequires(
-                                                                            pair, isStart,
-                                                                            required));
-                                            case "instance_attributes" ->
-                                                    TreeRewriter.pairs(
-                                                            child,
-                                                            pair -> {
-                                                                if (!OPERATION_SETTINGS.contains(
-                                                                        pair.attribute(
-                                                                                "name", ""))) {
-                                                                    return withoutRequires(
-                                                                            pair, isStart,
-                                                                            required);
-                                                                }
-                                                                settings.add(pair);
-                                                                return List.of();
-                                                            });
-                                            default -> child;
-                                        }));
+                                switch (child.name()) {
+                                    case "meta_attributes" ->
+                                            TreeRewriter.pairs(
+                                                    child,
+                                                    pair ->
+                                                            withoutRequires(
+                                                                    pair, isStart, required));
+                                    case "instance_attributes" ->
+                                            TreeRewriter.pairs(
+                                                    child,
+                                                    pair -> {
+                                                        if (!OPERATION_SETTINGS.contains(
+                                                                pair.attribute("name", "")))
+                                                            return withoutRequires(
+                                                                    pair, isStart, required);
+                                                        settings.add(pair);
+                                                        return List.of();
+                                                    });
+                                    default -> child;
+                                });
         var requires = original.attribute("requires");
         if (requires.isPresent()) {
             if (isStart) required.add(TreeRewriter.pair(original.id(), "requires", requires.get()));

@@ -36,36 +36,31 @@ final class UpgradeToSchema4 {
 
     private Element configuration(Element original) {
         Element upgraded =
-                TreeRewriter.children(
+                TreeRewriter.each(
                         original,
                         section ->
-                                List.of(
-                                        switch (section.name()) {
-                                            case "crm_config" ->
-                                                    TreeRewriter.each(
-                                                            section,
-                                                            "cluster_property_set",
-                                                            UpgradeToSchema4::propertySet);
-                                            case "nodes" ->
-                                                    TreeRewriter.each(section, "node", this::node);
-                                            case "resources" -> resources(section);
-                                            default -> section;
-                                        }));
+                                switch (section.name()) {
+                                    case "crm_config" ->
+                                            TreeRewriter.each(
+                                                    section,
+                                                    "cluster_property_set",
+                                                    UpgradeToSchema4::propertySet);
+                                    case "nodes" -> TreeRewriter.each(section, "node", this::node);
+                                    case "resources" -> resources(section);
+                                    default -> section;
+                                });
         // Constraints and tags come second, because they may refer to removed resources.
         upgraded =
-                TreeRewriter.children(
+                TreeRewriter.each(
                         upgraded,
                         section ->
-                                List.of(
-                                        switch (section.name()) {
-                                            case "constraints" ->
-                                                    TreeRewriter.children(
-                                                            section, this::constraint);
-                                            case "tags" ->
-                                                    TreeRewriter.each(
-                                                            section, "tag", this::withoutRemoved);
-                                            default -> section;
-                                        }));
+                                switch (section.name()) {
+                                    case "constraints" ->
+                                            TreeRewriter.children(section, this::constraint);
+                                    case "tags" ->
+                                            TreeRewriter.each(section, "tag", this::withoutRemoved);
+                                    default -> section;
+                                });
         if (bans.isEmpty()) return upgraded;
         return upgraded.changingChild(
                 "constraints",
