@@ -2,11 +2,11 @@ package io.systole.cli.dev;
 
 import io.systole.cib.document.Element;
 import io.systole.cib.xml.CibWriter;
+import io.systole.cli.dev.InteractiveSession.Input;
 import io.systole.control.output.AnsiColors;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.Consumer;
@@ -48,21 +48,19 @@ public final class DevSession {
 
     /// Lines that have been typed; filled by another thread.
     public static final class Keyboard {
-        private final BlockingQueue<Optional<String>> lines = new LinkedBlockingQueue<>();
+        private final BlockingQueue<Input> lines = new LinkedBlockingQueue<>();
 
         public void typed(String line) {
-            lines.add(Optional.of(line));
+            lines.add(new Input.Line(line));
         }
 
         public void closed() {
-            lines.add(Optional.empty());
+            lines.add(new Input.End());
         }
 
-        private InteractiveSession.Input next() {
-            Optional<String> line = lines.poll();
-            if (line == null) return new InteractiveSession.Input.NothingYet();
-            return line.<InteractiveSession.Input>map(InteractiveSession.Input.Line::new)
-                    .orElseGet(InteractiveSession.Input.End::new);
+        private Input next() {
+            Input line = lines.poll();
+            return line == null ? new Input.NothingYet() : line;
         }
     }
 

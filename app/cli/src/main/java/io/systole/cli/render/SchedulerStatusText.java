@@ -1,10 +1,13 @@
 package io.systole.cli.render;
 
+import io.systole.control.output.Columns;
 import io.systole.model.Policy;
 import io.systole.pacemaker.handover.HostScheduler;
 import io.systole.pacemaker.handover.RunningScheduler;
 import io.systole.pacemaker.handover.SchedulerStatus;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -13,20 +16,14 @@ public final class SchedulerStatusText {
     private SchedulerStatusText() {}
 
     public static String text(SchedulerStatus status) {
-        var text = new StringBuilder(sentence(status)).append("\n\n");
-        int width =
-                Math.max(
-                        4,
-                        status.hosts().stream()
-                                .mapToInt(host -> host.host().length())
-                                .max()
-                                .orElse(0));
-        String row = "%-" + width + "s  %s%n";
-        text.append(row.formatted("HOST", "SCHEDULER"));
+        var rows = new ArrayList<List<String>>();
+        rows.add(List.of("HOST", "SCHEDULER"));
         for (HostScheduler host : status.hosts())
-            text.append(row.formatted(host.host(), name(host) + (host.isDc() ? " (DC)" : "")));
-        advice(status).ifPresent(advice -> text.append('\n').append(advice).append('\n'));
-        return text.toString();
+            rows.add(List.of(host.host(), name(host) + (host.isDc() ? " (DC)" : "")));
+        return sentence(status)
+                + "\n\n"
+                + Columns.of(rows)
+                + advice(status).map("\n%s\n"::formatted).orElse("");
     }
 
     public static Map<String, Object> data(SchedulerStatus status) {

@@ -70,7 +70,11 @@ record HistoryRoutes(ClusterFeed feed, PastDocuments past, Questions questions) 
                     decision.at(),
                     decision.policy(),
                     decision.movements().stream()
-                            .map(it -> Move.of(it.movement(), decision.number(), it.because()))
+                            .map(it ->
+                                    Move.of(
+                                            it.movement(),
+                                            decision.number(),
+                                            Optional.of(it.because())))
                             .toList(),
                     decision.configuration());
         }

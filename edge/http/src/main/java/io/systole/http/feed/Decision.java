@@ -3,6 +3,7 @@ package io.systole.http.feed;
 import io.systole.control.history.PastDecision;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /// A decision that moved something, as the API tells it.
@@ -12,7 +13,10 @@ public record Decision(String number, Instant at, String summary, List<Move> mov
     private static final int MOST_TOLD = 3;
 
     public static Decision of(PastDecision past) {
-        List<Move> moves = past.movements().stream().map(it -> Move.of(it, past.number())).toList();
+        List<Move> moves =
+                past.movements().stream()
+                        .map(it -> Move.of(it, past.number(), Optional.empty()))
+                        .toList();
         return new Decision(past.number(), past.at(), summary(moves), moves);
     }
 

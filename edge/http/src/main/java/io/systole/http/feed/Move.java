@@ -31,7 +31,7 @@ public record Move(
         boolean afterLoss,
         Optional<Long> pauseMillis) {
 
-    static Move of(Movement movement, String decision) {
+    public static Move of(Movement movement, String decision, Optional<List<String>> because) {
         return new Move(
                 movement.resource(),
                 movement.manner(),
@@ -43,7 +43,7 @@ public record Move(
                         ? Optional.of(reason)
                         : Optional.empty(),
                 decision,
-                Optional.empty(),
+                because,
                 movement.down().map(time -> time.plusMillis(500).toSeconds()),
                 movement.isAfterLoss(),
                 movement.result() instanceof Result.Done(_, var pause)
@@ -57,23 +57,6 @@ public record Move(
             case Result.Failed(_, var took) -> Optional.of(took);
             case Result.Unfinished() -> Optional.empty();
         };
-    }
-
-    public static Move of(Movement movement, String decision, List<String> because) {
-        Move move = of(movement, decision);
-        return new Move(
-                move.resource,
-                move.how,
-                move.from,
-                move.to,
-                move.began,
-                move.took,
-                move.failure,
-                decision,
-                Optional.of(because),
-                move.down,
-                move.afterLoss,
-                move.pauseMillis);
     }
 
     /// `db moves live to xen2`
