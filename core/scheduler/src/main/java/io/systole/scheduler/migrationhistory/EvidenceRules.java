@@ -26,7 +26,7 @@ import java.util.stream.Stream;
 /// |---|---|---|
 /// | `migrate_from` could not even look for the guest | that agent's probe says "not running", and its stop "done" | `Unseen` |
 /// | the failure of `migrate_from` is erased, the source is gone, and no host has seen the guest since | the same may be the case | `Unseen` |
-/// | no `migrate_from` was run, and the target denies the guest | the same may be the case | `AwaitingArrival` |
+/// | no `migrate_from` was run, the target denies the guest, and no other host has it | the same may be the case | `AwaitingArrival` |
 /// | `migrate_to` was killed, and neither host denies the guest | libvirt may still be copying | `StillCopying` |
 /// | the migration has failed, and the source is gone without an answer | the copy on the target may be incomplete | it is stopped |
 /// | a post-copy migration has failed after it may have begun, and the guest is on the source | it may be paused for ever, without its memory | it is restarted |
@@ -134,7 +134,8 @@ final class EvidenceRules {
                         && !resource.options().unmanaged()
                         && source.says(ProbeAnswer.ABSENT)
                         && target.says(ProbeAnswer.ABSENT)
-                        && !target.report().hasStopped();
+                        && !target.report().hasStopped()
+                        && reports.stream().noneMatch(it -> it.answer() == ProbeAnswer.RUNS);
         if (!applies) return Optional.empty();
         return in(HERE, HERE, Gap.ARRIVAL, List.of());
     }
