@@ -49,7 +49,10 @@ public final class PostponedRecoveries {
             if (action.resource().orElse(null) instanceof Primitive user
                     && showsThatItStays(action, user, plan, situation))
                 for (PlannedAction other : plan.chosen())
-                    if (isOrderedBeneath(other, user, action.node().orElseThrow(), needs)
+                    if (isOrderedBeneath(other, user, needs)
+                            && other.node()
+                                    .filter(it -> action.isOn(it) || mayRunOn(it, user, situation))
+                                    .isPresent()
                             && other.primitive().filter(running::mustStop).isEmpty())
                         postponed.add(other);
         return postponed.isEmpty() ? postponed : new PlanPaths(plan).from(postponed);
@@ -70,10 +73,13 @@ public final class PostponedRecoveries {
                 && action.node().filter(node -> situation.of(node).isClean()).isPresent();
     }
 
-    private static boolean isOrderedBeneath(
-            PlannedAction action, Primitive user, Node node, Needs needs) {
+    private static boolean mayRunOn(Node node, Primitive user, Situation situation) {
+        return situation.of(node).isClean()
+                && situation.of(user).migration().possibleNodes().contains(node);
+    }
+
+    private static boolean isOrderedBeneath(PlannedAction action, Primitive user, Needs needs) {
         return takesDown(action)
-                && action.isOn(node)
                 && needs.of(user).stream()
                         .filter(need -> need.kind() == Need.Kind.ORDERING && !need.whenPromoted())
                         .filter(need -> need.promoted() || action.is(Task.STOP))
