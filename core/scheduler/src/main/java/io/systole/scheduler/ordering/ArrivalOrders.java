@@ -49,12 +49,11 @@ record ArrivalOrders(
                             new Event(server, supplier.task()),
                             dependant,
                             dispensable ? OrderFlags.of(OrderFlag.PLAIN, OrderFlag.YIELDS) : flags);
-                    // It may go on without, but not start without, should something else restart
-                    // it.
+                    // It may keep running without, but not start without.
                     if (dispensable
                             && flags.has(OrderFlag.GATE)
                             && !(supplier.resource() instanceof Clone)
-                            && situation.of(user).active().equals(List.of(to)))
+                            && !migrates(user, to))
                         orders.add(
                                 new Event(server, supplier.task()), dependant, OrderFlag.ONE_WAY);
                     if (arrivesFromElsewhere(supplier, server, user))
@@ -65,6 +64,11 @@ record ArrivalOrders(
                 }
             }
         }
+    }
+
+    private boolean migrates(Primitive user, Node to) {
+        var activity = situation.of(user);
+        return activity.migratable() && !activity.active().equals(List.of(to));
     }
 
     /// The start of a clone does not wait for an instance of which only some members can start.
