@@ -52,11 +52,10 @@ final class ReplanningLoop {
         best = orCheaper(best, holdPlanner::withRoomKept);
         best = orCheaper(best, holdPlanner::withRoomForStopped);
         best = withForgoneMoves(best);
-        var losses = best.plan().cost().avoidableLosses();
-        if (losses.isEmpty()) return best;
+        if (best.plan().cost().avoidableLosses().isEmpty()) return best;
         var placement = new PacemakerPlacement(pacemakersPlacement.get(), first.analysis());
-        for (Holds pins : placement.candidates(best.plan().analysis(), losses))
-            if (!best.plan().cost().avoidableLosses().isEmpty())
+        for (Holds pins : placement.candidates(best.plan().analysis(), best.plan().cost()))
+            if (!placement.spared(best.plan().analysis(), best.plan().cost()).isEmpty())
                 best = best.orCheaper(settle(pins));
         return best;
     }

@@ -9,6 +9,7 @@ import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.inventory.Resource;
 import io.systole.scheduler.outage.ImpactAnalysis;
+import io.systole.scheduler.outage.PlanCost;
 import io.systole.scheduler.placement.Assignment;
 import io.systole.scheduler.placement.BanReason;
 import io.systole.scheduler.placement.DirectedMove;
@@ -107,15 +108,17 @@ public final class PacemakerPlacement {
                                                         || it.cause() == Cause.MIGRATION)));
     }
 
+    /// The losses of a plan that Pacemaker's placement avoids, the greatest first.
+    public List<Primitive> spared(ImpactAnalysis plan, PlanCost cost) {
+        return cost.avoidableLosses().stream()
+                .filter(it -> isDown(it, plan) ? target(it).isPresent() : keepsRunning(it))
+                .toList();
+    }
+
     /// Pins for ever more resources: those that Pacemaker spares, with what they must run with; all that it keeps running; its whole
     /// placement. There are none if it spares none.
-    ///
-    /// @param losses what the best plan so far interrupts or leaves down, the greatest loss first
-    public List<Holds> candidates(ImpactAnalysis best, List<Primitive> losses) {
-        List<Primitive> spared =
-                losses.stream()
-                        .filter(it -> isDown(it, best) ? target(it).isPresent() : keepsRunning(it))
-                        .toList();
+    public List<Holds> candidates(ImpactAnalysis best, PlanCost cost) {
+        List<Primitive> spared = spared(best, cost);
         if (spared.isEmpty()) return List.of();
         var purpose = new DirectedMove.Spares(spared.getFirst(), isDown(spared.getFirst(), best));
         Holds few = pinned(own.holds(), withPrimaries(spared).stream(), purpose);

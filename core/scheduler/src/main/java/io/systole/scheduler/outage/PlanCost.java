@@ -3,8 +3,10 @@ package io.systole.scheduler.outage;
 import io.systole.model.Role;
 import io.systole.model.Task;
 import io.systole.scheduler.inventory.Clone;
+import io.systole.scheduler.inventory.OnDrain;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.inventory.Resource;
+import io.systole.scheduler.situation.Situation;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -86,7 +88,9 @@ public final class PlanCost {
             harm = Harm.SERVICE_RESTARTS_WITHOUT_CONSENT;
         else harm = Harm.SERVICE_RESTARTS;
         var cause = it.cause().kind();
-        return new Loss(it.resource(), harm, !cause.isForced() && !cause.isAskedFor());
+        boolean isAvoidable =
+                cause == InterruptionCause.DISPLACED || !(cause.isForced() || cause.isAskedFor());
+        return new Loss(it.resource(), harm, isAvoidable);
     }
 
     /// Instances don't count: a clone often has more of them than nodes.
@@ -98,7 +102,14 @@ public final class PlanCost {
                 && !resource.isFenceDevice()
                 && !resource.isRemoved()
                 && resource.targetRole() != Role.STOPPED
+                && !mayBeDownForDrain(resource, analysis.situation())
                 && analysis.chosen(resource).stream().noneMatch(it -> it.is(Task.START));
+    }
+
+    private static boolean mayBeDownForDrain(Primitive resource, Situation situation) {
+        return resource.onDrain() == OnDrain.STOP
+                && situation.inventory().nodes().stream()
+                        .anyMatch(it -> situation.of(it).standby());
     }
 
     /// What the plan interrupts or leaves down, and another placement might not. The greatest loss comes first.

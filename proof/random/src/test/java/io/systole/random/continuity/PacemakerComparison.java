@@ -69,7 +69,7 @@ record PacemakerComparison(
     void check(Consumer<Breach> breaches) {
         List<Loss> ours = losses(it -> ourHarm(it).filter(_ -> !isException(it)));
         if (ours.isEmpty()) return;
-        var stock = new StockPlan(facts, Scheduler.schedule(cib, now, Policy.PACEMAKER).graph());
+        var stock = new StockPlan(facts, Scheduler.schedule(cib, now, Policy.PACEMAKER));
         List<Loss> theirs =
                 losses(it ->
                         theirHarm(it, stock)

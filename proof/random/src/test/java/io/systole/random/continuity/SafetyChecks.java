@@ -22,7 +22,7 @@ final class SafetyChecks {
     private final DocumentFacts facts;
     private final PlannedChanges changes;
     private final Consumer<Breach> found;
-    private boolean overfillsNode;
+    private boolean endsBadly;
 
     SafetyChecks(DocumentFacts facts, PlannedChanges changes, Consumer<Breach> found) {
         this.facts = facts;
@@ -40,9 +40,9 @@ final class SafetyChecks {
         }
     }
 
-    /// After [#check]: whether a node ends up with more than its capacity, and more than it has now.
-    boolean overfillsNode() {
-        return overfillsNode;
+    /// After [#check]: whether a node ends up with more than its capacity and more than it has now, or with resources that must be apart.
+    boolean endsBadly() {
+        return endsBadly;
     }
 
     /// The steps by which it arrives on the node: from the first one on it needs capacity there and may meet others.
@@ -92,9 +92,12 @@ final class SafetyChecks {
 
     private void meets(Primitive newcomer, Primitive resident, Colocation rule) {
         for (Node node : facts.of(resident).active()) {
-            if (goneFrom(resident, node).isEmpty())
-                continue; // it stays there: the placement decided so
             if (facts.of(newcomer).active().contains(node)) continue;
+            if (goneFrom(resident, node).isEmpty()) {
+                // It stays there: the placement decided so.
+                endsBadly |= !arrivals(newcomer, node).isEmpty();
+                continue;
+            }
             for (Step arrival : arrivals(newcomer, node)) {
                 if (goneFrom(resident, node).stream().anyMatch(it -> changes.isBefore(it, arrival)))
                     continue;
@@ -140,7 +143,7 @@ final class SafetyChecks {
                 if (!goneFrom(resident, node).isEmpty())
                     end -= amount(resident.utilization(), kind);
             for (Arrival arrival : arrivals) end += amount(arrival.resource().utilization(), kind);
-            overfillsNode |= end > Math.max(capacity, now);
+            endsBadly |= end > Math.max(capacity, now);
             for (Arrival last : arrivals) {
                 if (amount(last.resource().utilization(), kind) == 0) continue;
                 int load = now;
@@ -152,7 +155,7 @@ final class SafetyChecks {
                 }
                 for (Arrival other : arrivals) {
                     boolean there =
-                            other.equals(last) || changes.isBefore(other.step(), last.step());
+                            other.equals(last) || !changes.isBefore(last.step(), other.step());
                     if (there) load += amount(other.resource().utilization(), kind);
                 }
                 if (load > Math.max(capacity, Math.max(now, end)))

@@ -1,11 +1,11 @@
 package io.systole.random.continuity;
 
 import io.systole.model.Task;
+import io.systole.scheduler.Schedule;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.migrationhistory.MigrationState;
 import io.systole.transition.Step;
-import io.systole.transition.TransitionGraph;
 import io.systole.transition.TransitionRun;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,13 +14,13 @@ import java.util.stream.Stream;
 /// What the graph of the policy `pacemaker` does. Only the steps that can begin count.
 final class StockPlan {
     private final DocumentFacts facts;
-    private final TransitionGraph graph;
+    private final Schedule schedule;
     private final List<Step> steps = new ArrayList<>();
 
-    StockPlan(DocumentFacts facts, TransitionGraph graph) {
+    StockPlan(DocumentFacts facts, Schedule schedule) {
         this.facts = facts;
-        this.graph = graph;
-        var run = TransitionRun.of(graph);
+        this.schedule = schedule;
+        var run = TransitionRun.of(schedule.graph());
         for (var step = run.next(); step.isPresent(); step = run.next()) {
             steps.add(step.get());
             run.confirm(step.get().id());
@@ -43,13 +43,14 @@ final class StockPlan {
                                         && PlannedChanges.isOn(it, home));
     }
 
-    /// Whether it overfills no node, lets no resources meet that must be apart, and respects what only `continuity` knows.
+    /// Whether it passes the plan check, overfills no node, lets no resources meet that must be apart, and respects what only `continuity` knows.
     boolean isPossible() {
         var breaches = new ArrayList<Breach>();
-        var checks = new SafetyChecks(facts, new PlannedChanges(graph), breaches::add);
+        var checks = new SafetyChecks(facts, new PlannedChanges(schedule.graph()), breaches::add);
         checks.check();
         return breaches.isEmpty()
-                && !checks.overfillsNode()
+                && schedule.breaches().isEmpty()
+                && !checks.endsBadly()
                 && facts.primitives().stream().noneMatch(this::isMishandled);
     }
 
