@@ -34,7 +34,7 @@
               <goal>java</goal>
             </goals>
             <configuration>
-              <mainClass>io.systole.summary.Summary</mainClass>
+              <mainClass>io.systole.summary.BuildSummary</mainClass>
               <arguments>
                 <argument>${maven.multiModuleProjectDirectory}</argument>
                 <argument>${build.folder}</argument>

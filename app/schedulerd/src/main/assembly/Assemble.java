@@ -11,13 +11,13 @@ import java.util.List;
 import java.util.spi.ToolProvider;
 import java.util.stream.Stream;
 
-/// Makes the folder `target/scheduler`, which works wherever it is copied: the program, its jars, a Java runtime of its own,
+/// Makes the directory `target/scheduler`, which works wherever it is copied: the program, its jars, a Java runtime of its own,
 /// and the cache for a quick start. Run by the build as a source file, with the JDK that compiles everything else.
 ///
 ///     java Assemble.java SOURCES TARGET THIS_FILE
 @SuppressWarnings("DefaultPackage") // a script: no other class uses it
 final class Assemble {
-    /// What the jars use of the JDK: `jdeps --print-module-deps` tells. Logging is for the command line, and jdk.net and, for the names
+    /// What the jars use of the JDK: see `jdeps --print-module-deps`. Logging is for the command line, and jdk.net and, for the names
     /// in certificates, java.naming for `systoled`: in the package they run on the same runtime.
     private static final String MODULES =
             "java.base,java.logging,java.naming,java.xml,jdk.net,jdk.unsupported";
@@ -77,9 +77,9 @@ final class Assemble {
                 && Stream.of(MODULES.split(",")).allMatch(linked::contains);
     }
 
-    private static void delete(Path folder) throws IOException {
-        if (!Files.exists(folder)) return;
-        try (var files = Files.walk(folder)) {
+    private static void delete(Path directory) throws IOException {
+        if (!Files.exists(directory)) return;
+        try (var files = Files.walk(directory)) {
             for (Path file : files.sorted(Comparator.reverseOrder()).toList()) Files.delete(file);
         }
     }
@@ -87,7 +87,7 @@ final class Assemble {
     /// jlink needs it to strip the native libraries, too.
     private static boolean hasObjcopy() {
         return Stream.of(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator))
-                .anyMatch(folder -> Files.isExecutable(Path.of(folder, "objcopy")));
+                .anyMatch(directory -> Files.isExecutable(Path.of(directory, "objcopy")));
     }
 
     private static void link(Path runtime) {

@@ -25,7 +25,7 @@ import picocli.CommandLine.Model.OptionSpec;
 
 /// `systole`: what it is called with, and which command answers.
 ///
-/// Exit codes are told at each command; 64 is wrong usage everywhere, 70 a fault of ours.
+/// Each command documents its exit codes; 64 is wrong usage everywhere, 70 a bug in Systole.
 public final class Main implements Runnable {
     private static final Map<String, Supplier<CommandSpec>> COMMANDS = new LinkedHashMap<>();
 
@@ -39,7 +39,7 @@ public final class Main implements Runnable {
         COMMANDS.put("conformance", () -> new Conformance().command());
     }
 
-    /// For scripts of our own, and former names. No help tells them.
+    /// For scripts of our own, and former names. The help does not list them.
     private static final Map<String, Supplier<CommandSpec>> INTERNAL =
             Map.of(
                     "__man",

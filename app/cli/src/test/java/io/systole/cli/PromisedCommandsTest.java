@@ -66,7 +66,7 @@ class PromisedCommandsTest {
     }
 
     @Test
-    void completionAnswersToItsFormerNameWhichNoHelpTells() {
+    void completionAnswersToItsFormerNameWhichNoHelpReports() {
         var answer = Promised.systole("generate-completion");
         assertEquals(Promised.systole("completion", "bash"), answer);
         assertTrue(answer.output().contains("complete -F _complete_systole"));

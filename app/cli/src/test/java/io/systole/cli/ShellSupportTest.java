@@ -26,7 +26,7 @@ class ShellSupportTest {
     private static final String SYSTOLE =
             "#!/bin/sh\ncase $2 in hosts) echo xen1; echo xen2;; vms) echo web;; esac\n";
 
-    @TempDir private Path folder;
+    @TempDir private Path directory;
     private final StringWriter out = new StringWriter();
 
     private void run(String... arguments) {
@@ -51,12 +51,12 @@ class ShellSupportTest {
     void tabCompletesCommandsOptionsAndTheNamesOfTheCluster(String typed, String completed)
             throws IOException {
         run("completion", "bash");
-        Path script = Files.writeString(folder.resolve("completion"), out.toString());
-        Path systole = Files.writeString(folder.resolve("systole"), SYSTOLE);
+        Path script = Files.writeString(directory.resolve("completion"), out.toString());
+        Path systole = Files.writeString(directory.resolve("systole"), SYSTOLE);
         assertTrue(systole.toFile().setExecutable(true));
         String test =
                 "PATH=%s:$PATH; source %s; COMP_WORDS=(systole %s); COMP_CWORD=$((${#COMP_WORDS[@]}-1)); _complete_systole 2>/dev/null; echo ${COMPREPLY[*]}"
-                        .formatted(folder, script, typed);
+                        .formatted(directory, script, typed);
         var bash = new ProcessBuilder("bash", "-c", test).start();
         assertEquals(
                 completed,
@@ -65,17 +65,17 @@ class ShellSupportTest {
 
     @Test
     void eachCommandHasAManualPage() throws IOException {
-        run("__man", folder.toString());
-        String page = Files.readString(folder.resolve("systole-fence-test.1"));
+        run("__man", directory.toString());
+        String page = Files.readString(directory.resolve("systole-fence-test.1"));
         assertTrue(page.contains("systole\\-fence\\-test \\- Fence an empty host"), page);
         assertTrue(page.contains(".B \\-\\-reason TEXT"), page);
-        assertTrue(Files.exists(folder.resolve("systole-drain.1")));
+        assertTrue(Files.exists(directory.resolve("systole-drain.1")));
     }
 
     @Test
     void tabCompletesFilesAfterACommandThatReadsThem() throws IOException {
         run("completion", "bash");
-        Path script = Files.writeString(folder.resolve("completion"), out.toString());
+        Path script = Files.writeString(directory.resolve("completion"), out.toString());
         String test =
                 "source %s; compopt() { last=$*; }; COMP_WORDS=(systole review ''); COMP_CWORD=2; _complete_systole; echo $last"
                         .formatted(script);

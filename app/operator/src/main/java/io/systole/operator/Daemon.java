@@ -36,7 +36,7 @@ import java.util.function.Consumer;
 
 /// All that `systoled` does on a host, put together.
 final class Daemon {
-    private static final Path HISTORY = Journal.USUAL_FOLDER;
+    private static final Path HISTORY = Journal.DEFAULT_DIRECTORY;
 
     /// The scheduler follows long chains of dependencies link by link. Only what is used of it costs memory.
     private static final int STACK = 64 * 1024 * 1024;
@@ -53,7 +53,7 @@ final class Daemon {
     private final PacemakerTools tools = new PacemakerTools(Programs.ofThisHost());
     private final ThisHost thisHost = new ThisHost(tools);
     private final FailingTasks tasks;
-    private final Trouble connection;
+    private final RecurringFailure connection;
     private final HistoryWriter history;
     private final MissedHistory missed;
     private volatile Optional<Duration> lossDelay = Optional.empty();
@@ -63,7 +63,7 @@ final class Daemon {
         this.settings = settings;
         this.log = log;
         Period kept = settings.keptHistory();
-        connection = new Trouble(log);
+        connection = new RecurringFailure(log);
         tasks = new FailingTasks(log);
         history = new HistoryWriter(HISTORY, kept, clock, tasks);
         missed =
@@ -111,8 +111,8 @@ final class Daemon {
                 .start(() -> {
                     try {
                         work.run();
-                    } catch (InterruptedException never) {
-                        throw new IllegalStateException("this thread is never interrupted", never);
+                    } catch (InterruptedException e) {
+                        throw new IllegalStateException("this thread is never interrupted", e);
                     }
                 });
     }
@@ -180,7 +180,7 @@ final class Daemon {
                 "Migrations are not supervised",
                 Duration.ofSeconds(1),
                 () -> {
-                    if (cluster.trouble().isEmpty()) report.update(snapshot(cluster));
+                    if (cluster.problem().isEmpty()) report.update(snapshot(cluster));
                 });
     }
 
@@ -195,7 +195,7 @@ final class Daemon {
                         log);
         while (true) {
             Thread.sleep(Duration.ofSeconds(1));
-            if (cluster.trouble().isEmpty()) thisHost.name().ifPresent(watch::update);
+            if (cluster.problem().isEmpty()) thisHost.name().ifPresent(watch::update);
         }
     }
 
@@ -223,7 +223,7 @@ final class Daemon {
                 "Migrations are not checked beforehand",
                 CheckRunner.PAUSE,
                 () -> {
-                    if (cluster.trouble().isEmpty()) checks.update();
+                    if (cluster.problem().isEmpty()) checks.update();
                     else checks.forget();
                 });
     }
@@ -234,7 +234,7 @@ final class Daemon {
                 "This host's domains are not reported",
                 FactReporter.PAUSE,
                 () -> {
-                    if (cluster.trouble().isEmpty()) facts.update();
+                    if (cluster.problem().isEmpty()) facts.update();
                 });
     }
 
@@ -248,7 +248,7 @@ final class Daemon {
         var status = tasks.task("balance", "The load is measured and balanced again.");
         while (true) {
             try {
-                if (cluster.trouble().isEmpty()) {
+                if (cluster.problem().isEmpty()) {
                     reporter.update(snapshot(cluster));
                     balancer.step()
                             .ifPresentOrElse(
@@ -268,12 +268,12 @@ final class Daemon {
 
     private void publishFailures(LiveCluster cluster) throws InterruptedException {
         NodeName host = thisHost.awaitName();
-        var trouble = new Trouble(log);
+        var failures = new RecurringFailure(log);
         while (true) {
             try {
-                if (cluster.trouble().isEmpty()) tasks.publish(host, tools);
+                if (cluster.problem().isEmpty()) tasks.publish(host, tools);
             } catch (ToolException failure) {
-                trouble.is(
+                failures.is(
                         "`systole status` may not show this host's failures: "
                                 + failure.getMessage());
             }
@@ -307,11 +307,11 @@ final class Daemon {
             // Several changes at once need one look.
             if (changes.tryAcquire(LONGEST_PAUSE.toSeconds(), TimeUnit.SECONDS))
                 changes.drainPermits();
-            var trouble = cluster.trouble();
-            if (trouble.isPresent()) {
+            var failures = cluster.problem();
+            if (failures.isPresent()) {
                 connection.is(
                         "Nothing is heard of the cluster (%s). Is Pacemaker running?"
-                                .formatted(trouble.get()));
+                                .formatted(failures.get()));
             } else {
                 connection.isOver("Connected to the cluster again.");
                 driver.step();

@@ -21,7 +21,7 @@ final class HistoryWriter {
     /// Each attempt writes the whole document.
     private static final Duration PAUSE = Duration.ofSeconds(10);
 
-    private final Path folder;
+    private final Path directory;
     private final Period kept;
     private final InstantSource clock;
     private final TaskStatus status;
@@ -29,8 +29,8 @@ final class HistoryWriter {
     private Instant nextAttempt = Instant.MIN;
 
     /// @param kept how long the history is kept
-    HistoryWriter(Path folder, Period kept, InstantSource clock, FailingTasks tasks) {
-        this.folder = folder;
+    HistoryWriter(Path directory, Period kept, InstantSource clock, FailingTasks tasks) {
+        this.directory = directory;
         this.kept = kept;
         this.clock = clock;
         this.status = tasks.task("history", "The history is written again.");
@@ -39,9 +39,9 @@ final class HistoryWriter {
     /// Closes the files of earlier versions to other users, without waiting for Pacemaker.
     synchronized void open() {
         try {
-            journal = new Journal(folder, kept);
+            journal = new Journal(directory, kept);
         } catch (IOException failure) {
-            // The first update tries again, and tells of it.
+            // The first update tries again, and reports it.
         }
     }
 
@@ -51,7 +51,7 @@ final class HistoryWriter {
         // Until it has joined the cluster, Pacemaker knows only an old copy, from disk.
         boolean isOld = CibDocument.coordinator(update.document()).isEmpty();
         try {
-            if (journal == null) journal = new Journal(folder, kept);
+            if (journal == null) journal = new Journal(directory, kept);
             if (isOld) {
                 journal.endFile();
                 return;
@@ -78,8 +78,8 @@ final class HistoryWriter {
     private String remedy(IOException failure) {
         return failure instanceof AccessDeniedException
                 ? "Restore the directory's owner: chown -R hacluster:haclient "
-                        + folder.getParent()
+                        + directory.getParent()
                         + "."
-                : "Is the disk full? See: df " + folder.getParent() + ".";
+                : "Is the disk full? See: df " + directory.getParent() + ".";
     }
 }

@@ -7,9 +7,9 @@ import java.util.Optional;
 /// `systoled`: started by systemd, without arguments, as the user hacluster. It may be killed at any moment: all that must last
 /// stands in the cluster's document and in the journal.
 ///
-/// Exit code 1 after a fault of ours; systemd starts it again. 78 if the settings can't be used.
+/// Exit code 1 after a bug in Systole; systemd starts it again. 78 if the settings can't be used.
 public final class Main {
-    private static final int WRONG_SETTINGS = 78;
+    private static final int INVALID_SETTINGS = 78;
 
     private Main() {}
 
@@ -22,7 +22,7 @@ public final class Main {
         // The server's log in one line, as all others: the journal adds the time.
         System.setProperty("java.util.logging.SimpleFormatter.format", "%5$s%6$s%n");
         Optional<Settings> settings = settings();
-        if (settings.isEmpty()) System.exit(WRONG_SETTINGS);
+        if (settings.isEmpty()) System.exit(INVALID_SETTINGS);
         new Daemon(settings.orElseThrow(), Main::log).start();
     }
 

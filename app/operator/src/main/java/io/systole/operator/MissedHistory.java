@@ -37,41 +37,41 @@ final class MissedHistory {
     static final List<Duration> PAUSES =
             Stream.of(2, 5, 10, 10, 15, 15, 30, 30, 60).map(Duration::ofSeconds).toList();
 
-    /// What this host has been told already is not asked again.
+    /// What this host knows already is not asked again.
     private record Question(NodeName host, JournalGap gap) {}
 
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss");
 
-    private final Path folder;
+    private final Path directory;
     private final JournalReader journal;
     private final Period kept;
     private final ThisHost thisHost;
     private final Peers peers;
     private final List<Duration> pauses;
     private final Consumer<String> log;
-    private final Trouble trouble;
+    private final RecurringFailure failures;
     private final Semaphore occasions = new Semaphore(0);
     private final Set<Question> answered = new HashSet<>();
 
-    /// @param folder of this host's journal
+    /// @param directory of this host's journal
     /// @param kept   how long the history is kept
     /// @param pauses before each attempt
     MissedHistory(
-            Path folder,
+            Path directory,
             Period kept,
             ThisHost thisHost,
             Peers peers,
             List<Duration> pauses,
             Consumer<String> log) {
-        this.folder = folder;
-        this.journal = new JournalReader(folder);
+        this.directory = directory;
+        this.journal = new JournalReader(directory);
         this.kept = kept;
         this.thisHost = thisHost;
         this.peers = peers;
         this.pauses = pauses;
         this.log = log;
-        this.trouble = new Trouble(log);
+        this.failures = new RecurringFailure(log);
     }
 
     /// This host has just begun to listen, or has missed something.
@@ -100,18 +100,18 @@ final class MissedHistory {
             if (name.isEmpty()) return;
             Map<NodeName, Peer> others = peers.others(name.get());
             self.ifPresent(it -> others.forEach((host, peer) -> ask(it, host, peer, isLast)));
-            if (isLast && others.isEmpty()) tellWhatIsMissing();
+            if (isLast && others.isEmpty()) reportGaps();
         } catch (ToolException early) {
             // Before the last attempt, Pacemaker may just not be ready yet.
             if (isLast)
-                trouble.is(
+                failures.is(
                         "The other hosts can't be asked for history that is missing here: "
                                 + early.getMessage());
         } catch (GeneralSecurityException unusable) {
-            trouble.is(
+            failures.is(
                     "The certificate of this host can't be announced to the others: " + unusable);
         } catch (IOException broken) {
-            trouble.is("The history in %s can't be read: %s".formatted(folder, broken));
+            failures.is("The history in %s can't be read: %s".formatted(directory, broken));
         }
     }
 
@@ -128,7 +128,7 @@ final class MissedHistory {
                 String path =
                         "/v1/journal?from=%s&until=%s".formatted(gap.earliest(), gap.latest());
                 try (InputStream history = PeerConnection.get(self, peer, path)) {
-                    gap.fill(folder, kept, history);
+                    gap.fill(directory, kept, history);
                 }
                 answered.add(question);
                 if (!journal.unknownSince(oldest).contains(gap))
@@ -136,16 +136,16 @@ final class MissedHistory {
             }
         } catch (IOException unreachable) {
             if (isLast)
-                trouble.is(
+                failures.is(
                         "%s can't be asked for the history that is missing here: %s"
                                 .formatted(host, unreachable.getMessage()));
         }
     }
 
-    private void tellWhatIsMissing() throws IOException {
+    private void reportGaps() throws IOException {
         List<JournalGap> gaps = journal.gaps();
         if (!gaps.isEmpty())
-            trouble.is(
+            failures.is(
                     "%s is unknown here, and no other host can be asked. That needs the setting 'listen' in %s on the other hosts."
                             .formatted(text(gaps.getLast()), Settings.FILE));
     }

@@ -11,9 +11,9 @@ import java.time.InstantSource;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/// Sees operator requests through to their end: maintenance runs go on, and rules and notes that have done their work are removed.
+/// Sees operator requests through to their end: maintenance runs continue, and rules and notes that have done their work are removed.
 ///
-/// How far a request has come stands in the document, so any host can go on with it. Only that of the DC does. While the DC
+/// How far a request has come stands in the document, so any host can continue with it. Only that of the DC does. While the DC
 /// changes there may be two for a moment: then the slower one's step is refused.
 ///
 /// @param isCoordinator whether this host coordinates the cluster, by its document

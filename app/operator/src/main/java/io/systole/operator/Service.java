@@ -28,7 +28,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/// Serves API and page: to this host's users by a socket, to all others over TLS. What can't be served yet is told once, and tried
+/// Serves API and page: to this host's users by a socket, to all others over TLS. What can't be served yet is reported once, and tried
 /// again and again: an address may come later than this daemon, and a port may become free.
 final class Service {
     static final Path SOCKET = LocalServer.USUAL_SOCKET;
@@ -43,7 +43,7 @@ final class Service {
     private final Consumer<String> log;
     private volatile Optional<ServerCertificate> served = Optional.empty();
 
-    /// @param state the folder for the certificate
+    /// @param state the directory for the certificate
     /// @param pause between two attempts
     Service(
             ServedCluster cluster,

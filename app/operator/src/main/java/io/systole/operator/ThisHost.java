@@ -8,7 +8,7 @@ import io.systole.pacemaker.tools.ToolException;
 import java.time.Duration;
 import java.util.Optional;
 
-/// Which of the cluster's hosts this one is. Pacemaker has to run to tell it, so it is asked until it answers.
+/// Which of the cluster's hosts this one is. Pacemaker has to run to report it, so it is asked until it answers.
 final class ThisHost {
     private final PacemakerTools tools;
     private Optional<NodeName> name = Optional.empty();

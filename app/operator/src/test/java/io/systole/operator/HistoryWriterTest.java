@@ -38,18 +38,18 @@ class HistoryWriterTest {
         return new CibUpdate(parsed.root(), Optional.empty());
     }
 
-    private static String epoch(Path folder, Instant moment) throws IOException {
-        var document = new JournalReader(folder).at(moment).orElseThrow().update().document();
+    private static String epoch(Path directory, Instant moment) throws IOException {
+        var document = new JournalReader(directory).at(moment).orElseThrow().update().document();
         return document.attribute("epoch", "");
     }
 
     @Test
-    void whatCantBeWrittenIsToldOnceAndTheHistoryGoesOnLater() throws IOException {
-        Path folder = state.resolve("journal");
-        Files.createFile(folder);
+    void whatCantBeWrittenIsReportedOnceAndTheHistoryContinuesLater() throws IOException {
+        Path directory = state.resolve("journal");
+        Files.createFile(directory);
         var history =
                 new HistoryWriter(
-                        folder, Journal.USUALLY_KEPT, () -> now, new FailingTasks(log::add));
+                        directory, Journal.USUALLY_KEPT, () -> now, new FailingTasks(log::add));
         for (int second = 0; second < 30; second++) {
             now = now.plusSeconds(1);
             history.write(update(second));
@@ -57,11 +57,11 @@ class HistoryWriterTest {
         assertEquals(1, log.size(), log::toString);
         assertTrue(log.getFirst().contains("df " + state), log::toString);
 
-        Files.delete(folder);
+        Files.delete(directory);
         now = now.plusSeconds(10);
         history.write(update(31));
         assertEquals("The history is written again.", log.getLast());
-        assertEquals("31", epoch(folder, now));
+        assertEquals("31", epoch(directory, now));
     }
 
     @Test

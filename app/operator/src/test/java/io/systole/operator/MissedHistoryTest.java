@@ -20,12 +20,12 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// That history is taken from other hosts is tested on real ones.
 class MissedHistoryTest {
-    @TempDir private Path folder;
+    @TempDir private Path directory;
 
     /// This host was off for an hour.
     private void write() throws Exception {
         Instant noon = Instant.parse("2026-01-05T12:00:00Z");
-        try (var journal = new Journal(folder, Journal.USUALLY_KEPT)) {
+        try (var journal = new Journal(directory, Journal.USUALLY_KEPT)) {
             for (int hour = 0; hour < 2; hour++) {
                 var document = Element.of("cib", "num_updates", Integer.toString(hour * 9));
                 journal.write(
@@ -46,7 +46,7 @@ class MissedHistoryTest {
         var log = new LinkedBlockingQueue<String>();
         var missed =
                 new MissedHistory(
-                        folder,
+                        directory,
                         Journal.USUALLY_KEPT,
                         new ThisHost(alone),
                         new Peers(alone),
@@ -58,12 +58,12 @@ class MissedHistoryTest {
                         .start(() -> {
                             try {
                                 missed.run(Optional::empty);
-                            } catch (InterruptedException enough) {
+                            } catch (InterruptedException failure) {
                                 // The test has seen what it waits for.
                             }
                         });
-        String told = String.valueOf(log.poll(10, TimeUnit.SECONDS));
+        String reported = String.valueOf(log.poll(10, TimeUnit.SECONDS));
         asking.interrupt();
-        assertTrue(told.contains("'listen' in /etc/systole/systoled.toml"), told);
+        assertTrue(reported.contains("'listen' in /etc/systole/systoled.toml"), reported);
     }
 }

@@ -39,7 +39,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class ServiceTest {
-    @TempDir private Path folder;
+    @TempDir private Path directory;
 
     private final LinkedBlockingQueue<String> log = new LinkedBlockingQueue<>();
 
@@ -86,14 +86,14 @@ class ServiceTest {
                         "test",
                         Optional::empty),
                 new Settings(address, Optional.empty(), Period.ofDays(1)),
-                folder,
-                folder.resolve("api.sock"),
+                directory,
+                directory.resolve("api.sock"),
                 Duration.ofMillis(100),
                 new FailingTasks(log::add),
                 log::add);
     }
 
-    private String told() throws InterruptedException {
+    private String reported() throws InterruptedException {
         return String.valueOf(log.poll(30, TimeUnit.SECONDS));
     }
 
@@ -107,7 +107,7 @@ class ServiceTest {
         String fingerprint = service(address).start(peers).certificate().fingerprint();
         var server = new Peer("localhost:" + address.getPort(), fingerprint, Optional.empty());
         var caller =
-                new Identity(Optional.empty(), TestCertificates.forServers(folder, "RSA", 200));
+                new Identity(Optional.empty(), TestCertificates.forServers(directory, "RSA", 200));
 
         var refusal =
                 assertThrows(
@@ -132,16 +132,16 @@ class ServiceTest {
                         .start(() -> {
                             try {
                                 service(address).start(peers);
-                            } catch (InterruptedException never) {
-                                throw new AssertionError(never);
+                            } catch (InterruptedException failure) {
+                                throw new AssertionError(failure);
                             }
                         });
-        String trouble = told();
+        String trouble = reported();
         assertTrue(trouble.contains("can't be served at "), trouble);
-        assertTrue(Files.exists(folder.resolve("api.sock")), "this host is served all the same");
+        assertTrue(Files.exists(directory.resolve("api.sock")), "this host is served all the same");
         assertNull(log.poll(500, TimeUnit.MILLISECONDS), "it is told once");
         taken.close();
-        String success = told();
+        String success = reported();
         assertTrue(success.startsWith("The API and the web UI are served at "), success);
         starting.join();
         new Socket(loopback, address.getPort()).close();

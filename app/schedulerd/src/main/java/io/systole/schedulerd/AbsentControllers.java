@@ -10,7 +10,7 @@ import java.util.Optional;
 
 /// Gives a host whose controller has died a while to have it back.
 ///
-/// Pacemaker starts the controller again within seconds, and what the host runs goes on. But the next coordinator may ask
+/// Pacemaker starts the controller again within seconds, and the host's resources keep running. But the next coordinator may ask
 /// before that, and then any scheduler takes the host for lost: it would be fenced with all that runs well there. A host that
 /// has left the membership is another matter: it is not waited for.
 final class AbsentControllers {

@@ -15,7 +15,7 @@ import io.systole.pacemaker.archive.InputArchive;
 import io.systole.pacemaker.archive.Series;
 import io.systole.pacemaker.tools.NodeAttributes;
 import io.systole.pacemaker.tools.StockScheduler;
-import io.systole.pacemaker.wire.Question;
+import io.systole.pacemaker.wire.SchedulerRequest;
 import io.systole.scheduler.LiveScheduler;
 import io.systole.scheduler.Scheduler;
 import io.systole.scheduler.check.Breach;
@@ -38,7 +38,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/// Finds an answer to each question: the scheduler's; where that can't read the document, fails or takes too long,
+/// Finds an answer to each request: the scheduler's; where that can't read the document, fails or takes too long,
 /// that of Pacemaker's own scheduler; and where there is none at all, to do nothing for now.
 final class Decider {
     /// How long to wait before the next attempt where there is no decision.
@@ -52,7 +52,7 @@ final class Decider {
     /// Under `continuity` a failure may pass by itself, and Pacemaker's own scheduler would interrupt VMs.
     private static final int PATIENT_FAILURES = 3;
 
-    /// Pacemaker's scheduler plans the same for ever in some clusters: it must not be asked in a loop.
+    /// Pacemaker's scheduler plans the same forever in some clusters: it must not be asked in a loop.
     private static final int STOCK_RECHECKS = 10;
 
     /// The scheduler, as tests can replace it.
@@ -86,7 +86,7 @@ final class Decider {
     private Future<?> calculation = CompletableFuture.completedFuture("none yet");
 
     Decider(
-            Settings settings,
+            SchedulerSettings settings,
             InstantSource clock,
             PacemakerLog log,
             Scheduling scheduling,
@@ -105,10 +105,10 @@ final class Decider {
         this.transition = (int) (clock.millis() / 100 % 2_000_000_000);
     }
 
-    Decision decide(Question question) {
+    DaemonDecision decide(SchedulerRequest request) {
         transition++;
         Instant now = clock.instant();
-        Element document = question.document();
+        Element document = request.document();
         List<Problem> refusals = CibReader.refusals(document, "the document");
 
         Optional<String> awaited = absences.awaited(document, now);
@@ -134,51 +134,51 @@ final class Decider {
                     now,
                     new SchedulerNotice(Kind.UNREADABLE, refusals.getFirst().what()));
         String tooSlow = "a decision takes longer than " + limit.toSeconds() + " s";
-        if (!calculation.isDone()) return instead(question, now, tooSlow);
-        Future<Decision> decided = worker.submit(() -> calculate(question, now));
+        if (!calculation.isDone()) return instead(request, now, tooSlow);
+        Future<DaemonDecision> decided = worker.submit(() -> calculate(request, now));
         calculation = decided;
         try {
-            Decision decision = decided.get(limit.toMillis(), TimeUnit.MILLISECONDS);
+            DaemonDecision decision = decided.get(limit.toMillis(), TimeUnit.MILLISECONDS);
             failures = 0;
             stockPlans = 0;
             return decision;
         } catch (TimeoutException tooLong) {
-            return instead(question, now, tooSlow);
+            return instead(request, now, tooSlow);
         } catch (ExecutionException failed) {
             Throwable cause = failed.getCause();
-            return afterFailure(question, now, cause == null ? failed : cause);
+            return afterFailure(request, now, cause == null ? failed : cause);
         } catch (InterruptedException ended) {
             Thread.currentThread().interrupt();
             return nothing(document, now, Optional.empty());
         }
     }
 
-    Decision decide(Question.Reading.Unparsed unparsed) {
+    DaemonDecision decide(SchedulerRequest.Reading.Unparsed unparsed) {
         transition++;
         return byStock(
                 stock.decide(unparsed.document()),
-                unparsed.question().document(),
+                unparsed.request().document(),
                 clock.instant(),
                 new SchedulerNotice(Kind.UNREADABLE, unparsed.why()));
     }
 
     /// In place of a decision that can't be delivered: without any answer the controller would end.
-    Decision undeliverable(Question question) {
+    DaemonDecision undeliverable(SchedulerRequest request) {
         String why = "the plan does not fit into the controller's buffer; raise PCMK_ipc_buffer";
         return nothing(
-                question.document(),
+                request.document(),
                 clock.instant(),
                 Optional.of(new SchedulerNotice(Kind.UNDECIDED, why)));
     }
 
     /// The graph for the [WarmUp]. It does the work of a decision, but nothing is counted, logged or remembered.
-    String rehearse(Question question) {
+    String rehearse(SchedulerRequest request) {
         Instant now = clock.instant();
-        Cib cib = understand(question.document());
+        Cib cib = understand(request.document());
         Policy policy = Scheduler.policyOf(cib, now).orElse(Policy.PACEMAKER);
-        var decision = LiveScheduler.decide(cib, now, policy, 0, question.version());
-        var _ = ConfigurationProblems.of(question.document());
-        var _ = decision.schedule().explanation().summary().tell();
+        var decision = LiveScheduler.decide(cib, now, policy, 0, request.version());
+        var _ = ConfigurationProblems.of(request.document());
+        var _ = decision.schedule().explanation().summary().lines();
         return GraphXml.write(decision.graph());
     }
 
@@ -187,20 +187,20 @@ final class Decider {
                 document, installed.orElseGet(() -> CibReader.pacemakerOf(document)));
     }
 
-    private Decision calculate(Question question, Instant now) {
-        Element document = question.document();
+    private DaemonDecision calculate(SchedulerRequest request, Instant now) {
+        Element document = request.document();
         Cib cib = understand(document);
         Policy policy = Scheduler.policyOf(cib, now).orElse(Policy.PACEMAKER);
-        var decision = scheduling.decide(cib, now, policy, transition, question.version());
+        var decision = scheduling.decide(cib, now, policy, transition, request.version());
         logAccepted(words(decision.accepted()));
         logPlanWarning(decision.schedule().warning());
         var explanation = decision.schedule().explanation();
         var alarms = explanation.observation().alarms();
-        var summary = new ArrayList<>(explanation.summary().tell());
+        var summary = new ArrayList<>(explanation.summary().lines());
         for (AlarmState alarm : alarms)
-            if (alarm instanceof AlarmState.Open open) summary.add(open.tell());
+            if (alarm instanceof AlarmState.Open open) summary.add(open.describe());
         Series series = seriesOf(decision.graph(), problems.check(document));
-        return new Decision(
+        return new DaemonDecision(
                 transition,
                 GraphXml.write(decision.graph()),
                 now,
@@ -209,7 +209,8 @@ final class Decider {
                 summary,
                 decision.graph().hasWork()
                         ? Optional.empty()
-                        : Optional.of(new Decision.AtRest(decision.schedule().stays(), alarms)),
+                        : Optional.of(
+                                new DaemonDecision.AtRest(decision.schedule().stays(), alarms)),
                 words(decision.prevented()).map(it -> new SchedulerNotice(Kind.INCOMPLETE, it)),
                 decision.graph()
                         .header("recheck-by")
@@ -242,13 +243,13 @@ final class Decider {
         return fences && ofConfiguration == Series.INPUT ? Series.WARNING : ofConfiguration;
     }
 
-    private Decision afterFailure(Question question, Instant now, Throwable failure) {
+    private DaemonDecision afterFailure(SchedulerRequest request, Instant now, Throwable failure) {
         failures++;
         String what = "Systole failed to decide (%s).".formatted(placeOf(failure));
-        boolean isPatient = failures <= PATIENT_FAILURES && asksForContinuity(question, now);
-        if (!isPatient) return instead(question, now, placeOf(failure));
+        boolean isPatient = failures <= PATIENT_FAILURES && asksForContinuity(request, now);
+        if (!isPatient) return instead(request, now, placeOf(failure));
         log.error(what + " No actions for now; retrying in 10 s.");
-        return nothing(question.document(), now, Optional.empty());
+        return nothing(request.document(), now, Optional.empty());
     }
 
     private static String placeOf(Throwable failure) {
@@ -256,9 +257,9 @@ final class Decider {
         return trace.length == 0 ? failure.toString() : failure + " at " + trace[0];
     }
 
-    private static boolean asksForContinuity(Question question, Instant now) {
+    private static boolean asksForContinuity(SchedulerRequest request, Instant now) {
         try {
-            Cib cib = CibReader.understand(question.document());
+            Cib cib = CibReader.understand(request.document());
             return Scheduler.policyOf(cib, now).filter(Policy.CONTINUITY::equals).isPresent();
         } catch (RuntimeException unreadable) {
             return false;
@@ -266,13 +267,13 @@ final class Decider {
     }
 
     /// What Pacemaker's own scheduler would do.
-    private Decision instead(Question question, Instant now, String why) {
-        Element document = question.document();
+    private DaemonDecision instead(SchedulerRequest request, Instant now, String why) {
+        Element document = request.document();
         return byStock(
                 stock.decide(document), document, now, new SchedulerNotice(Kind.FAILING, why));
     }
 
-    private Decision byStock(
+    private DaemonDecision byStock(
             Optional<Element> answer, Element document, Instant now, SchedulerNotice why) {
         if (answer.isEmpty())
             return nothing(
@@ -280,7 +281,7 @@ final class Decider {
         Element graph = answer.get().with("transition_id", Integer.toString(transition));
         boolean hasWork =
                 graph.everything().anyMatch(step -> step.is("rsc_op") || step.is("crm_event"));
-        // The notice is written when the cluster is at rest, which only another question shows.
+        // The notice is written when the cluster is at rest, which only another request shows.
         stockPlans = hasWork ? stockPlans + 1 : 0;
         Optional<Instant> again =
                 hasWork && stockPlans <= STOCK_RECHECKS
@@ -288,14 +289,14 @@ final class Decider {
                         : Optional.empty();
         if (again.isPresent())
             graph = graph.with("recheck-by", Long.toString(again.get().getEpochSecond()));
-        return new Decision(
+        return new DaemonDecision(
                 transition,
                 CibWriter.write(graph),
                 now,
                 Series.ERROR,
                 kept(Series.ERROR, document),
                 List.of(),
-                hasWork ? Optional.empty() : Optional.of(Decision.AtRest.NOTHING),
+                hasWork ? Optional.empty() : Optional.of(DaemonDecision.AtRest.NOTHING),
                 Optional.of(why),
                 again);
     }
@@ -308,9 +309,9 @@ final class Decider {
                         .orElse(series.usualLimit());
     }
 
-    private Decision waiting(String why, Element document, Instant now) {
+    private DaemonDecision waiting(String why, Element document, Instant now) {
         log.notice(why);
-        return new Decision(
+        return new DaemonDecision(
                 transition,
                 emptyGraph(now.plus(MOMENT)),
                 now,
@@ -322,16 +323,17 @@ final class Decider {
                 Optional.of(now.plus(MOMENT)));
     }
 
-    private Decision nothing(Element document, Instant now, Optional<SchedulerNotice> notice) {
+    private DaemonDecision nothing(
+            Element document, Instant now, Optional<SchedulerNotice> notice) {
         Instant again = now.plus(PAUSE);
-        return new Decision(
+        return new DaemonDecision(
                 transition,
                 emptyGraph(again),
                 now,
                 Series.ERROR,
                 kept(Series.ERROR, document),
                 List.of(),
-                notice.map(_ -> Decision.AtRest.NOTHING),
+                notice.map(_ -> DaemonDecision.AtRest.NOTHING),
                 notice,
                 Optional.of(again));
     }

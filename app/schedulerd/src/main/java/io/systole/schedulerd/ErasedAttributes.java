@@ -25,12 +25,12 @@ final class ErasedAttributes {
 
     /// A host that is worth waiting for now.
     Optional<String> awaited(Element document, Instant now) {
-        boolean canTell =
+        boolean isConclusive =
                 CibDocument.option(document, "dc-version")
                         .flatMap(PacemakerVersion::parse)
                         .filter(PacemakerVersion::recordsFeatureSetOfEachHost)
                         .isPresent();
-        if (!canTell) return Optional.empty();
+        if (!isConclusive) return Optional.empty();
         Optional<String> awaited = Optional.empty();
         for (Element state : document.child("status").map(Element::children).orElse(List.of())) {
             String host = state.attribute("uname", "");

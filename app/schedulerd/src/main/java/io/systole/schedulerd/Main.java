@@ -37,7 +37,7 @@ public final class Main {
             log.warning(
                     "Pacemaker has started Systole again."
                             + " If no line above says why it ended, it was killed or had too little memory.");
-        var settings = Settings.ofEnvironment(System.getenv());
+        var settings = SchedulerSettings.ofEnvironment(System.getenv());
         var daemon = new SchedulerDaemon(settings, log, InstantSource.system());
         Thread serving = Thread.currentThread();
         Runtime.getRuntime().addShutdownHook(new Thread(() -> end(daemon, serving)));
@@ -55,7 +55,7 @@ public final class Main {
         daemon.stop();
         try {
             serving.join();
-        } catch (InterruptedException enough) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
     }

@@ -17,7 +17,7 @@ import java.util.function.BiConsumer;
 
 /// Writes lines into the log that all daemons of Pacemaker share, in their form, and into syslog.
 ///
-/// Where the log can't be written, lines are lost: deciding goes on.
+/// Where the log can't be written, lines are lost: scheduling continues.
 final class PacemakerLog {
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("MMM dd HH:mm:ss.SSS", Locale.ENGLISH);
@@ -91,7 +91,7 @@ final class PacemakerLog {
             Files.writeString(
                     file.get(), line, UTF_8, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
         } catch (IOException unwritable) {
-            // There is no other place to tell it.
+            // There is no other place to report it.
         }
     }
 }

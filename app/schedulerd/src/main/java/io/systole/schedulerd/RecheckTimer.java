@@ -56,7 +56,7 @@ final class RecheckTimer {
         waiting = Optional.empty();
     }
 
-    /// Goes on until a question cancels it, or another host has become the DC.
+    /// Continues until a request cancels it, or another host has become the DC.
     private void remind(String dc, Instant when) {
         try {
             Thread.sleep(Duration.between(clock.instant(), when));
@@ -66,7 +66,7 @@ final class RecheckTimer {
                 if (isIdle)
                     attributes.set(dc, ATTRIBUTE, Long.toString(clock.instant().getEpochSecond()));
             }
-        } catch (InterruptedException asked) {
+        } catch (InterruptedException failure) {
             Thread.currentThread().interrupt();
         }
     }

@@ -3,7 +3,7 @@ package io.systole.schedulerd;
 import io.systole.control.SchedulerNotice;
 import io.systole.pacemaker.archive.InputArchive;
 import io.systole.pacemaker.archive.InputArchive.Slot;
-import io.systole.pacemaker.wire.Question;
+import io.systole.pacemaker.wire.SchedulerRequest;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;
@@ -12,7 +12,7 @@ import java.util.concurrent.CompletableFuture;
 /// Keeps for people and tools what was decided: the saved document, and lines in the log in the words of Pacemaker's own
 /// scheduler, which tools look for.
 ///
-/// A large document takes a second to be packed, which the next question does not wait for: a thread of its own saves, one
+/// A large document takes a second to be compressed, which the next request does not wait for: a thread of its own saves, one
 /// document at a time.
 final class Records {
     private final InputArchive archive;
@@ -30,17 +30,17 @@ final class Records {
         this.log = log;
     }
 
-    /// Where the document of the question will be saved, or is already because it is still that of the last question.
-    Slot slotFor(Question question, Decision decision) {
+    /// Where the document of the request will be saved, or is already because it is still that of the last request.
+    Slot slotFor(SchedulerRequest request, DaemonDecision decision) {
         boolean isSaved =
                 saved.filter(slot -> slot.series() == decision.series()).isPresent()
-                        && question.document().attributes().equals(version);
+                        && request.document().attributes().equals(version);
         return isSaved ? saved.get() : archive.next(decision.series(), decision.kept());
     }
 
-    void keep(Question question, Decision decision, Slot slot) {
+    void keep(SchedulerRequest request, DaemonDecision decision, Slot slot) {
         if (!decision.notice().equals(logged))
-            decision.notice().ifPresent(it -> log.error(it.tell()));
+            decision.notice().ifPresent(it -> log.error(it.describe()));
         logged = decision.notice();
         for (String line : decision.summary()) log.notice("Actions: " + line);
         String what = "Calculated transition %d".formatted(decision.transition());
@@ -50,7 +50,7 @@ final class Records {
             case WARNING -> log.warning(what + " (with warnings)" + where);
             case ERROR -> log.error(what + " (with errors)" + where);
         }
-        if (saved.filter(slot::equals).isEmpty()) save(question, decision, slot);
+        if (saved.filter(slot::equals).isEmpty()) save(request, decision, slot);
     }
 
     /// Waits until everything is saved.
@@ -58,19 +58,19 @@ final class Records {
         saving.join();
     }
 
-    private void save(Question question, Decision decision, Slot slot) {
+    private void save(SchedulerRequest request, DaemonDecision decision, Slot slot) {
         boolean wasDiskUsable = saving.join();
-        version = question.document().attributes();
+        version = request.document().attributes();
         saved = Optional.of(slot);
         saving =
                 CompletableFuture.supplyAsync(
-                        () -> isSaved(question, decision, slot, wasDiskUsable));
+                        () -> isSaved(request, decision, slot, wasDiskUsable));
     }
 
     private boolean isSaved(
-            Question question, Decision decision, Slot slot, boolean wasDiskUsable) {
+            SchedulerRequest request, DaemonDecision decision, Slot slot, boolean wasDiskUsable) {
         try {
-            archive.save(slot, question.document(), decision.at());
+            archive.save(slot, request.document(), decision.at());
             return true;
         } catch (IOException unwritable) {
             // Once is enough: the next one will most likely fail as well.

@@ -6,29 +6,29 @@ import io.systole.pacemaker.libqb.IpcServer;
 import io.systole.pacemaker.tools.NodeAttributes;
 import io.systole.pacemaker.tools.PacemakerTools;
 import io.systole.pacemaker.tools.Programs;
-import io.systole.pacemaker.wire.Answer;
 import io.systole.pacemaker.wire.MalformedMessageException;
 import io.systole.pacemaker.wire.Message;
 import io.systole.pacemaker.wire.MessageReader;
 import io.systole.pacemaker.wire.MessageWriter;
-import io.systole.pacemaker.wire.Question;
+import io.systole.pacemaker.wire.SchedulerReply;
+import io.systole.pacemaker.wire.SchedulerRequest;
 import io.systole.scheduler.LiveScheduler;
-import io.systole.schedulerd.NewestQuestions.Asked;
+import io.systole.schedulerd.LatestRequests.Asked;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Map;
 import java.util.WeakHashMap;
 import org.jspecify.annotations.Nullable;
 
-/// Serves the cluster's controller: takes its questions, answers them, saves and logs what was decided.
+/// Serves the cluster's controller: takes its requests, answers them, saves and logs what was decided.
 ///
-/// libqb's thread only takes messages: a controller that can't deliver its next question restarts. Another thread
+/// libqb's thread only takes messages: a controller that can't deliver its next request restarts. Another thread
 /// decides. The answer goes out before anything touches the disk.
 final class SchedulerDaemon {
     /// What Pacemaker's own daemons ask for.
     private static final int BUFFER_SIZE = 128 * 1024;
 
-    /// After so many answers without a pause, the next question has to wait for the collector.
+    /// After so many answers without a pause, the next request has to wait for the collector.
     private static final int MOST_UNCOLLECTED = 3;
 
     /// Until it is saved, the last document can't be freed.
@@ -38,17 +38,17 @@ final class SchedulerDaemon {
     private final Watchdog watchdog;
     private final Decider decider;
     private final Records records;
-    private final ToldAttributes told;
+    private final PublishedAttributes published;
     private final IpcServer server;
     private final Map<IpcConnection, MessageReader> readers = new WeakHashMap<>();
-    private final NewestQuestions questions = new NewestQuestions();
+    private final LatestRequests requests = new LatestRequests();
     private final RecheckTimer recheck;
     private final WarmUp warmUp;
     private int messages;
     private int uncollected;
     private volatile @Nullable Throwable failure;
 
-    SchedulerDaemon(Settings settings, PacemakerLog log, InstantSource clock) {
+    SchedulerDaemon(SchedulerSettings settings, PacemakerLog log, InstantSource clock) {
         this(
                 settings,
                 log,
@@ -59,20 +59,20 @@ final class SchedulerDaemon {
     }
 
     SchedulerDaemon(
-            Settings settings,
+            SchedulerSettings settings,
             PacemakerLog log,
             InstantSource clock,
             Decider.Scheduling scheduling,
             NodeAttributes attributes,
             PacemakerTools tools) {
         this.log = log;
-        this.watchdog = new Watchdog(settings.standstill(), this::endAtOnce);
+        this.watchdog = new Watchdog(settings.stallLimit(), this::endAtOnce);
         this.decider =
                 new Decider(settings, clock, log, scheduling, tools.installedVersion(), attributes);
         this.warmUp = new WarmUp(settings.warmUps(), decider::rehearse, log);
         this.recheck = new RecheckTimer(tools, attributes, clock);
         this.records = new Records(new InputArchive(settings.inputs()), log);
-        this.told = new ToldAttributes(attributes);
+        this.published = new PublishedAttributes(attributes);
         this.server =
                 new IpcServer(
                         settings.service(), settings.transport(), BUFFER_SIZE, this::received);
@@ -94,7 +94,7 @@ final class SchedulerDaemon {
         answering.interrupt();
         try {
             answering.join();
-        } catch (InterruptedException enough) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
         recheck.cancel();
@@ -128,16 +128,17 @@ final class SchedulerDaemon {
 
     private void handle(IpcConnection connection, Message message) {
         if (message.wantsReceipt()) connection.sendResponse(MessageWriter.receipt(message));
-        if (Question.isAsked(message))
-            questions.put(new Asked(connection, connection.bufferSize(), message));
-        else if (Question.read(message) instanceof Question.Reading.Unreadable(var why))
+        if (SchedulerRequest.isAsked(message))
+            requests.put(new Asked(connection, connection.bufferSize(), message));
+        else if (SchedulerRequest.read(message)
+                instanceof SchedulerRequest.Reading.Unreadable(var why))
             log.warning("A scheduler request was ignored: " + why);
     }
 
     private void answerAll() {
         try {
             while (!Thread.currentThread().isInterrupted()) {
-                if (questions.isEmpty() && !warmUp.isOver()) {
+                if (requests.isEmpty() && !warmUp.isOver()) {
                     watchdog.watch(warmUp::round);
                 } else {
                     giveMemoryBack();
@@ -150,49 +151,50 @@ final class SchedulerDaemon {
     }
 
     private void answerNext() throws InterruptedException {
-        Asked asked = questions.take();
+        Asked asked = requests.take();
         watchdog.watch(() -> decide(asked));
         uncollected++;
     }
 
     /// By itself the serial collector frees old documents only when the heap has reached its limit, a quarter of the host's memory.
     private void giveMemoryBack() throws InterruptedException {
-        if (!questions.isEmpty() && uncollected < MOST_UNCOLLECTED) return;
+        if (!requests.isEmpty() && uncollected < MOST_UNCOLLECTED) return;
         uncollected = 0;
         System.gc();
-        if (questions.staysEmptyFor(UNTIL_SAVED)) System.gc();
+        if (requests.staysEmptyFor(UNTIL_SAVED)) System.gc();
     }
 
     private void decide(Asked asked) {
         recheck.cancel();
-        switch (Question.read(asked.message())) {
-            case Question.Reading.Asked(var question) ->
-                    answer(asked, question, decider.decide(question));
-            case Question.Reading.Unparsed it -> answer(asked, it.question(), decider.decide(it));
-            case Question.Reading.Unrelated _ -> {}
-            case Question.Reading.Unreadable(var why) ->
+        switch (SchedulerRequest.read(asked.message())) {
+            case SchedulerRequest.Reading.Asked(var request) ->
+                    answer(asked, request, decider.decide(request));
+            case SchedulerRequest.Reading.Unparsed it ->
+                    answer(asked, it.request(), decider.decide(it));
+            case SchedulerRequest.Reading.Unrelated _ -> {}
+            case SchedulerRequest.Reading.Unreadable(var why) ->
                     log.warning("A scheduler request was ignored: " + why);
         }
     }
 
-    private void answer(Asked asked, Question question, Decision decision) {
-        if (questions.isOutdated(asked) || Thread.currentThread().isInterrupted()) return;
-        if (!deliver(asked, question, decision))
-            deliver(asked, question, decider.undeliverable(question));
+    private void answer(Asked asked, SchedulerRequest request, DaemonDecision decision) {
+        if (requests.isOutdated(asked) || Thread.currentThread().isInterrupted()) return;
+        if (!deliver(asked, request, decision))
+            deliver(asked, request, decider.undeliverable(request));
     }
 
     /// @return false if the answer is too large for the client
-    private boolean deliver(Asked asked, Question question, Decision decision) {
-        InputArchive.Slot slot = records.slotFor(question, decision);
-        String text = new Answer(question, decision.graph(), slot.path().toString()).toXml();
+    private boolean deliver(Asked asked, SchedulerRequest request, DaemonDecision decision) {
+        InputArchive.Slot slot = records.slotFor(request, decision);
+        String text = new SchedulerReply(request, decision.graph(), slot.path().toString()).toXml();
         var frames =
                 MessageWriter.event(asked.message().layout(), ++messages, text, asked.bufferSize());
         if (frames.getFirst().length > asked.bufferSize()) return false;
         server.sendEvents(asked.client(), frames);
-        records.keep(question, decision, slot);
+        records.keep(request, decision, slot);
         decision.atRest()
-                .ifPresent(rest -> told.tell(question.document(), rest, decision.notice()));
-        decision.askAgain().ifPresent(when -> recheck.set(question.document(), when));
+                .ifPresent(rest -> published.publish(request.document(), rest, decision.notice()));
+        decision.askAgain().ifPresent(when -> recheck.set(request.document(), when));
         return true;
     }
 }

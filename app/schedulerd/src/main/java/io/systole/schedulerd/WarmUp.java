@@ -2,27 +2,27 @@ package io.systole.schedulerd;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.systole.pacemaker.wire.Answer;
 import io.systole.pacemaker.wire.Layout;
 import io.systole.pacemaker.wire.Message;
 import io.systole.pacemaker.wire.MessageText;
-import io.systole.pacemaker.wire.Question;
+import io.systole.pacemaker.wire.SchedulerReply;
+import io.systole.pacemaker.wire.SchedulerRequest;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.function.Function;
 
-/// Decides about an example cluster, so that Java has compiled the scheduler before it is needed: the first real question to most
+/// Decides about an example cluster, so that Java has compiled the scheduler before it is needed: the first real request to most
 /// hosts comes when the DC has just died. The answers go nowhere.
 final class WarmUp {
     /// Three events under two policies.
-    static final int DIFFERENT_QUESTIONS = 6;
+    static final int DIFFERENT_REQUESTS = 6;
 
-    private final Function<Question, String> planning;
+    private final Function<SchedulerRequest, String> planning;
     private final PacemakerLog log;
     private int remaining;
 
     /// @param planning gives the graph, and has no other effect
-    WarmUp(int rounds, Function<Question, String> planning, PacemakerLog log) {
+    WarmUp(int rounds, Function<SchedulerRequest, String> planning, PacemakerLog log) {
         this.remaining = rounds;
         this.planning = planning;
         this.log = log;
@@ -32,15 +32,16 @@ final class WarmUp {
         return remaining == 0;
     }
 
-    /// Takes some milliseconds, so that a real question hardly waits for it.
+    /// Takes some milliseconds, so that a real request hardly waits for it.
     void round() {
         try {
-            byte[] text = question(--remaining).getBytes(UTF_8);
+            byte[] text = request(--remaining).getBytes(UTF_8);
             var reading =
-                    Question.read(new Message(0, Layout.UNTIL_3_0_0, 0, MessageText.plain(text)));
-            if (!(reading instanceof Question.Reading.Asked(var question)))
+                    SchedulerRequest.read(
+                            new Message(0, Layout.UNTIL_3_0_0, 0, MessageText.plain(text)));
+            if (!(reading instanceof SchedulerRequest.Reading.Asked(var request)))
                 throw new IllegalStateException("the example is no question: " + reading);
-            var _ = new Answer(question, planning.apply(question), "").toXml();
+            var _ = new SchedulerReply(request, planning.apply(request), "").toXml();
         } catch (RuntimeException | StackOverflowError failure) {
             remaining = 0;
             log.warning(
@@ -49,7 +50,7 @@ final class WarmUp {
         }
     }
 
-    static String question(int number) {
+    static String request(int number) {
         String option = "<nvpair id=\"option-cluster-name\"";
         String policy =
                 "<nvpair id=\"policy\" name=\"scheduling-policy\" value=\"%s\"/>"

@@ -9,7 +9,7 @@ import java.util.concurrent.TimeUnit;
 /// Ends the process when a task that it watches takes too long.
 ///
 /// A daemon that has died is started again within a second; one that hangs ends Pacemaker on its host. The case that no thread
-/// runs at all is for a watcher outside: it can tell, for this one wakes every ten seconds.
+/// runs at all is for a watcher outside: it can tell, because this one wakes every ten seconds.
 final class Watchdog {
     private final Duration limit;
     private final Runnable end;

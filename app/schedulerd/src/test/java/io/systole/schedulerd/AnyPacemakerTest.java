@@ -34,7 +34,7 @@ class AnyPacemakerTest extends RunningDaemon {
 
     @ParameterizedTest
     @EnumSource
-    void questionsAreTakenDuringACalculationAndOnlyTheNewestIsAnswered(Layout layout)
+    void requestsAreTakenDuringACalculationAndOnlyTheNewestIsAnswered(Layout layout)
             throws Exception {
         var begun = new Semaphore(0);
         var mayEnd = new Semaphore(0);

@@ -39,16 +39,16 @@ final class Asker implements AutoCloseable {
     /// Asks without waiting.
     void put(Element document) {
         number++;
-        String question =
+        String request =
                 "<q t=\"crmd\" subt=\"request\" crm_task=\"pe_calc\" crm_sys_to=\"pengine\" crm_sys_from=\"crmd\" reference=\"r%d\" version=\"3.16.1\"><crm_xml>%s</crm_xml></q>"
                         .formatted(number, CibWriter.write(document));
         int buffer = layout == Layout.UNTIL_3_0_0 ? Integer.MAX_VALUE : BUFFER;
-        send(question, buffer);
+        send(request, buffer);
     }
 
     /// Returns when the daemon has taken all that was sent.
     void untilTaken() {
-        MessageWriter.question(layout, number, "<hello/>", BUFFER).forEach(client::send);
+        MessageWriter.requestWithReceipt(layout, number, "<hello/>", BUFFER).forEach(client::send);
         assertTrue(client.response(PATIENCE).isPresent(), "the daemon takes messages");
     }
 

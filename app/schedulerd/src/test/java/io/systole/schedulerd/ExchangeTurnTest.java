@@ -56,11 +56,11 @@ class ExchangeTurnTest {
                     no answer from Pacemaker     @ refused with 75 @ touch silent
                     """)
     void anExchangeWaitsForOthersButNotForACrashedOne(
-            String situation, String expected, String other, @TempDir Path folder)
+            String situation, String expected, String other, @TempDir Path directory)
             throws Exception {
         Process shell =
                 new ProcessBuilder("sh", "-c", SCRIPT, SCRIPTS.toAbsolutePath().toString(), other)
-                        .directory(folder.toFile())
+                        .directory(directory.toFile())
                         .redirectErrorStream(true)
                         .start();
         assertEquals(

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 abstract class RunningDaemon {
     static final Duration PATIENCE = Duration.ofSeconds(30);
 
-    @TempDir Path folder;
+    @TempDir Path directory;
     final BlockingQueue<String> attributes = new LinkedBlockingQueue<>();
 
     /// What the controller is found doing before it is idle.
@@ -59,15 +59,15 @@ abstract class RunningDaemon {
     Asker start(Layout layout, Decider.Scheduling scheduling, Duration limit) {
         String service = "systole-test-" + ProcessHandle.current().pid() + "-" + System.nanoTime();
         var settings =
-                new Settings(
+                new SchedulerSettings(
                         service,
                         Transport.SHARED_MEMORY,
-                        folder.resolve("inputs"),
-                        folder.resolve("crm_simulate"),
+                        directory.resolve("inputs"),
+                        directory.resolve("crm_simulate"),
                         limit,
                         PATIENCE,
                         2);
-        var log = new PacemakerLog(Optional.of(folder.resolve("log")), "xen1");
+        var log = new PacemakerLog(Optional.of(directory.resolve("log")), "xen1");
         var recorded =
                 new NodeAttributes() {
                     @Override
@@ -108,7 +108,7 @@ abstract class RunningDaemon {
     }
 
     Asker start() throws IOException {
-        Files.createDirectories(folder.resolve("inputs"));
+        Files.createDirectories(directory.resolve("inputs"));
         return start(Layout.UNTIL_3_0_0, LiveScheduler::decide, PATIENCE);
     }
 
@@ -149,11 +149,11 @@ abstract class RunningDaemon {
     }
 
     String log() throws IOException {
-        return Files.readString(folder.resolve("log"));
+        return Files.readString(directory.resolve("log"));
     }
 
     void stockSchedulerSays(String graph) throws IOException {
-        Path program = folder.resolve("crm_simulate");
+        Path program = directory.resolve("crm_simulate");
         Files.writeString(program, "#!/bin/sh\ncat >/dev/null\necho '%s'\n".formatted(graph));
         Files.setPosixFilePermissions(program, PosixFilePermissions.fromString("rwxr-xr-x"));
     }

@@ -31,7 +31,7 @@ class SchedulerDaemonTest extends RunningDaemon {
     @ParameterizedTest
     @EnumSource
     void theControllerIsAnsweredInItsOwnLayout(Layout layout) throws Exception {
-        Files.createDirectories(folder.resolve("inputs"));
+        Files.createDirectories(directory.resolve("inputs"));
         try (var controller = start(layout, LiveScheduler::decide, PATIENCE)) {
             Element answer = controller.ask(drained("pacemaker"));
             assertEquals("r1", answer.attribute("reference", ""));
@@ -53,13 +53,13 @@ class SchedulerDaemonTest extends RunningDaemon {
 
     @Test
     void theDocumentIsSavedOnceWithItsTime() throws Exception {
-        Path first = folder.resolve("inputs/pe-input-0.bz2");
+        Path first = directory.resolve("inputs/pe-input-0.bz2");
         try (var controller = start()) {
             Element document = drained("pacemaker");
             assertEquals(first.toString(), pathIn(controller.ask(document)));
             assertEquals(first.toString(), pathIn(controller.ask(document)));
             String second = pathIn(controller.ask(document.with("epoch", "77")));
-            assertEquals(folder.resolve("inputs/pe-input-1.bz2").toString(), second);
+            assertEquals(directory.resolve("inputs/pe-input-1.bz2").toString(), second);
         }
         end();
         try (var in =
@@ -68,11 +68,11 @@ class SchedulerDaemonTest extends RunningDaemon {
             String saved = new String(in.readAllBytes(), UTF_8);
             assertTrue(saved.contains("execution-date="), saved);
         }
-        assertEquals("2", Files.readString(folder.resolve("inputs/pe-input.last")));
+        assertEquals("2", Files.readString(directory.resolve("inputs/pe-input.last")));
     }
 
     @Test
-    void withoutRoomForSavedDocumentsDecidingGoesOn() throws Exception {
+    void withoutRoomForSavedDocumentsDecidingContinues() throws Exception {
         try (var controller = start(Layout.UNTIL_3_0_0, LiveScheduler::decide, PATIENCE)) {
             for (int i = 0; i < 3; i++)
                 assertTrue(
@@ -172,7 +172,7 @@ class SchedulerDaemonTest extends RunningDaemon {
     }
 
     @Test
-    void whyAMachineStaysIsToldOnItsHost() throws Exception {
+    void whyAMachineStaysIsReportedOnItsHost() throws Exception {
         try (var controller = start()) {
             Element stuck =
                     founding(

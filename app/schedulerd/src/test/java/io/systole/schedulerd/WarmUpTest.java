@@ -23,9 +23,9 @@ class WarmUpTest {
         var plans = new ArrayList<String>();
         var warmUp =
                 new WarmUp(
-                        WarmUp.DIFFERENT_QUESTIONS,
-                        question -> {
-                            var cib = CibReader.understand(question.document());
+                        WarmUp.DIFFERENT_REQUESTS,
+                        request -> {
+                            var cib = CibReader.understand(request.document());
                             var policy = Scheduler.policyOf(cib, Instant.now()).orElseThrow();
                             String graph =
                                     GraphXml.write(
@@ -47,8 +47,8 @@ class WarmUpTest {
     }
 
     @Test
-    void aFailureEndsOnlyTheWarmUp(@TempDir Path folder) throws IOException {
-        Path log = folder.resolve("log");
+    void aFailureEndsOnlyTheWarmUp(@TempDir Path directory) throws IOException {
+        Path log = directory.resolve("log");
         var warmUp =
                 new WarmUp(
                         5,

@@ -19,13 +19,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// Reads the documents of Pacemaker's regression suites, if they are next to the project.
 class CorpusTest {
     private static List<Path> documents(String suite) throws IOException {
-        Path folder =
+        Path directory =
                 Path.of(System.getProperty("systole.home", "../.."))
                         .resolve("../shared")
                         .resolve(suite)
                         .resolve("xml");
-        assumeTrue(Files.isDirectory(folder), "there is no " + folder);
-        try (Stream<Path> files = Files.list(folder)) {
+        assumeTrue(Files.isDirectory(directory), "there is no " + directory);
+        try (Stream<Path> files = Files.list(directory)) {
             return files.sorted().toList();
         }
     }

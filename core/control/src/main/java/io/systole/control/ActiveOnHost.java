@@ -17,7 +17,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/// The resources that are active on a host, according to the operation histories. Tells whether the host may be
+/// The resources that are active on a host, according to the operation histories. Determines whether the host may be
 /// powered off, so a resource in doubt counts as active.
 public final class ActiveOnHost {
     private static final Comparator<HistoryEntry> OLDEST_FIRST =
@@ -97,13 +97,13 @@ public final class ActiveOnHost {
     private static boolean isActive(List<HistoryEntry> history) {
         return history.stream().anyMatch(ActiveOnHost::isPending)
                 || history.stream()
-                        .filter(ActiveOnHost::tellsState)
+                        .filter(ActiveOnHost::indicatesState)
                         .max(OLDEST_FIRST)
                         .filter(last -> !saysStopped(last))
                         .isPresent();
     }
 
-    private static boolean tellsState(HistoryEntry entry) {
+    private static boolean indicatesState(HistoryEntry entry) {
         return switch (entry.task()) {
             case Task.START, Task.STOP, Task.PROMOTE, Task.DEMOTE, Task.MONITOR -> true;
             default -> entry.task().isMigration();

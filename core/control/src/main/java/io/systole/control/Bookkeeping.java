@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 public final class Bookkeeping {
     private Bookkeeping() {}
 
-    /// What else differs between two configurations. The reason for a request is told when it is given, but not when it goes.
+    /// What else differs between two configurations. The reason for a request is reported when it is given, but not when it goes.
     public static List<String> otherChanges(Element before, Element after, Disclosure disclosure) {
         if (CibDocument.isSame(before, after)) return List.of();
         Set<String> reasons =

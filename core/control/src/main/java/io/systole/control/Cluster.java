@@ -120,12 +120,12 @@ public interface Cluster {
         return new Reported.Known<>(FenceDevices.reaching(document(), host));
     }
 
-    /// The progress of the live migrations that are under way, by resource, as far as the hypervisors tell it.
+    /// The progress of the live migrations that are under way, by resource, as far as the hypervisors report it.
     default Map<String, MigrationProgress> migrations() {
         return Map.of();
     }
 
-    /// What failed migrations have left in the hypervisors, as far as the hosts tell it. It may be asked often.
+    /// What failed migrations have left in the hypervisors, as far as the hosts report it. It may be asked often.
     default List<DomainTrouble> domainTroubles() {
         return List.of();
     }
@@ -142,7 +142,7 @@ public interface Cluster {
         return cleanUp(resource);
     }
 
-    /// A clean-up whose risk the operator has accepted. Only a server needs to be told that.
+    /// A clean-up whose risk the operator has accepted. Only a server needs to know that.
     ///
     /// @return why it was refused, if it was
     default Optional<String> cleanUpDespiteRisk(String resource, Optional<NodeName> host) {

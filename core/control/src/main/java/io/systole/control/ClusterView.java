@@ -29,7 +29,7 @@ import java.util.function.Function;
 /// @param nextTry   when the scheduler will retry something by itself
 /// @param outdated  when time alone may change the answers
 /// @param stays     resources that should leave their node, but are held there
-/// @param forgone   moves that are not made for a mere preference
+/// @param skippedMoves   moves that are not made for a mere preference
 /// @param outlook   what an unsettled cluster has yet to do
 public record ClusterView(
         Snapshot snapshot,
@@ -37,7 +37,7 @@ public record ClusterView(
         Optional<Instant> nextTry,
         Optional<Instant> outdated,
         List<HeldResource> stays,
-        List<Schedule.Forgone> forgone,
+        List<Schedule.Skipped> skippedMoves,
         Outlook outlook) {
 
     private static final String FEATURE_SET = "3.19.0";
@@ -77,7 +77,7 @@ public record ClusterView(
                 decision.graph().hasWork()
                         ? decision.schedule().stays()
                         : stays.apply(decision.schedule()),
-                decision.schedule().forgone(),
+                decision.schedule().skippedMoves(),
                 outlook);
     }
 
@@ -100,7 +100,7 @@ public record ClusterView(
                 schedule.nextRetry(),
                 Optional.empty(),
                 Advisor.stays(schedule),
-                schedule.forgone(),
+                schedule.skippedMoves(),
                 Outlook.UNKNOWN);
     }
 

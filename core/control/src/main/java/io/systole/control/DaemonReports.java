@@ -7,7 +7,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/// What Corosync, the fencer and the hosts know, and the document does not tell.
+/// What Corosync, the fencer and the hosts know, and the document does not show.
 ///
 /// @param fenceHistory the latest first
 public record DaemonReports(

@@ -111,7 +111,7 @@ public final class Drain {
                 .flatMap(note -> {
                     try {
                         return Optional.of(Instant.parse(note.split(" ", 2)[0]));
-                    } catch (DateTimeParseException handwritten) {
+                    } catch (DateTimeParseException malformed) {
                         return Optional.empty();
                     }
                 });

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 
 /// Brings back an earlier configuration. What operators have under way is no configuration, and stays as it is: drains and
-/// maintenance runs of the present go on, and those of the past don't begin again. The same holds for failed checks.
+/// maintenance runs of the present continue, and those of the past don't begin again. The same holds for failed checks.
 public final class EarlierConfiguration {
     private static final List<String> UNDER_WAY =
             List.of("standby", "systole-drain", "systole-reason", "systole-run");

@@ -25,7 +25,7 @@ public sealed interface HostState {
     /// @param exhausted the VMs among them that have used up their `migration-attempts`
     record Blocked(List<Remaining> remaining, Optional<Instant> nextTry, List<String> exhausted)
             implements HostState {
-        /// Whether a command that waits for the host should go on waiting.
+        /// Whether a command that waits for the host should keep waiting.
         public boolean isWorthWaitingFor() {
             return nextTry.isPresent() && exhausted.isEmpty();
         }

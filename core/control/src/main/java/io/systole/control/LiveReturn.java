@@ -18,7 +18,7 @@ public final class LiveReturn {
                 TemporaryRule.target(before.document(), resource)
                         .equals(TemporaryRule.target(changed, resource)));
         if (called.isEmpty()) return changed;
-        // The plan alone does not tell: a move may become possible only later, when a clone has set
+        // The plan alone is not enough: a move may become possible only later, when a clone has set
         // an attribute there.
         Set<String> cold =
                 before.observe().primitives().stream()

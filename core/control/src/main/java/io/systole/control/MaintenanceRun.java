@@ -54,7 +54,7 @@ public final class MaintenanceRun {
         }
     }
 
-    /// What the state of a host does not tell. It stands behind it: `1:working failed ran=web`.
+    /// What the state of a host does not show. It stands behind it: `1:working failed ran=web`.
     public enum Remark {
         /// The work on the host has failed.
         FAILED,

@@ -59,7 +59,7 @@ public record OperatorWords(Element document, List<PastFencing> fencings) {
                         .filter(it ->
                                 !(it.reason() instanceof Reason.Note
                                         || (it.reason() instanceof Reason.Unhealthy
-                                                && why.outcome().well())
+                                                && why.outcome().healthy())
                                         || it.reason() instanceof Reason.FewFailures
                                         || it.reason() instanceof Reason.WaitsForOperation
                                         || it.reason() instanceof Reason.WaitsForFencing))

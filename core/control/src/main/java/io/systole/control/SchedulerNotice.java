@@ -84,7 +84,7 @@ public record SchedulerNotice(Kind kind, String detail) {
         };
     }
 
-    public String tell() {
+    public String describe() {
         return what() + " " + advice();
     }
 }

@@ -11,7 +11,7 @@ import java.util.Optional;
 
 /// A location rule that moves a resource to a host once, and expires by itself. It has the ids and the form of
 /// a rule by `crm_resource --move --lifetime`, so all tools know it.
-/// Its score tells it from a rule that an administrator made with that tool: that is a [Wish], and stays.
+/// Its score distinguishes it from a rule that an administrator made with that tool: that is a [Wish], and stays.
 final class TemporaryRule {
     private static final Duration LIFETIME = Duration.ofMinutes(30);
     private static final String PREFIX = RequestedLocation.PREFER;

@@ -31,7 +31,7 @@ public record Wish(Kind kind, NodeName host, Optional<Instant> until) {
     private static final String BAN = RequestedLocation.BAN;
 
     /// `web is pinned to xen2 until 2026-01-05T09:00:00Z`
-    public String tell(String resource) {
+    public String describe(String resource) {
         String what =
                 switch (kind) {
                     case PIN -> " is pinned to ";

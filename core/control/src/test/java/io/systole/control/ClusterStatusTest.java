@@ -42,7 +42,7 @@ class ClusterStatusTest {
     }
 
     @Test
-    void aStopWhereItRunsIsTold() {
+    void aStopWhereItRunsIsReported() {
         assertEquals(State.STOPPING, web(Documents.stopping()).state());
     }
 }

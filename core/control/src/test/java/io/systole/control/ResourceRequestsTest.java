@@ -108,7 +108,7 @@ class ResourceRequestsTest {
     }
 
     @Test
-    void thePlanOfARestartTellsWhereTheResourceStartsAgainAndHowLongItIsDown() {
+    void thePlanOfARestartReportsWhereTheResourceStartsAgainAndHowLongItIsDown() {
         var plan =
                 PlanReport.of(
                         cluster(Documents.settled()), Supposition.of(new RestartResource("web")));

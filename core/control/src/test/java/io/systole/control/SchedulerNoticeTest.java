@@ -45,7 +45,7 @@ class SchedulerNoticeTest {
         "incomplete, could do harm: the cause, CONTINUITY",
         "unreadable, read the configuration: the cause, PACEMAKER"
     })
-    void statusAndDoctorTellIt(String kind, String words, String policy) {
+    void statusAndDoctorReportIt(String kind, String words, String policy) {
         Policy inForce = policy.equals("CONTINUITY") ? Policy.CONTINUITY : Policy.PACEMAKER;
         var snapshot =
                 new Snapshot(notedOnFirstHost(kind, "1"), Instant.EPOCH, _ -> Policy.CONTINUITY);
@@ -66,7 +66,7 @@ class SchedulerNoticeTest {
     }
 
     @Test
-    void whatAFormerDcHasLeftIsNotTold() {
+    void whatAFormerDcHasLeftIsNotReported() {
         assertEquals(List.of(), SchedulerNotice.in(notedOnFirstHost("unreadable", "2")));
     }
 

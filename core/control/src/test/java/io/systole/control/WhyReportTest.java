@@ -83,14 +83,14 @@ class WhyReportTest {
         var pin = new Wish(Wish.Kind.PIN, XEN1, Optional.of(NOW.plusSeconds(3600)));
         Element pinned =
                 ResourceSettings.because(pin.in(Documents.settled(), "web"), "web", "usb dongle");
-        String told = "web is pinned to xen1 until 2026-01-05T10:00:00Z (usb dongle)";
-        assertEquals(List.of(told), why(pinned).because());
+        String reported = "web is pinned to xen1 until 2026-01-05T10:00:00Z (usb dongle)";
+        assertEquals(List.of(reported), why(pinned).because());
         var whyNot = WhyReport.whyNot(cluster(pinned), "web", XEN2).getFirst();
-        assertEquals(List.of(told), whyNot.because());
+        assertEquals(List.of(reported), whyNot.because());
         assertHas("`systole unpin web", whyNot.advice().getFirst());
         var migration = new Request.MigrateResource("web", XEN2);
         String refusal = migration.refusal(ChangePlan.of(cluster(pinned), migration)).orElseThrow();
-        assertHas(told, refusal);
+        assertHas(reported, refusal);
         assertHas("systole unpin web", refusal);
     }
 
@@ -100,13 +100,13 @@ class WhyReportTest {
 
     @Test
     void aMigrationIsAdvisedRatherThanALastingConstraint() {
-        String text = WhyText.tell(Reasons.why(cluster(Documents.settled()), "web"));
+        String text = WhyText.render(Reasons.why(cluster(Documents.settled()), "web"));
         assertHas("To run it on xen2: migrate web to xen2", text);
         assertHas("systole migrate web xen2", text);
     }
 
     @Test
-    void aFailedFencingIsToldFirst() {
+    void aFailedFencingIsReportedFirst() {
         Element fenced =
                 CibDocument.changingSection(
                         CibDocument.withOption(Documents.settled(), "stonith-enabled", "true"),

@@ -16,7 +16,7 @@ public record Limits(int bytes) {
     /// How many errors of a document are kept, and how many warnings: their words outweigh the document.
     public static final int PROBLEMS = 1000;
 
-    /// Archives and packed files within each other; a `.tar.gz` counts twice.
+    /// Archives and compressed files within each other; a `.tar.gz` counts twice.
     public static final int PACKING_DEPTH = 8;
 
     public static final int ARCHIVE_ENTRIES = 2_000_000;

@@ -5,7 +5,7 @@ import java.util.Optional;
 
 /// The Pacemaker that runs a cluster, and all in which its releases differ for Systole.
 ///
-/// @param concurrentFencingBuiltIn a 2.x that was built with `default-concurrent-fencing`; only its programs tell
+/// @param concurrentFencingBuiltIn a 2.x that was built with `default-concurrent-fencing`; only its programs reveal that
 public record PacemakerVersion(Version release, boolean concurrentFencingBuiltIn) {
     private static final Version V2_1_5 = Version.parse("2.1.5");
     private static final Version V2_1_8 = Version.parse("2.1.8");

@@ -21,17 +21,19 @@ public final class SpellingSuggestion {
     }
 
     /// `Maybe you mean 'db'.`, or nothing.
-    public String advice(String wrong) {
-        return nearest(wrong).map("Maybe you mean '%s'."::formatted).orElse("");
+    public String advice(String misspelled) {
+        return nearest(misspelled).map("Maybe you mean '%s'."::formatted).orElse("");
     }
 
-    public Optional<String> nearest(String wrong) {
+    public Optional<String> nearest(String misspelled) {
         if (guesses++ >= MAX_GUESSES) return Optional.empty();
         String nearest = null;
-        int least = maxChanges(wrong) + 1;
+        int least = maxChanges(misspelled) + 1;
         for (String name : known) {
-            if (name.equals(wrong) || Math.abs(name.length() - wrong.length()) >= least) continue;
-            int changes = changes(wrong.toLowerCase(Locale.ROOT), name.toLowerCase(Locale.ROOT));
+            if (name.equals(misspelled) || Math.abs(name.length() - misspelled.length()) >= least)
+                continue;
+            int changes =
+                    changes(misspelled.toLowerCase(Locale.ROOT), name.toLowerCase(Locale.ROOT));
             if (changes < least) {
                 least = changes;
                 nearest = name;
@@ -40,9 +42,9 @@ public final class SpellingSuggestion {
         return Optional.ofNullable(nearest);
     }
 
-    private static int maxChanges(String wrong) {
-        if (wrong.length() <= 5) return 1;
-        return wrong.length() <= 8 ? 2 : 3;
+    private static int maxChanges(String misspelled) {
+        if (misspelled.length() <= 5) return 1;
+        return misspelled.length() <= 8 ? 2 : 3;
     }
 
     /// The number of letters that are added, missing, wrong or swapped with their neighbour.

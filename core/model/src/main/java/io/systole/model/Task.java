@@ -30,7 +30,7 @@ public enum Task implements TaskName {
     FENCE("stonith"),
     SHUTDOWN("do_shutdown"),
     /// Tells remote nodes that their maintenance state has changed.
-    TELL_MAINTENANCE("maintenance_nodes");
+    MAINTENANCE_NODES("maintenance_nodes");
 
     static final Map<String, Task> BY_TEXT = new HashMap<>();
 

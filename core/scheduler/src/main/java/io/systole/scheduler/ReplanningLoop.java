@@ -51,7 +51,7 @@ final class ReplanningLoop {
         Result best = settle(first);
         best = orCheaper(best, holdPlanner::withRoomKept);
         best = orCheaper(best, holdPlanner::withRoomForStopped);
-        best = withForgoneMoves(best);
+        best = withSkippedMoves(best);
         if (best.plan().cost().avoidableLosses().isEmpty()) return best;
         var placement = new PacemakerPlacement(pacemakersPlacement.get(), first.analysis());
         for (Holds pins : placement.candidates(best.plan().analysis(), best.plan().cost()))
@@ -67,16 +67,16 @@ final class ReplanningLoop {
     }
 
     /// A move that lets another resource run is more than a preference. If all such moves together help, one of them may be enough.
-    private Result withForgoneMoves(Result calm) {
+    private Result withSkippedMoves(Result calm) {
         var assignment = calm.plan().analysis().assignment();
         var down =
                 calm.plan().cost().avoidableLosses().stream()
                         .filter(it -> assignment.node(it).isEmpty())
                         .findFirst();
-        if (down.isEmpty() || assignment.forgone().isEmpty()) return calm;
+        if (down.isEmpty() || assignment.skippedMoves().isEmpty()) return calm;
         var purpose = new DirectedMove.Spares(down.get(), true);
         List<DirectedMove> moves =
-                assignment.forgone().values().stream()
+                assignment.skippedMoves().values().stream()
                         .distinct()
                         .map(it -> new DirectedMove(it.leader(), it.target(), purpose))
                         .toList();
@@ -91,7 +91,7 @@ final class ReplanningLoop {
         return settle(planning.apply(pins));
     }
 
-    /// Holds that would keep a host from shutting down are released, and the rounds go on.
+    /// Holds that would keep a host from shutting down are released, and the rounds continue.
     private Result settle(CandidatePlan first) {
         Result held = rounds(first);
         Holds released = holdPlanner.releaseForShutdown(held.plan().analysis());

@@ -133,14 +133,14 @@ public final class Schedule {
     /// @param resource the primitive that stays
     /// @param movable  that, or its group
     /// @param isLive   whether all of `movable` can migrate
-    public record Forgone(
+    public record Skipped(
             String resource, String movable, boolean isLive, NodeName target, String spared) {}
 
-    public List<Forgone> forgone() {
-        return assignment().forgone().values().stream()
+    public List<Skipped> skippedMoves() {
+        return assignment().skippedMoves().values().stream()
                 .distinct()
                 .map(it ->
-                        new Forgone(
+                        new Skipped(
                                 it.leader().id(),
                                 it.leader().top().id(),
                                 it.leader().top().primitives().stream()

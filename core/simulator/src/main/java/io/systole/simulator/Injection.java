@@ -18,7 +18,7 @@ final class Injection {
     private final Supplier<Observation> before;
     private final Instant now;
     private final List<String> lines = new ArrayList<>();
-    private final List<String> complaints = new ArrayList<>();
+    private final List<String> warnings = new ArrayList<>();
 
     /// @param before the status before the modifications; needed only for results of operations
     Injection(SimulatedDocument document, Supplier<Observation> before, Instant now) {
@@ -33,12 +33,12 @@ final class Injection {
     }
 
     /// A line for each change that could not be made.
-    List<String> complaints() {
-        return complaints;
+    List<String> warnings() {
+        return warnings;
     }
 
     void apply(Modification modification) {
-        lines.add(modification.tell());
+        lines.add(modification.describe());
         switch (modification) {
             case Modification.Quorum(var value) -> document.setQuorum(value);
             case Modification.Watchdog(var value) -> document.setOption("have-watchdog", value);
@@ -90,7 +90,7 @@ final class Injection {
     private void inject(String text) {
         var specification = OperationSpec.parse(text);
         if (specification.isEmpty()) {
-            complaints.add(
+            warnings.add(
                     "Invalid operation spec: "
                             + text
                             + ".  Only found "
@@ -106,7 +106,7 @@ final class Injection {
         String resource = operation.resource();
         Optional<AgentName> agent = before.get().agent(resource);
         if (agent.isEmpty()) {
-            complaints.add("Invalid resource name: " + resource);
+            warnings.add("Invalid resource name: " + resource);
             return;
         }
         var node = document.node(specification.node(), Optional.empty());

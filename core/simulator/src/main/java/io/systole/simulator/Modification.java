@@ -3,18 +3,18 @@ package io.systole.simulator;
 /// A change of the cluster that is made before a simulation.
 public sealed interface Modification {
     /// Describes the change in a line.
-    String tell();
+    String describe();
 
     record Quorum(String value) implements Modification {
         @Override
-        public String tell() {
+        public String describe() {
             return "Setting quorum: " + value;
         }
     }
 
     record Watchdog(String value) implements Modification {
         @Override
-        public String tell() {
+        public String describe() {
             return "Setting watchdog: " + value;
         }
     }
@@ -22,7 +22,7 @@ public sealed interface Modification {
     /// The node joins.
     record NodeUp(String node) implements Modification {
         @Override
-        public String tell() {
+        public String describe() {
             return "Bringing node " + node + " online";
         }
     }
@@ -30,7 +30,7 @@ public sealed interface Modification {
     /// The node leaves the cluster in an orderly way.
     record NodeDown(String node) implements Modification {
         @Override
-        public String tell() {
+        public String describe() {
             return "Taking node " + node + " offline";
         }
     }
@@ -38,14 +38,14 @@ public sealed interface Modification {
     /// The node is lost.
     record NodeFail(String node) implements Modification {
         @Override
-        public String tell() {
+        public String describe() {
             return "Failing node " + node;
         }
     }
 
     record Ticket(String ticket, TicketEvent event) implements Modification {
         @Override
-        public String tell() {
+        public String describe() {
             return switch (event) {
                 case GRANT -> "Granting ticket " + ticket;
                 case REVOKE -> "Revoking ticket " + ticket;
@@ -65,7 +65,7 @@ public sealed interface Modification {
     /// An operation has a result: `RSC_TASK_INTERVAL@NODE=RC`.
     record OperationResult(String specification) implements Modification {
         @Override
-        public String tell() {
+        public String describe() {
             return "Injecting " + specification + " into the configuration";
         }
     }
@@ -73,7 +73,7 @@ public sealed interface Modification {
     /// The node goes into standby, or returns from it.
     record Standby(String node, Switch position) implements Modification {
         @Override
-        public String tell() {
+        public String describe() {
             return switch (position) {
                 case ON -> "Putting node " + node + " on standby";
                 case OFF -> "Taking node " + node + " off standby";
@@ -89,7 +89,7 @@ public sealed interface Modification {
     /// A permanent node attribute.
     record NodeAttribute(String node, String name, String value) implements Modification {
         @Override
-        public String tell() {
+        public String describe() {
             return "Setting attribute " + name + "=" + value + " of node " + node;
         }
     }
@@ -97,7 +97,7 @@ public sealed interface Modification {
     /// The resource is moved to the node, as by a location constraint with score INFINITY.
     record Preference(String resource, String node) implements Modification {
         @Override
-        public String tell() {
+        public String describe() {
             return "Moving " + resource + " to " + node;
         }
     }

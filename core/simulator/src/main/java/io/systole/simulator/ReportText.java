@@ -1,8 +1,8 @@
 package io.systole.simulator;
 
 import io.systole.scheduler.Schedule;
-import io.systole.scheduler.observe.ClusterStatus;
 import io.systole.scheduler.observe.Observation;
+import io.systole.scheduler.observe.ObservedCluster;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
@@ -35,7 +35,7 @@ public final class ReportText {
                 new IndentedList(plain ? IndentedList.Style.PLAIN : IndentedList.Style.DECORATED);
     }
 
-    public static String tell(SimulationReport report, Set<Extra> extras) {
+    public static String render(SimulationReport report, Set<Extra> extras) {
         var text =
                 new ReportText(
                         report,
@@ -72,7 +72,7 @@ public final class ReportText {
         report.time().ifPresent(out::line);
     }
 
-    private void printBanner(ClusterStatus status) {
+    private void printBanner(ObservedCluster status) {
         if (status.handsOff()) {
             out.blank();
             out.line("              *** Resource management is DISABLED ***");
@@ -80,12 +80,12 @@ public final class ReportText {
         }
         if (status.count().isRemarkable()) {
             if (status.handsOff()) out.blank();
-            out.line(status.count().tell());
+            out.line(status.count().describe());
         }
         if (status.handsOff() || status.count().isRemarkable()) out.blank();
     }
 
-    private void printStatus(String title, Observation observation, ClusterStatus status) {
+    private void printStatus(String title, Observation observation, ObservedCluster status) {
         out.open(title);
         StatusText.print(status, out);
         if (extras.contains(Extra.ATTRIBUTES))
@@ -121,7 +121,7 @@ public final class ReportText {
 
     private void printSummary(Schedule schedule) {
         out.blank();
-        list("Transition Summary", schedule.explanation().summary().tell());
+        list("Transition Summary", schedule.explanation().summary().lines());
     }
 
     private void printExecution(RunOutcome execution) {

@@ -83,7 +83,7 @@ public final class Simulation {
         request.modifications().forEach(injection::apply);
         var input = document.read(request.cib().pacemaker());
         var schedule = request.depth() == Depth.STATUS ? null : schedule(input);
-        return report(before, injection.lines(), injection.complaints(), input, schedule);
+        return report(before, injection.lines(), injection.warnings(), input, schedule);
     }
 
     private boolean isUntouched() {
@@ -97,7 +97,7 @@ public final class Simulation {
     private SimulationReport report(
             Observation before,
             List<String> changed,
-            List<String> complaints,
+            List<String> warnings,
             Cib input,
             @Nullable Schedule schedule) {
         if (schedule == null || request.depth() != Depth.EXECUTION) {
@@ -106,7 +106,7 @@ public final class Simulation {
                     time(),
                     before,
                     changed,
-                    complaints,
+                    warnings,
                     input,
                     Optional.ofNullable(schedule),
                     Optional.empty(),
@@ -130,7 +130,7 @@ public final class Simulation {
                 time(),
                 before,
                 changed,
-                complaints,
+                warnings,
                 input,
                 Optional.of(schedule),
                 Optional.of(execution),

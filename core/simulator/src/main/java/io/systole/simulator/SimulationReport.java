@@ -12,7 +12,7 @@ import java.util.Optional;
 /// @param time       how the effective time was chosen, if that is worth a line
 /// @param before     the status before the modifications
 /// @param changed    the modifications that were made, a line each
-/// @param complaints the modifications that could not be made, a line each
+/// @param warnings the modifications that could not be made, a line each
 /// @param input      the document that was scheduled
 /// @param schedule   what the cluster would do
 /// @param execution  the simulated transition
@@ -23,7 +23,7 @@ public record SimulationReport(
         Optional<String> time,
         Observation before,
         List<String> changed,
-        List<String> complaints,
+        List<String> warnings,
         Cib input,
         Optional<Schedule> schedule,
         Optional<RunOutcome> execution,
@@ -32,7 +32,7 @@ public record SimulationReport(
     public SimulationReport {
         remarks = List.copyOf(remarks);
         changed = List.copyOf(changed);
-        complaints = List.copyOf(complaints);
+        warnings = List.copyOf(warnings);
     }
 
     /// Whether the transition got stuck, although no failure was requested.

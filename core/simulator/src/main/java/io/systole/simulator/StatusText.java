@@ -1,11 +1,11 @@
 package io.systole.simulator;
 
 import io.systole.model.NodeName;
-import io.systole.scheduler.observe.ClusterStatus;
 import io.systole.scheduler.observe.FailureSummary;
-import io.systole.scheduler.observe.NodeAttributes;
 import io.systole.scheduler.observe.NodeStatus;
+import io.systole.scheduler.observe.ObservedCluster;
 import io.systole.scheduler.observe.ResourceStatus;
+import io.systole.scheduler.observe.VisibleAttributes;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -19,7 +19,7 @@ final class StatusText {
     }
 
     /// Prints below the title that is open.
-    static void print(ClusterStatus status, IndentedList out) {
+    static void print(ObservedCluster status, IndentedList out) {
         var text = new StatusText(out);
         if (!status.nodes().isEmpty()) {
             out.open("Node List");
@@ -34,7 +34,7 @@ final class StatusText {
     }
 
     private void printNodes(List<NodeStatus> nodes) {
-        for (NodeStatus node : nodes) if (!node.isPlain()) out.item(node.tell());
+        for (NodeStatus node : nodes) if (!node.isPlain()) out.item(node.describe());
         for (NodeStatus.Kind kind : NodeStatus.Kind.values()) {
             printPlain("Online", nodes, kind, NodeStatus.State.ONLINE);
             // An offline guest node is not listed, because its virtual machine is.
@@ -64,13 +64,13 @@ final class StatusText {
 
     private void print(ResourceStatus resource) {
         switch (resource) {
-            case ResourceStatus.Single single -> out.item(single.tell());
-            case ResourceStatus.Group group -> print(group.tell(), group.members());
-            case ResourceStatus.Bundle bundle -> print(bundle.tell(), bundle.replicas());
+            case ResourceStatus.Single single -> out.item(single.describe());
+            case ResourceStatus.Group group -> print(group.describe(), group.members());
+            case ResourceStatus.Bundle bundle -> print(bundle.describe(), bundle.replicas());
             case ResourceStatus.Clone clone -> {
-                out.open(clone.tell());
+                out.open(clone.describe());
                 clone.instances().forEach(this::print);
-                clone.tallies().forEach(tally -> out.item(tally.tell()));
+                clone.tallies().forEach(tally -> out.item(tally.describe()));
                 out.close();
             }
         }
@@ -82,13 +82,13 @@ final class StatusText {
         out.close();
     }
 
-    static void printAttributes(List<NodeAttributes> attributes, IndentedList out) {
+    static void printAttributes(List<VisibleAttributes> attributes, IndentedList out) {
         if (attributes.isEmpty()) return;
         out.blank();
         out.open("Node Attributes");
-        for (NodeAttributes node : attributes) {
+        for (VisibleAttributes node : attributes) {
             out.open("Node: " + node.node());
-            node.lines().forEach(line -> out.item(line.tell()));
+            node.lines().forEach(line -> out.item(line.describe()));
             out.close();
         }
         out.close();
@@ -100,7 +100,7 @@ final class StatusText {
             out.open("Migration Summary");
             for (FailureSummary.OnNode node : failures.counts()) {
                 out.open("Node: " + node.node());
-                node.counts().forEach(count -> out.item(count.tell()));
+                node.counts().forEach(count -> out.item(count.describe()));
                 out.close();
             }
             out.close();
@@ -108,7 +108,7 @@ final class StatusText {
         if (!failures.operations().isEmpty()) {
             out.blank();
             out.open("Failed Resource Actions");
-            failures.operations().forEach(operation -> out.item(operation.tell()));
+            failures.operations().forEach(operation -> out.item(operation.describe()));
             out.close();
         }
     }

@@ -91,7 +91,7 @@ class SimulationTest {
                   * Full List of Resources:
                     * web\t(ocf:heartbeat:VirtualDomain):\t Started xen1
                 """,
-                ReportText.tell(report, Set.of()));
+                ReportText.render(report, Set.of()));
     }
 
     @Test
@@ -102,7 +102,7 @@ class SimulationTest {
         assertEquals(List.of("Putting node xen1 on standby"), drained.changed());
         assertEquals(
                 List.of("Migrate    web     ( xen1 -> xen2 )"),
-                drained.schedule().orElseThrow().explanation().summary().tell());
+                drained.schedule().orElseThrow().explanation().summary().lines());
         var back =
                 play(
                         drained.output(),
@@ -143,7 +143,7 @@ class SimulationTest {
                         "Injecting attribute fail-count-web#start_0=INFINITY into /node_state '1'",
                         "Injecting attribute last-failure-web#start_0=1795342952 into /node_state '1'"),
                 execution.lines().stream().map(RunOutcome.Line::text).skip(2).toList());
-        String status = ReportText.tell(report, Set.of());
+        String status = ReportText.render(report, Set.of());
         assertTrue(status.contains(" FAILED xen1"), status);
     }
 
@@ -163,7 +163,7 @@ class SimulationTest {
                 report.changed());
         assertEquals(
                 List.of("Recover    web     (  xen1 )"),
-                report.schedule().orElseThrow().explanation().summary().tell());
+                report.schedule().orElseThrow().explanation().summary().lines());
     }
 
     @Test
@@ -179,7 +179,7 @@ class SimulationTest {
                 List.of(
                         "Invalid operation spec: web_monitor_10000.  Only found 1 fields",
                         "Invalid resource name: nobody"),
-                report.complaints());
+                report.warnings());
     }
 
     @Test
@@ -195,7 +195,7 @@ class SimulationTest {
         var report = play(started, List.of(new Modification.NodeDown("xen1")), List.of());
         assertEquals(
                 List.of("Start      web     (  xen2 )"),
-                report.schedule().orElseThrow().explanation().summary().tell());
+                report.schedule().orElseThrow().explanation().summary().lines());
     }
 
     @Test
@@ -207,14 +207,14 @@ class SimulationTest {
                 pcmk__primitive_assign: web allocation score on xen2: 0
 
                 """,
-                ReportText.tell(report, Set.of(ReportText.Extra.SCORES, ReportText.Extra.QUIET)));
+                ReportText.render(report, Set.of(ReportText.Extra.SCORES, ReportText.Extra.QUIET)));
     }
 
     @Test
     void aMaskedPasswordIsAChangeOnlyInALiveCluster() {
         var cib = read(runningWithSecret());
         var report = play(cib, List.of(), List.of());
-        assertEquals(List.of(), report.schedule().orElseThrow().explanation().summary().tell());
+        assertEquals(List.of(), report.schedule().orElseThrow().explanation().summary().lines());
         assertEquals(
                 List.of(
                         "Only 'private' parameters to 0s-interval start for web on xen1 changed:"
@@ -223,7 +223,7 @@ class SimulationTest {
         var live = Scheduler.scheduleLive(cib, PRESENT, Policy.PACEMAKER);
         assertEquals(
                 List.of("Restart    web     (  xen1 )  due to resource definition change"),
-                live.explanation().summary().tell());
+                live.explanation().summary().lines());
     }
 
     /// web runs on xen1, where it was started with another password.

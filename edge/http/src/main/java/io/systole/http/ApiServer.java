@@ -28,7 +28,7 @@ import org.eclipse.jetty.server.Server;
 public final class ApiServer implements AutoCloseable {
     private static final long STOP_MILLIS = 3000;
 
-    /// They tell of each start and stop. A logger without references is discarded, with its level.
+    /// They report each start and stop. A logger without references is discarded, with its level.
     private static final List<Logger> LOGS =
             List.of(Logger.getLogger("org.eclipse.jetty"), Logger.getLogger("io.javalin"));
 

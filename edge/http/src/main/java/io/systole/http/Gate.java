@@ -49,7 +49,7 @@ record Gate(Callers callers) {
         try {
             if (callers.of(context).isEmpty()) return Refusal.notSignedIn();
         } catch (Refusal refusal) {
-            return refusal.toStranger();
+            return refusal.withoutDetails();
         }
         return Refusal.of(
                 404,
@@ -90,9 +90,9 @@ record Gate(Callers callers) {
             caller = caller(context, access);
             work.run(caller);
         } catch (Refusal refusal) {
-            refuse(context, caller.isPresent() ? refusal : refusal.toStranger());
-        } catch (RuntimeException | StackOverflowError ours) {
-            LOG.log(Level.ERROR, "%s %s".formatted(context.method(), context.path()), ours);
+            refuse(context, caller.isPresent() ? refusal : refusal.withoutDetails());
+        } catch (RuntimeException | StackOverflowError failure) {
+            LOG.log(Level.ERROR, "%s %s".formatted(context.method(), context.path()), failure);
             send(
                     context,
                     Refusal.of(

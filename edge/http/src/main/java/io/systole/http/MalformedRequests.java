@@ -20,7 +20,7 @@ final class MalformedRequests implements Request.Handler {
                         "The path or a header can't be read, or is too long.");
         // The headers can't be read, so the request counts as not signed in.
         if (Connectors.kind(request.getConnectionMetaData().getConnector()) == Kind.TLS)
-            refusal = refusal.toStranger();
+            refusal = refusal.withoutDetails();
         response.setStatus(refusal.problem().status());
         response.getHeaders()
                 .put(HttpHeader.CONTENT_TYPE, "application/problem+json")

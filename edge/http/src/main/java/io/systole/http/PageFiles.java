@@ -9,9 +9,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/// The files of the web page, which are packed with the program.
+/// The files of the web page, which are bundled with the program.
 final class PageFiles {
-    /// No part of a path begins with a dot, so none leads out of the folder.
+    /// No part of a path begins with a dot, so none leads out of the directory.
     private static final Pattern PATH = Pattern.compile("(\\w[\\w.-]*/)*\\w[\\w.-]*\\.\\w+");
 
     private static final Map<String, String> TYPES =

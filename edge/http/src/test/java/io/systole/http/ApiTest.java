@@ -40,7 +40,7 @@ class ApiTest {
     }
 
     @Test
-    void theStateTellsWhetherTheClusterIsProtected() throws Exception {
+    void theStateReportsWhetherTheClusterIsProtected() throws Exception {
         var state = TestServer.json(server.get("/v1/state"));
         assertEquals("office", state.get("cluster"));
         assertEquals("at-risk", Parts.of(state, "protection", "level"));
@@ -107,7 +107,7 @@ class ApiTest {
     }
 
     @Test
-    void aPlanTellsWhatADrainWouldDo() throws Exception {
+    void aPlanReportsWhatADrainWouldDo() throws Exception {
         var plan = TestServer.json(server.send("POST", "/v1/plan", "{\"drain\":[\"kvm3\"]}"));
         assertEquals("live", plan.get("verdict"));
         assertEquals("systole drain kvm3", plan.get("command"));
@@ -139,7 +139,7 @@ class ApiTest {
     }
 
     @Test
-    void theServerTellsOnWhichHostItRuns() throws Exception {
+    void theServerReportsOnWhichHostItRuns() throws Exception {
         assertEquals("kvm1", TestServer.json(server.get("/v1/session")).get("host"));
     }
 

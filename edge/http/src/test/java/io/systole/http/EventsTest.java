@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.cib.document.Element;
-import io.systole.cib.patch.Version;
+import io.systole.cib.patch.CibVersion;
 import io.systole.control.CibDocument;
 import io.systole.control.Drain;
 import io.systole.model.NodeName;
@@ -61,7 +61,7 @@ class EventsTest {
     }
 
     private boolean isUpToDate() {
-        return known.index().equals(Version.of(server.cluster.document()).toString());
+        return known.index().equals(CibVersion.of(server.cluster.document()).toString());
     }
 
     private void change(Random random) {

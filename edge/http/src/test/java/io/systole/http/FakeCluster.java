@@ -1,7 +1,7 @@
 package io.systole.http;
 
 import io.systole.cib.document.Element;
-import io.systole.cib.patch.Version;
+import io.systole.cib.patch.CibVersion;
 import io.systole.cib.xml.CibReader;
 import io.systole.cib.xml.ReadResult;
 import io.systole.control.CibDocument;
@@ -84,7 +84,7 @@ final class FakeCluster implements Cluster, PastDocuments {
     @Override
     public synchronized Optional<String> change(Element basis, Element changed) {
         if (!CibDocument.isSame(basis, document)) return Optional.of("it has changed meanwhile");
-        publish(Version.of(document).next().in(changed));
+        publish(CibVersion.of(document).next().in(changed));
         return Optional.empty();
     }
 
@@ -96,8 +96,8 @@ final class FakeCluster implements Cluster, PastDocuments {
 
     /// Changes the status.
     synchronized void update(UnaryOperator<Element> change) {
-        Version old = Version.of(document);
-        var next = new Version(old.adminEpoch(), old.epoch(), old.updates() + 1);
+        CibVersion old = CibVersion.of(document);
+        var next = new CibVersion(old.adminEpoch(), old.epoch(), old.updates() + 1);
         publish(next.in(change.apply(document)));
     }
 

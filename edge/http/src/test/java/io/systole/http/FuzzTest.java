@@ -54,7 +54,7 @@ class FuzzTest {
         return response.statusCode();
     }
 
-    private static String told(Sent sent) {
+    private static String reported(Sent sent) {
         return "seed " + SEED + ": " + sent;
     }
 
@@ -65,7 +65,7 @@ class FuzzTest {
             for (int i = 0; i < REQUESTS; i++) {
                 Sent sent = requests.next();
                 int status = status(server, sent, "");
-                assertTrue(status < 500, () -> status + ", " + told(sent));
+                assertTrue(status < 500, () -> status + ", " + reported(sent));
             }
             assertEquals(200, server.get("/v1/state").statusCode());
         }
@@ -80,7 +80,7 @@ class FuzzTest {
             for (int i = 0; i < REQUESTS; i++) {
                 Sent sent = requests.next();
                 int status = status(server, sent, "otto");
-                assertTrue(status < 500, () -> status + ", " + told(sent));
+                assertTrue(status < 500, () -> status + ", " + reported(sent));
                 int toStranger = status(server, sent, "");
                 boolean isOwnSession =
                         sent.path().startsWith("/v1/session")
@@ -88,7 +88,7 @@ class FuzzTest {
                 if (!isOwnSession)
                     assertTrue(
                             List.of(NOT_SENT, 401, 403).contains(toStranger),
-                            () -> toStranger + " to a stranger, " + told(sent));
+                            () -> toStranger + " to a stranger, " + reported(sent));
             }
             assertSame(before, server.cluster.document(), "seed " + SEED);
             assertEquals(List.of(), server.cluster.deeds, "seed " + SEED);

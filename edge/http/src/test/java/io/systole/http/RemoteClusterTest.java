@@ -52,8 +52,8 @@ class RemoteClusterTest {
 
             heard.clear();
             server.cluster.update(document -> document.with("have-quorum", "0"));
-            Element told = heard.poll(30, TimeUnit.SECONDS);
-            assertEquals("0", told.attribute("have-quorum", ""));
+            Element reported = heard.poll(30, TimeUnit.SECONDS);
+            assertEquals("0", reported.attribute("have-quorum", ""));
         }
     }
 
@@ -78,7 +78,7 @@ class RemoteClusterTest {
 
     @Test
     @Timeout(120)
-    void aSuspendedGuestIsToldAlthoughTheDocumentStaysTheSame() throws Exception {
+    void aSuspendedGuestIsReportedAlthoughTheDocumentStaysTheSame() throws Exception {
         try (var server = TestServer.open();
                 var remote = RemoteCluster.connect(server(server, "anna", _ -> false))) {
             var trouble =

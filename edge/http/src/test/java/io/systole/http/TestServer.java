@@ -87,8 +87,8 @@ final class TestServer implements AutoCloseable {
     }
 
     private static KeyStore certificate() throws Exception {
-        Path folder = Files.createTempDirectory("certificate");
-        Path file = folder.resolve("store");
+        Path directory = Files.createTempDirectory("certificate");
+        Path file = directory.resolve("store");
         var keytool =
                 new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "keytool").toString(),
@@ -99,7 +99,7 @@ final class TestServer implements AutoCloseable {
         if (exitCode != 0) throw new IllegalStateException("keytool failed: " + exitCode);
         KeyStore store = KeyStore.getInstance(file.toFile(), PASSWORD);
         Files.delete(file);
-        Files.delete(folder);
+        Files.delete(directory);
         return store;
     }
 

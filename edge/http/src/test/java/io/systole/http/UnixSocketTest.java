@@ -55,8 +55,8 @@ class UnixSocketTest {
     }
 
     @Test
-    void whoCallsThroughTheSocketIsKnown(@TempDir Path folder) throws Exception {
-        Path path = folder.resolve("api.sock");
+    void whoCallsThroughTheSocketIsKnown(@TempDir Path directory) throws Exception {
+        Path path = directory.resolve("api.sock");
         // Left by a server that was killed.
         Files.createFile(path);
         var cluster = new FakeCluster();
@@ -88,7 +88,7 @@ class UnixSocketTest {
     }
 
     @Test
-    void aPortThatCameLaterIsFreeAgainWhenTheServerHasStopped(@TempDir Path folder)
+    void aPortThatCameLaterIsFreeAgainWhenTheServerHasStopped(@TempDir Path directory)
             throws Exception {
         var cluster = new FakeCluster();
         var served =
@@ -99,7 +99,7 @@ class UnixSocketTest {
                         cluster,
                         "test",
                         Optional::empty);
-        var socket = new Listener.UnixSocket(folder.resolve("api.sock"));
+        var socket = new Listener.UnixSocket(directory.resolve("api.sock"));
         var server = ApiServer.start(served, List.of(socket), SignIn.NOBODY);
         server.listen(new Listener.Loopback(0));
         int port = server.port();
@@ -110,7 +110,7 @@ class UnixSocketTest {
     }
 
     @Test
-    void theDaemonPrintsWhatTheCommandWouldUnlessItIsBehind(@TempDir Path folder) {
+    void theDaemonPrintsWhatTheCommandWouldUnlessItIsBehind(@TempDir Path directory) {
         var cluster = new FakeCluster();
         var served =
                 new ServedCluster(
@@ -121,7 +121,7 @@ class UnixSocketTest {
                         "test",
                         Optional::empty);
         var own = new OperatedCluster(cluster, new StoppedTime(), _ -> Policy.CONTINUITY);
-        var local = new LocalServer(folder.resolve("api.sock"));
+        var local = new LocalServer(directory.resolve("api.sock"));
         var display = new Display(70, Tool.CRMSH, false, true, Optional.of(ZoneId.of("Etc/GMT+5")));
         Function<Query, OutputRequest> plain =
                 it -> new OutputRequest(it, false, display, AnsiColors.ANSI);
@@ -149,8 +149,8 @@ class UnixSocketTest {
     }
 
     @Test
-    void aFrozenDaemonIsGivenUp(@TempDir Path folder) throws IOException {
-        var local = new LocalServer(folder.resolve("api.sock"));
+    void aFrozenDaemonIsGivenUp(@TempDir Path directory) throws IOException {
+        var local = new LocalServer(directory.resolve("api.sock"));
         try (var frozen = ServerSocketChannel.open(StandardProtocolFamily.UNIX)) {
             frozen.bind(UnixDomainSocketAddress.of(local.socket()));
             // Other requests wait for 30 s.

@@ -2,7 +2,7 @@ package io.systole.http;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.systole.cib.patch.Version;
+import io.systole.cib.patch.CibVersion;
 import io.systole.control.Reported;
 import io.systole.control.TaskFailure;
 import io.systole.http.client.RemoteCluster;
@@ -50,7 +50,7 @@ class UnknownsTest {
             server.cluster.isFencerDown = true;
             while (!remote.failures().isEmpty()) remote.pause();
             assertEquals(
-                    Version.of(server.cluster.document()).toString(),
+                    CibVersion.of(server.cluster.document()).toString(),
                     TestServer.json(server.get("/v1/state")).get("index"));
         }
     }

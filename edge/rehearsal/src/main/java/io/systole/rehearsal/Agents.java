@@ -23,14 +23,14 @@ final class Agents {
     private static final int LONGEST_MIGRATION = 40_000;
     private static final Duration GRACE = Duration.ofSeconds(5);
 
-    private final RunningResources running;
+    private final ActualResources running;
     private final Predicate<NodeName> isUp;
     private final List<NodeName> remoteNodes;
     private final long seed;
     private final SimulatedServices services;
 
-    /// Resources whose monitors fail until they are started anew.
-    private final Set<String> sick = new HashSet<>();
+    /// Resources whose monitors fail until they are started again.
+    private final Set<String> unhealthy = new HashSet<>();
 
     /// How many of the next monitors hang, by resource.
     private final Map<String, Integer> hanging = new HashMap<>();
@@ -48,7 +48,7 @@ final class Agents {
     private final OrphanedMigrations orphans;
 
     Agents(
-            RunningResources running,
+            ActualResources running,
             OrphanedMigrations orphans,
             Predicate<NodeName> isUp,
             List<NodeName> remoteNodes,
@@ -145,8 +145,8 @@ final class Agents {
         return "/srv/vms/" + resource + ".img";
     }
 
-    void sicken(String resource) {
-        sick.add(resource);
+    void makeUnhealthy(String resource) {
+        unhealthy.add(resource);
     }
 
     void hangMonitors(String resource, int times) {
@@ -191,7 +191,7 @@ final class Agents {
             return missGuest(call);
         return switch (call.action()) {
             case Task.START -> {
-                sick.remove(resource);
+                unhealthy.remove(resource);
                 if (!running.runs(resource, host)) services.started(resource);
                 running.start(resource, call.guest(), host, now);
                 services.run(call, host);
@@ -273,7 +273,7 @@ final class Agents {
         String resource = call.resource();
         if (!running.isThere(resource, host)) return ExitCode.NOT_RUNNING;
         if (!running.runs(resource, host)) return call.level() > 0 ? ExitCode.ERROR : ExitCode.OK;
-        if ((call.recurs() && sick.contains(resource)) || !services.run(call, host))
+        if ((call.recurs() && unhealthy.contains(resource)) || !services.run(call, host))
             return ExitCode.ERROR;
         return running.role(resource, host) == Role.PROMOTED ? ExitCode.PROMOTED : ExitCode.OK;
     }

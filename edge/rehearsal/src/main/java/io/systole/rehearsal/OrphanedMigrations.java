@@ -14,14 +14,14 @@ final class OrphanedMigrations {
 
     private record Orphan(String resource, NodeName source, NodeName target, boolean isPostCopy) {}
 
-    private final RunningResources running;
+    private final ActualResources running;
     private final SimulatedTime time;
     private final BiConsumer<String, NodeName> changed;
     private final List<Orphan> orphans = new ArrayList<>();
 
-    /// @param changed is told the resource and each host on which its monitors may now have another result
+    /// @param changed receives the resource and each host on which its monitors may now have another result
     OrphanedMigrations(
-            RunningResources running, SimulatedTime time, BiConsumer<String, NodeName> changed) {
+            ActualResources running, SimulatedTime time, BiConsumer<String, NodeName> changed) {
         this.changed = changed;
         this.running = running;
         this.time = time;
@@ -60,7 +60,7 @@ final class OrphanedMigrations {
         return running.runs(resource, source) && running.isThere(resource, target);
     }
 
-    /// A post-copy that breaks off leaves each end paused for ever, with a part of the memory.
+    /// A post-copy that breaks off leaves each end paused forever, with a part of the memory.
     private void end(Orphan orphan, boolean isComplete) {
         if (!orphans.remove(orphan)) return;
         String resource = orphan.resource;

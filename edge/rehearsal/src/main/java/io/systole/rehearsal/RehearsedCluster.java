@@ -58,7 +58,7 @@ public final class RehearsedCluster implements Cluster {
     private final LiveDocument document;
     private final SequencedMap<NodeName, Host> hosts = new LinkedHashMap<>();
     private final List<NodeName> remoteNodes;
-    private final RunningResources running;
+    private final ActualResources running;
     private final ConfiguredResources resources;
     private final OrphanedMigrations orphans;
     private final Agents agents;
@@ -87,7 +87,7 @@ public final class RehearsedCluster implements Cluster {
                 Scheduler.observe(CibReader.understand(configuration), setup.start()).configured();
         remoteNodes = RemoteNodes.in(configuration);
         var attributes = new AgentAttributes(configuration);
-        running = new RunningResources(Set.copyOf(resources.single()), () -> facts().wake());
+        running = new ActualResources(Set.copyOf(resources.single()), () -> facts().wake());
         orphans =
                 new OrphanedMigrations(
                         running,
@@ -189,7 +189,7 @@ public final class RehearsedCluster implements Cluster {
         return host;
     }
 
-    public RunningResources running() {
+    public ActualResources running() {
         return running;
     }
 

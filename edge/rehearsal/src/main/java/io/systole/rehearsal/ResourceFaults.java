@@ -14,7 +14,7 @@ import java.util.Optional;
 /// Makes resources fail between operations, and takes away what they need. [Faults] are the failures of operations.
 public final class ResourceFaults {
     private final RehearsedCluster cluster;
-    private final RunningResources running;
+    private final ActualResources running;
     private final Agents agents;
     private final OrphanedMigrations orphans;
 
@@ -114,8 +114,8 @@ public final class ResourceFaults {
     }
 
     /// The resource runs, but each monitor fails until it is restarted. A probe sees nothing.
-    public void sicken(String resource) {
-        agents.sicken(resource);
+    public void makeUnhealthy(String resource) {
+        agents.makeUnhealthy(resource);
         running.host(resource).ifPresent(name -> noticeSoon(name, resource, Optional.empty()));
     }
 

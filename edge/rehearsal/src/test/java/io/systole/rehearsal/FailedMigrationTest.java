@@ -259,7 +259,7 @@ class FailedMigrationTest {
     }
 
     private String why() {
-        return WhyText.tell(Reasons.why(now(), "db")).replaceAll("\\s+", " ");
+        return WhyText.render(Reasons.why(now(), "db")).replaceAll("\\s+", " ");
     }
 
     private void pass(int seconds) {

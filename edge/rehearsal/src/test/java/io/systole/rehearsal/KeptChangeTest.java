@@ -136,7 +136,7 @@ class KeptChangeTest {
                     what + ": " + policy);
     }
 
-    private boolean isToldAsKept() {
+    private boolean isReportedAsKept() {
         return Scheduler.observe(
                         CibReader.understand(cluster.document()), cluster.now(), Policy.CONTINUITY)
                 .primitives()
@@ -162,7 +162,7 @@ class KeptChangeTest {
 
     @ParameterizedTest
     @EnumSource(names = {"MIGRATION", "FAILED_MIGRATION", "FALSE_ALARM", "HARMLESS_CHANGE"})
-    void onlyAnotherGuestIsStartedWhateverGoesOn(Event meanwhile) {
+    void onlyAnotherGuestIsStartedWhateverContinues(Event meanwhile) {
         for (int seconds = 0; seconds < 45; seconds += seconds < 14 ? 2 : 6) {
             play(meanwhile, seconds, Event.HARMLESS_CHANGE);
             play(meanwhile, seconds, Event.OTHER_GUEST);
@@ -170,7 +170,7 @@ class KeptChangeTest {
     }
 
     @Test
-    void theChangeIsToldUntilTheNextStart() {
+    void theChangeIsReportedUntilTheNextStart() {
         for (Event event :
                 List.of(
                         Event.HARMLESS_CHANGE,
@@ -180,11 +180,11 @@ class KeptChangeTest {
                         Event.MIGRATION,
                         Event.HARMLESS_CHANGE)) {
             play(event);
-            assertTrue(isToldAsKept(), event.name());
+            assertTrue(isReportedAsKept(), event.name());
         }
         for (Event event : List.of(Event.RECOVERY, Event.MIGRATION, Event.CLEAN_UP)) {
             play(event);
-            assertFalse(isToldAsKept(), event.name());
+            assertFalse(isReportedAsKept(), event.name());
         }
     }
 

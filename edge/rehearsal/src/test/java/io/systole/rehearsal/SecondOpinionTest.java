@@ -168,7 +168,7 @@ class SecondOpinionTest {
         String deep =
                 "<op id='d' name='monitor' interval='60s'><instance_attributes id='i'><nvpair id='l' name='OCF_CHECK_LEVEL' value='10'/></instance_attributes></op>";
         var cluster = cluster("VirtualDomain", MONITOR + deep, "priority", "0");
-        cluster.resourceFaults().sicken("db");
+        cluster.resourceFaults().makeUnhealthy("db");
         pass(cluster, 100);
         assertEquals(
                 List.of(0, 10),

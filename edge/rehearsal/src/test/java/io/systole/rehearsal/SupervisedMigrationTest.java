@@ -74,7 +74,7 @@ class SupervisedMigrationTest {
     // ---- Recovery comes first.
 
     @Test
-    void anUndisturbedMigrationGoesOn() {
+    void anUndisturbedMigrationContinues() {
         migrate();
         assertArrivesIn(1);
     }
@@ -86,7 +86,8 @@ class SupervisedMigrationTest {
         pass(30);
         assertTrue(cluster.running().host("small").isPresent(), "small runs again");
         assertEquals(2, attempts.size());
-        assertTold("big could not migrate from n1 to n2: it was aborted for the fencing of n3.");
+        assertReported(
+                "big could not migrate from n1 to n2: it was aborted for the fencing of n3.");
         assertArrivesIn(2);
     }
 
@@ -259,7 +260,7 @@ class SupervisedMigrationTest {
         firstAttempts.add(new Fault.Slow(Duration.ofHours(1)));
         migrateAndJoin();
         pass(1200);
-        assertTold("it would not finish within its timeout of 1200 s");
+        assertReported("it would not finish within its timeout of 1200 s");
     }
 
     @Test
@@ -306,7 +307,7 @@ class SupervisedMigrationTest {
         pass(90);
         String error =
                 "the guest is too busy: it needs a pause of 2.2 s, and migration-max-pause allows 1.0 s (set migration-max-pause=3s)";
-        assertTold(error);
+        assertReported(error);
         assertEquals(error, ((Movement.Result.Failed) results().getFirst()).reason());
         assertEquals(1, attempts.size(), "it is a failure, with a backoff");
         assertEquals(Optional.of(N1), cluster.running().host("big"));
@@ -322,7 +323,7 @@ class SupervisedMigrationTest {
         firstAttempts.add(new Fault.Busy(Duration.ofMillis(500)));
         migrate();
         pass(1175);
-        assertTold("it would not finish within its timeout of 1200 s");
+        assertReported("it would not finish within its timeout of 1200 s");
     }
 
     @Test
@@ -344,7 +345,7 @@ class SupervisedMigrationTest {
         firstAttempts.add(new Fault.Busy(Duration.ofMillis(4100)));
         migrate();
         pass(100);
-        assertTold("(set migration-max-pause=5s, or raise migration_speed)");
+        assertReported("(set migration-max-pause=5s, or raise migration_speed)");
     }
 
     // ---- The cluster.
@@ -355,9 +356,9 @@ class SupervisedMigrationTest {
         if (hasDaemons) made.startDaemons();
         made.powerOn();
         made.runTo(made.now().plusSeconds(120));
-        var told = new ClusterEvents(made.document(), made.now());
+        var reported = new ClusterEvents(made.document(), made.now());
         made.watch(changed -> {
-            told.after(changed, made.now()).forEach(it -> events.add(it.message()));
+            reported.after(changed, made.now()).forEach(it -> events.add(it.message()));
             history.accept(new Entry(made.now(), new CibUpdate(changed, Optional.empty())));
         });
         return made;
@@ -393,7 +394,7 @@ class SupervisedMigrationTest {
         assertEquals(0, cluster.running().measured("big", cluster.now()).stops());
     }
 
-    private void assertTold(String part) {
+    private void assertReported(String part) {
         assertTrue(events.stream().anyMatch(it -> it.contains(part)), events::toString);
     }
 

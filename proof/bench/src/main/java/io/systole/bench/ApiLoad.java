@@ -26,7 +26,7 @@ import java.util.regex.Pattern;
 /// The server is one of `systole dev --example office --speed 20 --serve`.
 public final class ApiLoad {
     private static final int LISTENERS = 100;
-    private static final int ASKERS = 20;
+    private static final int CLIENTS = 20;
     private static final Duration WARMING = Duration.ofSeconds(10);
     private static final Duration BETWEEN_READS = Duration.ofSeconds(1);
     private static final Duration BETWEEN_QUESTIONS = Duration.ofSeconds(1);
@@ -43,7 +43,7 @@ public final class ApiLoad {
     private final Queue<Long> reads = new ConcurrentLinkedQueue<>();
     private final Queue<Long> plans = new ConcurrentLinkedQueue<>();
     private final Queue<String> failures = new ConcurrentLinkedQueue<>();
-    private final Queue<List<String>> heard = new ConcurrentLinkedQueue<>();
+    private final Queue<List<String>> received = new ConcurrentLinkedQueue<>();
     private final CountDownLatch listening = new CountDownLatch(LISTENERS);
     private final AtomicInteger changes = new AtomicInteger();
 
@@ -71,8 +71,8 @@ public final class ApiLoad {
                 .start(() -> {
                     try {
                         work.run();
-                    } catch (IOException | InterruptedException wrong) {
-                        failures.add(wrong.toString());
+                    } catch (IOException | InterruptedException failure) {
+                        failures.add(failure.toString());
                     }
                 });
     }
@@ -95,7 +95,7 @@ public final class ApiLoad {
         listening.await();
         send("POST", "/v1/plan", "{}");
         for (int i = 0; i < LISTENERS; i++) threads.add(start(this::read));
-        for (int i = 0; i < ASKERS; i++) {
+        for (int i = 0; i < CLIENTS; i++) {
             int number = i;
             threads.add(start(() -> ask(hosts, vms, number)));
         }
@@ -143,7 +143,7 @@ public final class ApiLoad {
     /// Nearly each question is a new one.
     private void ask(List<String> hosts, List<String> vms, int number)
             throws IOException, InterruptedException {
-        for (int i = number; !isOver(); i += ASKERS) {
+        for (int i = number; !isOver(); i += CLIENTS) {
             String host = hosts.get(i % hosts.size());
             String vm = vms.get(i % vms.size());
             String question =
@@ -200,23 +200,23 @@ public final class ApiLoad {
                 if (line.contains("\"reason\":\"load-")) break;
             }
         }
-        heard.add(events);
+        received.add(events);
     }
 
     // ---- The result.
 
     private boolean report() {
-        int shortest = heard.stream().mapToInt(List::size).min().orElse(0);
+        int shortest = received.stream().mapToInt(List::size).min().orElse(0);
         long different =
-                heard.stream()
+                received.stream()
                         .map(events -> events.subList(events.size() - shortest + 1, events.size()))
                         .distinct()
                         .count();
-        boolean isComplete = heard.size() == LISTENERS && different == 1;
+        boolean isComplete = received.size() == LISTENERS && different == 1;
         System.out.printf("reads: %s%n", percentiles(reads));
         System.out.printf("plans: %s%n", percentiles(plans));
         System.out.printf("drains: %d, events: %d%n", changes.get(), shortest);
-        System.out.printf("all %d listeners heard the same: %s%n", heard.size(), isComplete);
+        System.out.printf("all %d listeners heard the same: %s%n", received.size(), isComplete);
         System.out.printf("failures: %d%n", failures.size());
         failures.stream().distinct().limit(5).forEach(System.out::println);
         return isComplete && failures.isEmpty();

@@ -44,8 +44,8 @@ final class BenchmarkRun {
     }
 
     /// What the command line prints.
-    String tell(SimulationReport report) {
-        return ReportText.tell(report, EnumSet.noneOf(ReportText.Extra.class));
+    String render(SimulationReport report) {
+        return ReportText.render(report, EnumSet.noneOf(ReportText.Extra.class));
     }
 
     private static Instant now(Cib cib) {

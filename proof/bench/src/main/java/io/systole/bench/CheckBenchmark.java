@@ -36,11 +36,11 @@ public final class CheckBenchmark implements TaskStatus {
     private static final String DEFINITIONS = "/etc/libvirt/qemu";
 
     private final Map<String, String> attributes = new ConcurrentHashMap<>();
-    private final Path folder;
+    private final Path directory;
     private final String helper;
 
-    private CheckBenchmark(Path folder, String helper) {
-        this.folder = folder;
+    private CheckBenchmark(Path directory, String helper) {
+        this.directory = directory;
         this.helper = helper;
     }
 
@@ -50,11 +50,11 @@ public final class CheckBenchmark implements TaskStatus {
             System.exit(64);
         }
         var shape = ClusterShape.of(Integer.parseInt(arguments[0]), Integer.parseInt(arguments[1]));
-        Path folder = Files.createTempDirectory("systole-checks");
+        Path directory = Files.createTempDirectory("systole-checks");
         try {
-            new CheckBenchmark(folder, arguments[2]).run(shape);
+            new CheckBenchmark(directory, arguments[2]).run(shape);
         } finally {
-            try (var files = Files.walk(folder)) {
+            try (var files = Files.walk(directory)) {
                 for (Path file : files.sorted(Comparator.reverseOrder()).toList())
                     Files.delete(file);
             }
@@ -62,7 +62,7 @@ public final class CheckBenchmark implements TaskStatus {
     }
 
     private void run(ClusterShape shape) throws IOException, InterruptedException {
-        String text = ClusterDocument.text(shape).replace(DEFINITIONS, folder.toString());
+        String text = ClusterDocument.text(shape).replace(DEFINITIONS, directory.toString());
         Snapshot cluster = UnevenLoad.on(new BenchmarkRun(text.getBytes(UTF_8)).read().root());
         install(text, cluster.clusterNodes());
         NodeName host = cluster.clusterNodes().getFirst();
@@ -102,10 +102,10 @@ public final class CheckBenchmark implements TaskStatus {
 
     private void install(String cib, List<NodeName> hosts) throws IOException {
         Files.writeString(
-                folder.resolve("resources"),
+                directory.resolve("resources"),
                 cib.substring(cib.indexOf("<resources"), cib.indexOf("</resources>"))
                         + "</resources>\n");
-        program("cibadmin", "cat " + folder.resolve("resources"));
+        program("cibadmin", "cat " + directory.resolve("resources"));
         program(
                 "crm_node",
                 "printf '1 %s member\\n' "
@@ -121,7 +121,7 @@ public final class CheckBenchmark implements TaskStatus {
                         .repeat(40);
         for (String name : names.distinct().toList())
             Files.writeString(
-                    folder.resolve(name + ".xml"),
+                    directory.resolve(name + ".xml"),
                     """
                     <domain type='kvm'>
                       <name>%s</name>
@@ -131,15 +131,15 @@ public final class CheckBenchmark implements TaskStatus {
                     %s  </devices>
                     </domain>
                     """
-                            .formatted(name, folder.resolve(name), devices));
-        try (var definitions = Files.list(folder)) {
+                            .formatted(name, directory.resolve(name), devices));
+        try (var definitions = Files.list(directory)) {
             for (Path file : definitions.filter(it -> it.toString().endsWith(".xml")).toList())
                 Files.createFile(Path.of(file.toString().replaceFirst("xml$", "img")));
         }
     }
 
     private void program(String name, String shell) throws IOException {
-        if (!Files.writeString(folder.resolve(name), "#!/bin/sh\n" + shell + "\n")
+        if (!Files.writeString(directory.resolve(name), "#!/bin/sh\n" + shell + "\n")
                 .toFile()
                 .setExecutable(true)) throw new IOException(name + " can't be made executable");
     }
@@ -156,7 +156,8 @@ public final class CheckBenchmark implements TaskStatus {
 
     private String ask(String request) throws IOException {
         var builder = new ProcessBuilder("sh", helper);
-        builder.environment().merge("PATH", folder.toString(), (path, first) -> first + ":" + path);
+        builder.environment()
+                .merge("PATH", directory.toString(), (path, first) -> first + ":" + path);
         Process process = builder.start();
         try (var input = process.getOutputStream()) {
             input.write((request + "\n").getBytes(UTF_8));

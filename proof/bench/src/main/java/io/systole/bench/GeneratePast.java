@@ -67,7 +67,7 @@ public final class GeneratePast {
             System.err.println("usage: GeneratePast COUNT bz2|gz FOLDER");
             System.exit(64);
         }
-        Path folder = Files.createDirectories(Path.of(arguments[2]));
+        Path directory = Files.createDirectories(Path.of(arguments[2]));
         var round = new GeneratePast().round();
         for (int number = 0; number < Integer.parseInt(arguments[0]); number++) {
             long shift = (long) (number / round.size()) * ROUND_SECONDS;
@@ -77,7 +77,7 @@ public final class GeneratePast {
                                     it -> " $1=\"" + (Long.parseLong(it.group(2)) + shift) + "\"");
             try (var file =
                             Files.newOutputStream(
-                                    folder.resolve("pe-input-" + number + "." + arguments[1]));
+                                    directory.resolve("pe-input-" + number + "." + arguments[1]));
                     var out =
                             arguments[1].equals("gz")
                                     ? new GZIPOutputStream(file)

@@ -14,7 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 
-/// Times what no scheduler could save, for a message of [WriteQuestions]: `TransportTiming FILE`. It is packed and unpacked by the
+/// Times what no scheduler could save, for a message of [WriteQuestions]: `TransportTiming FILE`. It is compressed and decompressed by the
 /// library that Pacemaker uses, and sent to a service that answers at once.
 public final class TransportTiming {
     private TransportTiming() {}
@@ -26,7 +26,7 @@ public final class TransportTiming {
         String text = new String(message.text().whole(), UTF_8);
         long start = System.nanoTime();
         var _ = MessageWriter.request(message.layout(), 1, text, AskDaemon.BUFFER_SIZE);
-        long packed = System.nanoTime();
+        long compressed = System.nanoTime();
         try (var in = message.text().open()) {
             in.transferTo(OutputStream.nullOutputStream());
         }
@@ -34,9 +34,9 @@ public final class TransportTiming {
         System.out.printf(
                 "  a question of %.1f MB: packing %.0f ms, transport %.1f ms, unpacking %.0f ms%n",
                 text.length() / 1e6,
-                (packed - start) / 1e6,
+                (compressed - start) / 1e6,
                 transport(frame, MessageWriter.receipt(message)) / 1e6,
-                (unpacked - packed) / 1e6);
+                (unpacked - compressed) / 1e6);
     }
 
     private static long transport(byte[] frame, byte[] receipt) throws InterruptedException {

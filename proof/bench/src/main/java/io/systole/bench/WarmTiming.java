@@ -42,8 +42,8 @@ public final class WarmTiming {
     /// The returned number depends on everything that was computed, so that the compiler can't skip anything.
     private static IntSupplier work(BenchmarkRun run, String what) {
         return switch (what) {
-            case "plan" -> () -> run.tell(run.play(run.read(), Depth.PLAN)).length();
-            case "simulate" -> () -> run.tell(run.play(run.read(), Depth.EXECUTION)).length();
+            case "plan" -> () -> run.render(run.play(run.read(), Depth.PLAN)).length();
+            case "simulate" -> () -> run.render(run.play(run.read(), Depth.EXECUTION)).length();
             case "decide" -> {
                 var cib = run.read();
                 yield () -> run.schedule(cib).graph().hashCode();

@@ -18,7 +18,7 @@ import java.time.Instant;
 import java.util.List;
 
 /// Writes what a controller asks on an eventful day, as messages for [AskDaemon]: `WriteQuestions HOSTS VMS FOLDER`. There is a
-/// folder for each policy.
+/// directory for each policy.
 ///
 /// Each document is the one before with its plan carried out, and with the next event.
 public final class WriteQuestions {
@@ -52,8 +52,8 @@ public final class WriteQuestions {
                 var frames =
                         MessageWriter.request(
                                 Layout.UNTIL_3_0_0, number, text, AskDaemon.BUFFER_SIZE);
-                Path folder = Files.createDirectories(Path.of(arguments[2], name));
-                Files.write(folder.resolve("%02d".formatted(number)), frames.getFirst());
+                Path directory = Files.createDirectories(Path.of(arguments[2], name));
+                Files.write(directory.resolve("%02d".formatted(number)), frames.getFirst());
             }
             cib = Simulation.after(Simulation.schedule(cib, List.of(), Policy.PACEMAKER, NOW));
         }

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 @RealHosts({GUESTS, SYSTEMD})
 class AbsentHostTest {
     @Test
-    void aHostThatWasOffTellsWhyAVmHasMigratedMeanwhile() throws Exception {
+    void aHostThatWasOffReportsWhyAVmHasMigratedMeanwhile() throws Exception {
         try (var cluster = ClusterSetup.textbook("xen1", "xen2", "xen3").start()) {
             cluster.add(guest("vm1"));
             Host from = cluster.host(cluster.where("vm1"));

@@ -180,17 +180,17 @@ class ApiTest {
         assertFalse(isServing(api));
         host.run("gpasswd --add finn haclient");
         try (var events = api.events("")) {
-            until("the state is told", () -> events.hasTold("vm1"));
+            until("the state is told", () -> events.hasReported("vm1"));
             host.run("cibadmin --delete --xml-text '<acl_target id=\"finn\"/>'");
             until("the events end", events::hasEnded);
-            assertFalse(events.hasTold("acl_target"));
+            assertFalse(events.hasReported("acl_target"));
         }
         assertFalse(api.call("POST", "/v1/resources/vm1/cleanup", "").succeeded());
     }
 
     /// The client of a drain loses its daemon, and the cluster its coordinator, in the middle of a migration.
     @Test
-    void aDrainGoesOnAndItsClientWithAnotherDaemon() {
+    void aDrainContinuesAndItsClientWithAnotherDaemon() {
         Host drained = cluster.host(cluster.where("vm1"));
         Host second = other(drained);
         var watch = cluster.watch();
@@ -200,7 +200,7 @@ class ApiTest {
         try (var events = first.events("")) {
             String drain = "{\"hosts\":[\"%s\"],\"reason\":\"new kernel\"}".formatted(drained);
             first.call("POST", "/v1/drains", drain).expectSuccess();
-            until("a VM migrates", () -> events.hasTold("\"state\":\"migrating\""));
+            until("a VM migrates", () -> events.hasReported("\"state\":\"migrating\""));
             cluster.coordinator().kill("pacemaker-controld");
             requireNonNull(DAEMONS.get(drained.name())).kill();
             until("the connection is lost", events::hasEnded);
@@ -210,7 +210,7 @@ class ApiTest {
 
         Api next = Api.from(drained, second, ANNA);
         try (var events = next.events(known)) {
-            until("the host is empty", () -> events.hasTold("\"state\":\"empty\""));
+            until("the host is empty", () -> events.hasReported("\"state\":\"empty\""));
         }
         assertTrue(next.get("/v1/drains/" + drained).contains("new kernel"));
 

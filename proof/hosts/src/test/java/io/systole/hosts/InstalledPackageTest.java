@@ -73,7 +73,7 @@ class InstalledPackageTest {
     }
 
     @Test
-    void systoleStandsInTheFolderOfTheControllerAndFollowsIt() throws IOException {
+    void systoleStandsInTheDirectoryOfTheControllerAndFollowsIt() throws IOException {
         Packages.install(host, Packages.systole());
         host.run("mkdir -p /usr/libexec/pacemaker; /usr/lib/systole/switch-scheduler systole");
         String links = "find /usr/lib*/pacemaker -lname '/usr/lib/systole/*'";

@@ -108,7 +108,7 @@ class OperatorTest {
         assertEquals("done", one.ask("option weather noted"));
     }
 
-    /// One operator begins, the other goes on: all that must last stands in the document.
+    /// One operator begins, the other continues: all that must last stands in the document.
     @Test
     void aHostIsDrainedAndRefilledLiveAndNothingIsLeftBehind() {
         Host drained = cluster.host(cluster.where("vm1"));

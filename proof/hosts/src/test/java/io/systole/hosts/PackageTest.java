@@ -39,7 +39,7 @@ class PackageTest {
     private static final String MODE = "crm_attribute --type crm_config --name maintenance-mode";
     private static final String OPTIONS = "cibadmin --query --scope crm_config";
 
-    @TempDir Path folder = Path.of("");
+    @TempDir Path directory = Path.of("");
 
     @Test
     @Needs({GUESTS, CURL})
@@ -259,7 +259,7 @@ class PackageTest {
     @Test
     void bothPackagesCanBeUpgradedAndRemovedInAnyOrder() throws Exception {
         Path systole = Packages.systole();
-        Path pacemaker = Packages.pacemaker(folder);
+        Path pacemaker = Packages.pacemaker(directory);
         try (var cluster = stockCluster()) {
             Host host = other(cluster, cluster.coordinator());
             Packages.install(host, systole);

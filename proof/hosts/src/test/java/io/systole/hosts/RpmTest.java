@@ -116,8 +116,8 @@ class RpmTest {
         host.run("stand-in-rpm system && stand-in-rpm pacemaker 1 " + LIB);
         host.run("useradd --groups haclient anna && echo anna:secret | chpasswd");
         host.receive(rpm, "/tmp/systole.rpm");
-        String told = host.run("rpm --install /tmp/systole.rpm");
-        assertTrue(told.contains("Nothing has changed in the cluster"), told);
+        String reported = host.run("rpm --install /tmp/systole.rpm");
+        assertTrue(reported.contains("Nothing has changed in the cluster"), reported);
         assertEquals("", host.run("rpm --verify systole"));
     }
 
@@ -129,8 +129,8 @@ class RpmTest {
                 .toList();
     }
 
-    private static void assertSystoleBeside(String stock, Host host, String folder) {
-        assertEquals(OURS, host.run("readlink -f " + folder + "/pacemaker-schedulerd"));
-        assertEquals(stock, host.run("tail -n1 " + folder + "/pacemaker-schedulerd.stock"));
+    private static void assertSystoleBeside(String stock, Host host, String directory) {
+        assertEquals(OURS, host.run("readlink -f " + directory + "/pacemaker-schedulerd"));
+        assertEquals(stock, host.run("tail -n1 " + directory + "/pacemaker-schedulerd.stock"));
     }
 }

@@ -73,7 +73,7 @@ class SystoledTest {
     }
 
     @Test
-    void aMaintenanceRunWorksOnEachHostOnceAndEachHostTellsTheSameHistory() throws IOException {
+    void aMaintenanceRunWorksOnEachHostOnceAndEachHostReportsTheSameHistory() throws IOException {
         var watch = cluster.watch();
         wish("maintain " + String.join(" ", RUN));
         for (String host : RUN) {
@@ -96,8 +96,8 @@ class SystoledTest {
                 "the daemons have told each other what they missed",
                 Duration.ofSeconds(2),
                 SystoledTest::isAllShared);
-        eachHostTellsTheSameHistory(target);
-        theLossOfAHostIsToldWithItsRealTime(target);
+        eachHostReportsTheSameHistory(target);
+        theLossOfAHostIsReportedWithItsRealTime(target);
     }
 
     private static JournalReader journal(Host host) {
@@ -130,7 +130,7 @@ class SystoledTest {
     }
 
     private static void whileDaemonsDie(String run) {
-        // On a busy machine a daemon that is killed for ever would never get to its first step.
+        // On a busy machine a daemon that is killed forever would never get to its first step.
         var kills = new AtomicInteger(3);
         until(
                 run,
@@ -166,7 +166,7 @@ class SystoledTest {
         return steps.stream().filter(step -> step.startsWith(host)).reduce("", (_, later) -> later);
     }
 
-    private static void eachHostTellsTheSameHistory(Host target) {
+    private static void eachHostReportsTheSameHistory(Host target) {
         var histories = daemons.stream().map(daemon -> daemon.systole("history")).toList();
         String last = histories.getFirst().lines().toList().getLast();
         assertTrue(last.contains("vm1 migrated live"), last);
@@ -182,7 +182,7 @@ class SystoledTest {
         assertTrue(changes.contains("node xen1: systole-run = 3:done"), changes);
     }
 
-    private static void theLossOfAHostIsToldWithItsRealTime(Host lost) {
+    private static void theLossOfAHostIsReportedWithItsRealTime(Host lost) {
         Host witness = cluster.host("xen1");
         witness.run("crm_attribute --name stonith-enabled --update true");
         cluster.untilIdle();
@@ -204,12 +204,12 @@ class SystoledTest {
                         .findFirst()
                         .orElseThrow();
         String[] words = loss.split(" +", 4);
-        long told =
+        long reported =
                 Long.parseLong(
                         witness.run("date +%%s --date '%s %s'".formatted(words[1], words[2]))
                                 .strip());
         // Corosync takes 8 s to notice it.
-        assertEquals((double) cut.getEpochSecond(), (double) told, 6, loss);
+        assertEquals((double) cut.getEpochSecond(), (double) reported, 6, loss);
     }
 
     private static List<String> movements(String history) {

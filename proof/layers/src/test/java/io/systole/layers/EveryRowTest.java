@@ -24,7 +24,7 @@ class EveryRowTest {
 
     private static final String ROOT = "everyrow";
 
-    @TempDir Path folder;
+    @TempDir Path directory;
 
     @TestFactory
     List<DynamicTest> aRowForbidsAllThatItDoesNotList() throws IOException {
@@ -70,20 +70,21 @@ class EveryRowTest {
     }
 
     private Path source(String home, String name, String body) throws IOException {
-        Path file = folder.resolve("src").resolve(home.replace('.', '/')).resolve(name + ".java");
+        Path file =
+                directory.resolve("src").resolve(home.replace('.', '/')).resolve(name + ".java");
         Files.createDirectories(file.getParent());
         return Files.writeString(
                 file, "package %s; public class %s { %s }".formatted(home, name, body));
     }
 
     private JavaClasses compiled(List<Path> sources) {
-        var arguments = new ArrayList<>(List.of("-proc:none", "-d", folder.toString()));
+        var arguments = new ArrayList<>(List.of("-proc:none", "-d", directory.toString()));
         for (Path source : sources) arguments.add(source.toString());
         int exit =
                 ToolProvider.getSystemJavaCompiler()
                         .run(null, null, null, arguments.toArray(String[]::new));
         assertEquals(0, exit, "the generated classes compile");
-        var classes = new ClassFileImporter().importPath(folder);
+        var classes = new ClassFileImporter().importPath(directory);
         assertTrue(classes.size() >= sources.size());
         return classes;
     }

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.DynamicNode;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 
-/// The modules of the page that know no document: their tests are scripts, too, in the folder `logic`.
+/// The modules of the page that know no document: their tests are scripts, too, in the directory `logic`.
 class LogicTest {
     private static final String SITE = "http://page.test/";
 

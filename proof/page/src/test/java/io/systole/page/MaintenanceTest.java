@@ -152,7 +152,7 @@ class MaintenanceTest extends PageTest {
     }
 
     @Test
-    void aDrainThatIsBlockedSaysWhyAndGoesOnWhenThereIsAWayOut() {
+    void aDrainThatIsBlockedSaysWhyAndContinuesWhenThereIsAWayOut() {
         try (var cluster = Rehearsal.of("founding", SPEED)) {
             var page = open(cluster);
             drain(page, "xen2");

@@ -60,10 +60,10 @@ final class AnswerJudge {
         var advisor = Advisor.of(schedule);
         var conditions = new AdviceJudge(schedule);
         for (Outcome outcome : schedule.explanation().outcomes()) {
-            if (outcome.well()
+            if (outcome.healthy()
                     && outcome.change().isEmpty()
                     && outcome.role() != Role.UNPROMOTED
-                    && schedule.forgone().stream()
+                    && schedule.skippedMoves().stream()
                             .noneMatch(it -> it.resource().equals(outcome.resource()))) continue;
             Why why = schedule.explanation().why(outcome.resource()).getFirst();
             String about = name + " " + policy + ": " + why.what();
@@ -132,7 +132,7 @@ final class AnswerJudge {
                                                     == Role.PROMOTED);
                     case Goal.AsPreferred(var name) ->
                             !nodes.apply(name).isEmpty()
-                                    && input.with(after).schedule().forgone().stream()
+                                    && input.with(after).schedule().skippedMoves().stream()
                                             .noneMatch(it -> it.resource().equals(name));
                     case Goal.RunsOn _, Goal.RunsUnfenced _, Goal.All _ ->
                             throw new AssertionError("no answer to why: " + goal);

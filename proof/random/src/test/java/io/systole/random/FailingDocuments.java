@@ -42,8 +42,8 @@ final class FailingDocuments {
         try {
             TimeLimited.run(() -> Promises.check(root));
             return Optional.empty();
-        } catch (RuntimeException | Error wrong) {
-            return Optional.of(wrong);
+        } catch (RuntimeException | Error failure) {
+            return Optional.of(failure);
         }
     }
 
@@ -56,11 +56,12 @@ final class FailingDocuments {
 
     private static Path save(Element root, String name) {
         try {
-            var folder = Path.of(System.getProperty("systole.random.findings", "target/findings"));
-            Files.createDirectories(folder);
-            return Files.writeString(folder.resolve(name + ".xml"), Documents.text(root));
-        } catch (IOException wrong) {
-            throw new UncheckedIOException(wrong);
+            var directory =
+                    Path.of(System.getProperty("systole.random.findings", "target/findings"));
+            Files.createDirectories(directory);
+            return Files.writeString(directory.resolve(name + ".xml"), Documents.text(root));
+        } catch (IOException failure) {
+            throw new UncheckedIOException(failure);
         }
     }
 }

@@ -43,9 +43,9 @@ final class Promises {
         var read = Documents.read(Documents.text(root));
         if (read.isEmpty()) return;
         SimulationReport report = simulate(read.get());
-        String text = tell(report);
+        String text = describe(report);
         hold(
-                text.equals(tell(simulate(read.get()))),
+                text.equals(describe(simulate(read.get()))),
                 "two runs over the same document give the same answer");
         same(
                 text,
@@ -80,7 +80,7 @@ final class Promises {
 
     private static void same(String text, Element rewritten, String promise) {
         Optional<Cib> read = Documents.read(Documents.text(rewritten));
-        hold(read.isPresent() && text.equals(tell(simulate(read.get()))), promise);
+        hold(read.isPresent() && text.equals(describe(simulate(read.get()))), promise);
     }
 
     private static void hold(boolean kept, String promise) {
@@ -100,9 +100,9 @@ final class Promises {
                         PRESENT));
     }
 
-    private static String tell(SimulationReport report) {
+    private static String describe(SimulationReport report) {
         var everything = EnumSet.of(Extra.SCORES);
-        return ReportText.tell(report, everything)
+        return ReportText.render(report, everything)
                 + GraphXml.write(report.schedule().orElseThrow().graph());
     }
 }

@@ -19,9 +19,9 @@ final class SourceDocuments {
 
     private final List<Path> files = new ArrayList<>();
 
-    private SourceDocuments(List<Path> folders) {
-        folders.forEach(this::collect);
-        if (files.isEmpty()) throw new IllegalStateException("no documents below " + folders);
+    private SourceDocuments(List<Path> directories) {
+        directories.forEach(this::collect);
+        if (files.isEmpty()) throw new IllegalStateException("no documents below " + directories);
     }
 
     static SourceDocuments examples() {
@@ -30,29 +30,30 @@ final class SourceDocuments {
 
     /// Skips the test unless all of the regression data is next to the project.
     static SourceDocuments regressionData() {
-        List<Path> folders =
+        List<Path> directories =
                 Stream.of("cts", "continuity", "fuzz")
                         .map(set -> HOME.resolve("../shared/" + set + "/xml"))
                         .toList();
-        for (Path folder : folders) assumeTrue(Files.isDirectory(folder), "there is no " + folder);
-        return new SourceDocuments(folders);
+        for (Path directory : directories)
+            assumeTrue(Files.isDirectory(directory), "there is no " + directory);
+        return new SourceDocuments(directories);
     }
 
-    private void collect(Path folder) {
-        try (var found = Files.walk(folder)) {
+    private void collect(Path directory) {
+        try (var found = Files.walk(directory)) {
             found.filter(file -> file.toString().endsWith(".xml") && size(file) < LARGEST)
                     .sorted()
                     .forEach(files::add);
-        } catch (IOException wrong) {
-            throw new UncheckedIOException(wrong);
+        } catch (IOException failure) {
+            throw new UncheckedIOException(failure);
         }
     }
 
     private static long size(Path file) {
         try {
             return Files.size(file);
-        } catch (IOException wrong) {
-            throw new UncheckedIOException(wrong);
+        } catch (IOException failure) {
+            throw new UncheckedIOException(failure);
         }
     }
 
@@ -63,8 +64,8 @@ final class SourceDocuments {
             return Documents.read(Files.readString(file))
                     .map(Cib::root)
                     .orElseGet(() -> Element.of("cib"));
-        } catch (IOException wrong) {
-            throw new UncheckedIOException(wrong);
+        } catch (IOException failure) {
+            throw new UncheckedIOException(failure);
         }
     }
 }

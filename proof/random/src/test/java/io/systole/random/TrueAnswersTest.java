@@ -66,10 +66,10 @@ class TrueAnswersTest {
 
     @Test
     void inTheRecordedCases() throws IOException {
-        Path folder =
+        Path directory =
                 Path.of(System.getProperty("systole.home", "../..")).resolve("../shared/cts/xml");
-        assumeTrue(Files.isDirectory(folder), "there is no " + folder);
-        try (var files = Files.list(folder)) {
+        assumeTrue(Files.isDirectory(directory), "there is no " + directory);
+        try (var files = Files.list(directory)) {
             int number = 0;
             for (Path file : files.sorted().toList())
                 check(file.getFileName().toString(), Files.readString(file), number++);

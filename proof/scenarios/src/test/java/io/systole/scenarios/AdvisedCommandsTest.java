@@ -37,7 +37,7 @@ class AdvisedCommandsTest {
     private static final String PATH = "/usr/sbin:/usr/bin:/bin";
     private static final String NEEDS_CLUSTER = "the command cannot be tried on a saved CIB";
 
-    @TempDir Path folder = Path.of("");
+    @TempDir Path directory = Path.of("");
 
     @TestFactory
     Stream<DynamicTest> theToolsAcceptEachKindOfCommand() throws IOException {
@@ -91,8 +91,8 @@ class AdvisedCommandsTest {
         assumeFalse(line.startsWith("crm node online"), NEEDS_CLUSTER);
         // The tool looks for this host in the cluster.
         assumeFalse(line.startsWith("crm_attribute --type rsc_defaults"), NEEDS_CLUSTER);
-        Path file = folder.resolve("cib.xml");
-        Path said = folder.resolve("said");
+        Path file = directory.resolve("cib.xml");
+        Path said = directory.resolve("said");
         Files.writeString(
                 file,
                 question.cluster()
@@ -103,18 +103,18 @@ class AdvisedCommandsTest {
         String command = line.replaceFirst("^pcs ", "pcs -f cib.xml ");
         if (change instanceof Change.CleanUp) {
             assumeFalse(line.startsWith("crm_resource"), NEEDS_CLUSTER);
-            Files.writeString(folder.resolve("crm_resource"), "#!/bin/sh\necho \"$@\"\n")
+            Files.writeString(directory.resolve("crm_resource"), "#!/bin/sh\necho \"$@\"\n")
                     .toFile()
                     .setExecutable(true);
             command = line.replaceFirst("^pcs ", PCS_WITH_TOOLS_HERE);
-        } else Files.deleteIfExists(folder.resolve("crm_resource"));
+        } else Files.deleteIfExists(directory.resolve("crm_resource"));
         var shell =
                 new ProcessBuilder("sh", "-c", command)
-                        .directory(folder.toFile())
+                        .directory(directory.toFile())
                         .redirectErrorStream(true)
                         .redirectOutput(said.toFile());
         shell.environment().put("CIB_file", file.toString());
-        shell.environment().put("PATH", folder + ":" + PATH);
+        shell.environment().put("PATH", directory + ":" + PATH);
         Process process = shell.start();
         process.getOutputStream().close();
         int exitCode = process.waitFor();

@@ -18,8 +18,8 @@ class AnswersTest {
     }
 
     private static void ask(Question question) throws IOException {
-        String answer = WhyText.tell(question.answers()).strip();
-        if (ProjectFolder.rewrites()) question.scenario().rewrite(answer);
+        String answer = WhyText.render(question.answers()).strip();
+        if (ProjectDirectory.rewrites()) question.scenario().rewrite(answer);
         else assertEquals(question.scenario().expected(), answer);
     }
 }

@@ -29,25 +29,25 @@ import org.junit.jupiter.api.TestFactory;
 /// Compares `docs/continuity-cases.md`, which shows what either policy does with small clusters, with the scheduler's answers.
 ///
 /// Each document of `examples/continuity` begins with the scenario statements it is generated from. `-Drewrite=true` writes
-/// the documents and the answers on the page anew; review the changes before you keep them.
+/// the documents and the answers on the page again; review the changes before you keep them.
 class ContinuityPageTest {
     private static final Instant NOW = Instant.parse("2026-07-01T12:00:00Z");
     private static final Pattern ANSWER =
             Pattern.compile("```(pacemaker|continuity) ([a-z-]+)\n(.*?)```", Pattern.DOTALL);
 
     private static Path page() {
-        return ProjectFolder.path().resolve("docs/continuity-cases.md");
+        return ProjectDirectory.path().resolve("docs/continuity-cases.md");
     }
 
-    private static Path folder() {
-        return ProjectFolder.path().resolve("examples/continuity");
+    private static Path directory() {
+        return ProjectDirectory.path().resolve("examples/continuity");
     }
 
     @Test
     void everyAnswerOnThePageIsTheOneTheSchedulerGives() throws IOException {
         String page = Files.readString(page());
         String fresh = ANSWER.matcher(page).replaceAll(found -> quoted(found, answer(found)));
-        if (ProjectFolder.rewrites()) Files.writeString(page(), fresh);
+        if (ProjectDirectory.rewrites()) Files.writeString(page(), fresh);
         else assertEquals(page, fresh);
     }
 
@@ -58,7 +58,7 @@ class ContinuityPageTest {
 
     @TestFactory
     Stream<DynamicTest> everyDocumentMatchesTheStatementsItBeginsWith() throws IOException {
-        try (var files = Files.list(folder())) {
+        try (var files = Files.list(directory())) {
             return files.filter(file -> file.toString().endsWith(".xml")).sorted().toList().stream()
                     .map(file ->
                             dynamicTest(file.getFileName().toString(), () -> checkDocument(file)));
@@ -68,7 +68,7 @@ class ContinuityPageTest {
     @Test
     void everyDocumentIsOnThePage() throws IOException {
         String page = Files.readString(page());
-        try (var files = Files.list(folder())) {
+        try (var files = Files.list(directory())) {
             var missing =
                     files.map(file -> file.getFileName().toString())
                             .filter(name -> name.endsWith(".xml"))
@@ -89,22 +89,22 @@ class ContinuityPageTest {
                         + "\n-->\n"
                         + cluster.document().replace("><", ">\n<")
                         + "\n";
-        if (ProjectFolder.rewrites()) Files.writeString(file, fresh);
+        if (ProjectDirectory.rewrites()) Files.writeString(file, fresh);
         else assertEquals(fresh, written);
     }
 
     private static String answer(MatchResult found) {
         var policy = Policy.named(found.group(1)).orElseThrow();
-        var report = simulate(folder().resolve(found.group(2) + ".xml"), policy);
+        var report = simulate(directory().resolve(found.group(2) + ".xml"), policy);
         var schedule = report.schedule().orElseThrow();
         var text = new StringBuilder();
         if (policy == Policy.CONTINUITY)
             text.append(
-                    ImpactText.tell(
+                    ImpactText.render(
                             Advisor.impact(schedule),
                             new Display(
                                     Display.USUAL_WIDTH, Tool.PCS, true, false, Optional.empty())));
-        var changes = schedule.explanation().summary().tell();
+        var changes = schedule.explanation().summary().lines();
         for (String change : changes) text.append("* ").append(change).append('\n');
         // Probes are not listed as changes, but they happen.
         if (changes.isEmpty())
@@ -138,8 +138,8 @@ class ContinuityPageTest {
     private static String text(Path file) {
         try {
             return Files.readString(file);
-        } catch (IOException wrong) {
-            throw new AssertionError(file + " is on the page and can't be read", wrong);
+        } catch (IOException failure) {
+            throw new AssertionError(file + " is on the page and can't be read", failure);
         }
     }
 }

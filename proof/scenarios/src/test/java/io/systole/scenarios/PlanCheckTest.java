@@ -154,7 +154,7 @@ class PlanCheckTest {
     }
 
     @Test
-    void theRecoveryOfWhatHasFailedGoesOn() {
+    void theRecoveryOfWhatHasFailedContinues() {
         var checked =
                 overlooking(
                         "order db then web",
@@ -172,7 +172,7 @@ class PlanCheckTest {
     void fencingDoesNotWaitForAMigrationThatIsLeftOut() throws IOException {
         var evacuation =
                 Scenario.read(
-                        ProjectFolder.path()
+                        ProjectDirectory.path()
                                 .resolve(
                                         "proof/scenarios/src/test/resources/scenarios/a-host-that-is-up-is-evacuated-before-it-is-fenced.txt"));
         String cluster =
@@ -186,7 +186,7 @@ class PlanCheckTest {
     @Test
     void storageStaysBeneathTheWaitingVmOfARealCluster() throws IOException {
         var file =
-                ProjectFolder.path()
+                ProjectDirectory.path()
                         .resolve("proof/scenarios/src/test/resources/recorded")
                         .resolve("vm-waits-on-storage-after-failed-migration.xml");
         Cib cib = ((ReadResult.Read) CibReader.read(Files.readString(file), "report")).cib();

@@ -34,12 +34,12 @@ class PlantedDefectsTest {
         }
     }
 
-    @TempDir private Path folder;
+    @TempDir private Path directory;
 
     @TestFactory
     Stream<DynamicTest> aScenarioNoticesEachDefect() throws IOException {
         var text =
-                ProjectFolder.path()
+                ProjectDirectory.path()
                         .resolve("proof/scenarios/src/test/resources/planted-defects.txt");
         return Arrays.stream(Files.readString(text).split("\n\n"))
                 .filter(paragraph -> !paragraph.startsWith("#"))
@@ -49,14 +49,15 @@ class PlantedDefectsTest {
 
     private void assertNoticed(Defect defect) throws Exception {
         Path source =
-                ProjectFolder.path()
+                ProjectDirectory.path()
                         .resolve("core/scheduler/src/main/java/io/systole/scheduler")
                         .resolve(defect.file());
         String text = Files.readString(source);
         assertTrue(text.contains(defect.code()), () -> defect.file() + " has no " + defect.code());
-        Path copy = Files.createDirectories(folder.resolve("source")).resolve(source.getFileName());
+        Path copy =
+                Files.createDirectories(directory.resolve("source")).resolve(source.getFileName());
         Files.writeString(copy, text.replace(defect.code(), defect.mistake()));
-        Path classes = Files.createDirectories(folder.resolve("classes"));
+        Path classes = Files.createDirectories(directory.resolve("classes"));
         compile(copy, classes);
         assertTrue(isNoticed(classes), "no scenario fails");
     }

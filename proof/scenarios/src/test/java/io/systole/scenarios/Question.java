@@ -21,7 +21,7 @@ record Question(Scenario scenario) {
         var questions = new ArrayList<Question>();
         try (var found =
                 Files.list(
-                        ProjectFolder.path()
+                        ProjectDirectory.path()
                                 .resolve("proof/scenarios/src/test/resources/answers"))) {
             for (Path file : found.sorted().toList())
                 questions.add(new Question(Scenario.read(file)));

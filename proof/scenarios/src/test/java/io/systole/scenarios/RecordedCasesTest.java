@@ -3,7 +3,7 @@ package io.systole.scenarios;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.systole.cli.conformance.CaseFolder;
+import io.systole.cli.conformance.CaseDirectory;
 import io.systole.cli.conformance.CaseResult;
 import io.systole.cli.conformance.ConformanceRun;
 import io.systole.model.Policy;
@@ -27,13 +27,13 @@ class RecordedCasesTest {
     @ParameterizedTest
     @ValueSource(strings = {"cts", "continuity", "fuzz", "fuzz-findings"})
     void casesThatPassedOnceStillPass(String name) throws IOException {
-        var folder = ProjectFolder.path().resolveSibling("shared").resolve(name);
-        boolean isRecorded = Files.exists(folder.resolve("cases.tsv"));
+        var directory = ProjectDirectory.path().resolveSibling("shared").resolve(name);
+        boolean isRecorded = Files.exists(directory.resolve("cases.tsv"));
         if (!isRecorded)
             System.out.println(
-                    "skipped: the recorded cases of '" + name + "': there is no " + folder);
-        assumeTrue(isRecorded, "there is no " + folder);
-        var cases = new CaseFolder(folder);
+                    "skipped: the recorded cases of '" + name + "': there is no " + directory);
+        assumeTrue(isRecorded, "there is no " + directory);
+        var cases = new CaseDirectory(directory);
         var passing = new TreeSet<String>();
         var conformance = new ConformanceRun(cases, Policy.PACEMAKER, PRESENT, Optional.empty());
         conformance.judge(cases.cases()).stream()
@@ -42,13 +42,13 @@ class RecordedCasesTest {
                 .forEach(passing::add);
 
         var listed =
-                ProjectFolder.path()
+                ProjectDirectory.path()
                         .resolve("proof/scenarios/src/test/resources/passing/" + name + ".txt");
         var expected = Files.exists(listed) ? Files.readAllLines(listed) : List.<String>of();
         var broken = expected.stream().filter(one -> !passing.contains(one)).toList();
         passing.removeAll(expected);
         if (!passing.isEmpty()) {
-            if (ProjectFolder.rewrites()) {
+            if (ProjectDirectory.rewrites()) {
                 Files.write(
                         listed,
                         Stream.concat(expected.stream(), passing.stream()).sorted().toList());
@@ -62,6 +62,8 @@ class RecordedCasesTest {
             }
         }
         assertEquals(
-                List.of(), broken, () -> "cases of " + folder + " that used to pass and fail now");
+                List.of(),
+                broken,
+                () -> "cases of " + directory + " that used to pass and fail now");
     }
 }

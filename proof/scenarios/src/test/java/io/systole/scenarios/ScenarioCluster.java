@@ -129,8 +129,8 @@ final class ScenarioCluster {
         for (String statement : statements) {
             try {
                 cluster.read(new ArrayList<>(List.of(statement.split("\\s+"))));
-            } catch (RuntimeException wrong) {
-                throw new IllegalArgumentException("not understood: " + statement, wrong);
+            } catch (RuntimeException failure) {
+                throw new IllegalArgumentException("not understood: " + statement, failure);
             }
         }
         return cluster;

@@ -32,7 +32,7 @@ class ScenarioTest {
     }
 
     static Path directory() {
-        return ProjectFolder.path().resolve("proof/scenarios/src/test/resources/scenarios");
+        return ProjectDirectory.path().resolve("proof/scenarios/src/test/resources/scenarios");
     }
 
     private static List<Path> files() throws IOException {
@@ -53,7 +53,7 @@ class ScenarioTest {
     private static void play(Path file) throws IOException {
         var scenario = Scenario.read(file);
         String plan = planOf(scenario);
-        if (ProjectFolder.rewrites()) scenario.rewrite(plan);
+        if (ProjectDirectory.rewrites()) scenario.rewrite(plan);
         else assertEquals(scenario.expected(), plan, scenario::name);
     }
 

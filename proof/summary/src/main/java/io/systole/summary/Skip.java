@@ -27,8 +27,8 @@ record Skip(String testClass, String reason) {
                             .newDocumentBuilder()
                             .parse(report.toFile())
                             .getElementsByTagName("skipped");
-        } catch (ParserConfigurationException | SAXException wrong) {
-            throw new IOException("cannot read " + report, wrong);
+        } catch (ParserConfigurationException | SAXException failure) {
+            throw new IOException("cannot read " + report, failure);
         }
         var skips = new ArrayList<Skip>();
         for (int i = 0; i < skipped.getLength(); i++) {

@@ -3,7 +3,7 @@ package io.systole.cli.access;
 import io.systole.cib.document.Element;
 import io.systole.control.PastFencing;
 import io.systole.control.Reported;
-import io.systole.control.checkup.HostScheduler;
+import io.systole.control.checkup.InstalledScheduler;
 import io.systole.control.request.OperatedCluster;
 import io.systole.http.client.OutputRequest;
 import io.systole.model.NodeName;
@@ -27,7 +27,7 @@ public interface ClusterAccess {
     }
 
     /// The schedulers of the hosts that are online. Only a command on a host can ask for them.
-    default Reported<List<HostScheduler>> schedulers() {
+    default Reported<List<InstalledScheduler>> schedulers() {
         return new Reported.Known<>(List.of());
     }
 

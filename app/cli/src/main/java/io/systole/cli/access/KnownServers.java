@@ -12,14 +12,14 @@ import java.util.Optional;
 /// The servers whose certificates this user trusts although no authority has signed them, as `ssh` knows its hosts.
 record KnownServers(String server) {
     private static Path file() {
-        Path folder =
+        Path directory =
                 Optional.ofNullable(System.getenv("XDG_CONFIG_HOME"))
                         .map(Path::of)
                         .orElseGet(() -> Path.of(System.getProperty("user.home"), ".config"));
-        return folder.resolve("systole").resolve("servers");
+        return directory.resolve("systole").resolve("servers");
     }
 
-    /// Asks where it is not known yet. Without a terminal, SYSTOLE_FINGERPRINT has to tell.
+    /// Asks where it is not known yet. Without a terminal, SYSTOLE_FINGERPRINT must be set.
     boolean isKnown(String fingerprint) {
         if (fingerprint.equalsIgnoreCase(System.getenv("SYSTOLE_FINGERPRINT"))) return true;
         try {

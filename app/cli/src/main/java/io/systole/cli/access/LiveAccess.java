@@ -5,7 +5,7 @@ import io.systole.cli.command.Failure;
 import io.systole.cli.scheduler.SchedulerCommand;
 import io.systole.control.PastFencing;
 import io.systole.control.Reported;
-import io.systole.control.checkup.HostScheduler;
+import io.systole.control.checkup.InstalledScheduler;
 import io.systole.control.request.ClusterTime;
 import io.systole.control.request.OperatedCluster;
 import io.systole.http.client.LocalServer;
@@ -89,14 +89,14 @@ public final class LiveAccess implements ClusterAccess {
     }
 
     @Override
-    public Reported<List<HostScheduler>> schedulers() {
+    public Reported<List<InstalledScheduler>> schedulers() {
         try {
             var versions = tools.attribute(Handover.ATTRIBUTE);
             return new Reported.Known<>(
                     tools.nodes().stream()
                             .filter(ClusterNode::isOnline)
                             .map(node ->
-                                    new HostScheduler(
+                                    new InstalledScheduler(
                                             new NodeName(node.name()),
                                             Optional.ofNullable(versions.get(node.name()))))
                             .toList());

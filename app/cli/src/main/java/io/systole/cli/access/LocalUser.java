@@ -26,7 +26,7 @@ final class LocalUser {
         this.tools = tools;
     }
 
-    /// May be called often, by a command that goes on for long.
+    /// May be called often, by a long-running command.
     void checkMaySee() {
         if (Instant.now().isBefore(checked.plus(BETWEEN_CHECKS))) return;
         if (role() == UserRole.EXCLUDED) throw excluded();
@@ -45,9 +45,9 @@ final class LocalUser {
         return new Failure(Failure.NOT_ALLOWED, UserRole.whyNotSee(name) + " " + UserRole.REMEDY);
     }
 
-    /// The daemon knows best, for it sees the whole document.
+    /// The daemon knows best, because it sees the whole document.
     private UserRole role() {
-        if (AccessRights.isAlmighty(name)) return UserRole.OPERATOR;
+        if (AccessRights.isSuperuser(name)) return UserRole.OPERATOR;
         try {
             return new LocalServer(LocalServer.USUAL_SOCKET).mayChange()
                     ? UserRole.OPERATOR

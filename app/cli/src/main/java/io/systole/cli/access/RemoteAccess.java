@@ -50,7 +50,7 @@ public record RemoteAccess(String server) implements ClusterAccess {
             boolean isWeb = url.getHost() != null && url.getScheme().matches("https?");
             if (isWeb) return url;
         } catch (URISyntaxException malformed) {
-            // Told below.
+            // Reported below.
         }
         throw new Failure(
                 Failure.USAGE, "'%s' is not a URL such as https://xen1:7410.".formatted(server));

@@ -26,8 +26,8 @@ public final class CommandLines {
         line.registerConverter(Policy.class, new PolicyWord());
         line.setPosixClusteredShortOptionsAllowed(true);
         line.setOverwrittenOptionsAllowed(true);
-        line.setParameterExceptionHandler(CommandLines::tellWrongUsage);
-        line.setExecutionExceptionHandler((wrong, command, _) -> tellFailure(wrong, command));
+        line.setParameterExceptionHandler(CommandLines::reportWrongUsage);
+        line.setExecutionExceptionHandler((e, command, _) -> reportFailure(e, command));
         return line;
     }
 
@@ -35,45 +35,44 @@ public final class CommandLines {
         return new PrintWriter(new OutputStreamWriter(stream, stream.charset()), true);
     }
 
-    private static int tellWrongUsage(ParameterException wrong, String[] arguments) {
-        var err = wrong.getCommandLine().getErr();
-        if (wrong instanceof UnmatchedArgumentException unmatched) tellUnmatched(unmatched, err);
-        else err.println(wrong.getMessage());
-        err.println(
-                "See `" + wrong.getCommandLine().getCommandSpec().qualifiedName() + " --help`.");
+    private static int reportWrongUsage(ParameterException e, String[] arguments) {
+        var err = e.getCommandLine().getErr();
+        if (e instanceof UnmatchedArgumentException unmatched) reportUnmatched(unmatched, err);
+        else err.println(e.getMessage());
+        err.println("See `" + e.getCommandLine().getCommandSpec().qualifiedName() + " --help`.");
         return Failure.USAGE;
     }
 
-    private static void tellUnmatched(UnmatchedArgumentException wrong, PrintWriter err) {
-        String first = wrong.getUnmatched().getFirst();
+    private static void reportUnmatched(UnmatchedArgumentException e, PrintWriter err) {
+        String first = e.getUnmatched().getFirst();
         boolean isOption = first.startsWith("-");
-        boolean isCommand = !isOption && !wrong.getCommandLine().getSubcommands().isEmpty();
+        boolean isCommand = !isOption && !e.getCommandLine().getSubcommands().isEmpty();
         err.println(
                 isOption
                         ? "there is no option '" + first + "'"
                         : isCommand
                                 ? "there is no command '" + first + "'"
                                 : "what is meant by '" + first + "'?");
-        List<String> nearest = isOption || isCommand ? wrong.getSuggestions() : List.of();
+        List<String> nearest = isOption || isCommand ? e.getSuggestions() : List.of();
         if (!nearest.isEmpty()) err.println("Maybe you mean '" + nearest.getFirst() + "'.");
     }
 
-    private static int tellFailure(Exception wrong, CommandLine command) {
+    private static int reportFailure(Exception e, CommandLine command) {
         var err = command.getErr();
-        if (wrong instanceof Failure failure) {
+        if (e instanceof Failure failure) {
             err.println(
                     Display.localized(
                             String.valueOf(failure.getMessage()), ZoneId.systemDefault()));
             return failure.exitCode();
         }
-        if (wrong instanceof RemoteException remote) {
+        if (e instanceof RemoteException remote) {
             err.println(remote.getMessage());
             return remote.reason() == RemoteException.Reason.NOT_ALLOWED
                     ? Failure.NOT_ALLOWED
                     : Failure.UNAVAILABLE;
         }
         err.println("systole: internal error, please report it:");
-        wrong.printStackTrace(err);
+        e.printStackTrace(err);
         return OUR_FAULT;
     }
 }

@@ -26,7 +26,7 @@ public final class ExitCodes {
     /// For commands that change the cluster.
     public static final List<String> CHANGE = change();
 
-    /// For commands that tell whether a host may be shut down.
+    /// For commands that report whether a host may be shut down.
     public static final List<String> DRAIN =
             Stream.concat(
                             CHANGE.stream(),

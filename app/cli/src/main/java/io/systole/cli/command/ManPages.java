@@ -16,7 +16,7 @@ import picocli.CommandLine.Model.OptionSpec;
 
 /// `systole __man FOLDER`: writes the manual pages, from the definitions that `--help` uses. For the package.
 public final class ManPages extends Command {
-    private final Options.Value<Path> folder =
+    private final Options.Value<Path> directory =
             options.unnamed("1", Path.class, "FOLDER", "Where to write them.");
 
     public ManPages() {
@@ -25,20 +25,20 @@ public final class ManPages extends Command {
 
     @Override
     public Integer call() {
-        write(command().commandLine().getParent(), folder.given().orElseThrow());
+        write(command().commandLine().getParent(), directory.given().orElseThrow());
         return CommandLine.ExitCode.OK;
     }
 
-    private static void write(CommandLine line, Path folder) {
+    private static void write(CommandLine line, Path directory) {
         CommandSpec spec = line.getCommandSpec();
         if (spec.name().startsWith("__") || spec.name().equals("help")) return;
         String name = spec.qualifiedName("-");
         try {
-            Files.writeString(folder.resolve(name + ".1"), page(line, name));
+            Files.writeString(directory.resolve(name + ".1"), page(line, name));
         } catch (IOException full) {
             throw new UncheckedIOException(full);
         }
-        line.getSubcommands().values().forEach(below -> write(below, folder));
+        line.getSubcommands().values().forEach(below -> write(below, directory));
     }
 
     private static String page(CommandLine line, String name) {

@@ -9,7 +9,7 @@ import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.PositionalParamSpec;
 import picocli.CommandLine.Range;
 
-/// The options of a command, in the order in which its help tells them. Each is declared where its value is kept.
+/// The options of a command, in the order in which its help lists them. Each is declared where its value is kept.
 ///
 /// Without picocli's annotations, because searching for them slows down each start.
 public final class Options {
@@ -64,7 +64,7 @@ public final class Options {
         return new Values<>(spec);
     }
 
-    /// Makes picocli tell what the others are.
+    /// Makes picocli print the help.
     public Flag help() {
         return new Named(OptionSpec.builder("-h", "--help").usageHelp(true))
                 .flag("Show this help and exit.");
@@ -76,7 +76,7 @@ public final class Options {
         return spec;
     }
 
-    /// An option of which only the names are told yet.
+    /// An option of which only the names are declared so far.
     ///
     /// A label is what the help calls the value, a description what it says about the option.
     public final class Named {
@@ -86,7 +86,7 @@ public final class Options {
             this.option = option;
         }
 
-        /// Works, but is not told by the help.
+        /// Works, but is not shown in the help.
         public Named hidden() {
             option.hidden(true);
             return this;

@@ -49,7 +49,7 @@ public final class Terminal {
                         }));
     }
 
-    /// Its height, asked anew every other second, for it may be resized.
+    /// Its height, asked again every other second, because it may be resized.
     public static IntSupplier presentHeight() {
         return new IntSupplier() {
             private long asked = Long.MIN_VALUE;

@@ -62,10 +62,10 @@ public record CaseRunner(Policy policy, Instant present) {
                                         CibReader.understand(cib.root(), PacemakerVersion.NEWEST),
                                         time.get()));
             };
-        } catch (IOException wrong) {
-            return new Outcome.Nothing(FileProblem.describe(document, wrong));
-        } catch (RuntimeException | StackOverflowError wrong) {
-            return new Outcome.Nothing(reason(wrong));
+        } catch (IOException failure) {
+            return new Outcome.Nothing(FileProblem.describe(document, failure));
+        } catch (RuntimeException | StackOverflowError failure) {
+            return new Outcome.Nothing(reason(failure));
         }
     }
 
@@ -77,16 +77,17 @@ public record CaseRunner(Policy policy, Instant present) {
         return texts(Simulation.play(question));
     }
 
-    private static Map<RecordedText, String> texts(SimulationReport story) {
+    private static Map<RecordedText, String> texts(SimulationReport report) {
         var texts = new EnumMap<RecordedText, String>(RecordedText.class);
         var remarks = new StringBuilder();
-        story.remarks().forEach(remark -> remarks.append(remark).append('\n'));
+        report.remarks().forEach(remark -> remarks.append(remark).append('\n'));
         texts.put(
                 RecordedText.SUMMARY,
-                remarks + ReportText.tell(story, EnumSet.noneOf(Extra.class)));
+                remarks + ReportText.render(report, EnumSet.noneOf(Extra.class)));
         texts.put(
-                RecordedText.SCORES, ReportText.tell(story, EnumSet.of(Extra.SCORES, Extra.QUIET)));
-        story.schedule()
+                RecordedText.SCORES,
+                ReportText.render(report, EnumSet.of(Extra.SCORES, Extra.QUIET)));
+        report.schedule()
                 .ifPresent(schedule -> {
                     texts.put(RecordedText.GRAPH, GraphXml.write(schedule.graph()));
                     texts.put(RecordedText.DOT, DotText.write(schedule.picture(), false));
@@ -101,8 +102,8 @@ public record CaseRunner(Policy policy, Instant present) {
         return DateText.parse(text, present).map(instant -> new EffectiveTime.Given(text, instant));
     }
 
-    private static String reason(Throwable wrong) {
-        var where = wrong.getStackTrace();
-        return wrong + (where.length == 0 ? "" : " at " + where[0]);
+    private static String reason(Throwable failure) {
+        var where = failure.getStackTrace();
+        return failure + (where.length == 0 ? "" : " at " + where[0]);
     }
 }

@@ -16,28 +16,28 @@ record CaseSelection(List<RecordedCase> cases) {
     private static final String NEXT_STEP =
             "Pass the directory cts/scheduler of Pacemaker's repository, or one with the same layout.";
 
-    static CaseSelection allOf(CaseFolder folder) {
-        Path path = folder.path();
+    static CaseSelection allOf(CaseDirectory dir) {
+        Path path = dir.path();
         if (!Files.isDirectory(path))
             throw noInput(
                     path + (Files.exists(path) ? ": not a directory" : ": no such directory"));
         if (!Files.isExecutable(path)) throw noInput(path + ": permission denied");
-        if (!folder.hasList() && !Files.isDirectory(folder.inputs()))
-            throw noCases(folder, "it has neither a subdirectory xml nor cases.tsv");
-        Path source = folder.hasList() ? folder.list() : folder.inputs();
+        if (!dir.hasList() && !Files.isDirectory(dir.inputs()))
+            throw noCases(dir, "it has neither a subdirectory xml nor cases.tsv");
+        Path source = dir.hasList() ? dir.list() : dir.inputs();
         try {
-            var cases = folder.cases();
-            if (cases.isEmpty() && !folder.hasList())
-                throw noCases(folder, "its subdirectory xml has no file NAME.xml");
+            var cases = dir.cases();
+            if (cases.isEmpty() && !dir.hasList())
+                throw noCases(dir, "its subdirectory xml has no file NAME.xml");
             // The top of Pacemaker's repository has a directory xml too, for its schemas.
-            if (!folder.hasList() && !hasExpectedResults(path))
-                throw noCases(folder, "it has no expected results (exp, dot, scores, summary)");
-            cases.forEach(folder::document);
+            if (!dir.hasList() && !hasExpectedResults(path))
+                throw noCases(dir, "it has no expected results (exp, dot, scores, summary)");
+            cases.forEach(dir::document);
             return new CaseSelection(cases);
-        } catch (IOException wrong) {
+        } catch (IOException failure) {
             throw new Failure(
                     Failure.NO_INPUT,
-                    FileProblem.describe(source, wrong) + "\nFix it, and run the command again.");
+                    FileProblem.describe(source, failure) + "\nFix it, and run the command again.");
         } catch (InvalidPathException _) {
             throw new Failure(
                     Failure.NO_INPUT,
@@ -52,11 +52,11 @@ record CaseSelection(List<RecordedCase> cases) {
     }
 
     /// Names the right directory if it is near: below the repository's top or `cts`, or above `xml`.
-    private static Failure noCases(CaseFolder folder, String cause) {
-        Path path = folder.path();
+    private static Failure noCases(CaseDirectory dir, String cause) {
+        Path path = dir.path();
         String nextStep =
                 Stream.of("cts/scheduler", "scheduler", "..")
-                        .map(near -> new CaseFolder(path.resolve(near).normalize()))
+                        .map(near -> new CaseDirectory(path.resolve(near).normalize()))
                         .filter(near ->
                                 Files.isDirectory(near.inputs()) && hasExpectedResults(near.path()))
                         .findFirst()

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/// `systole conformance DIR`: how many of the recorded cases in a folder we answer alike.
+/// `systole conformance DIR`: how many of the recorded cases in a directory we answer alike.
 ///
 /// Exit codes: 0 all are equivalent; 1 some differ; 64 wrong usage; 66 no cases in the directory; 74 `--out` is not writable.
 public final class Conformance extends Command {
@@ -80,23 +80,20 @@ public final class Conformance extends Command {
 
     @Override
     public Integer call() {
-        var folder = new CaseFolder(directory());
+        var dir = new CaseDirectory(directory());
         var present = Instant.now();
-        var selection = CaseSelection.allOf(folder);
+        var selection = CaseSelection.allOf(dir);
         for (String setting : times.given()) selection = selection.withTime(setting, present);
         var cases = only.given().map(selection::only).orElse(selection).cases();
         var verdicts =
                 new ConformanceRun(
-                                folder,
-                                policy.given().orElse(Policy.PACEMAKER),
-                                present,
-                                out.given())
+                                dir, policy.given().orElse(Policy.PACEMAKER), present, out.given())
                         .judge(cases);
-        report(verdicts, folder);
+        report(verdicts, dir);
         return verdicts.stream().allMatch(CaseResult::passes) ? 0 : 1;
     }
 
-    private void report(List<CaseResult> verdicts, CaseFolder folder) {
+    private void report(List<CaseResult> verdicts, CaseDirectory dir) {
         int all = verdicts.size();
         out().println("%-10s %12s %12s   of %d".formatted("kind", "equivalent", "strict", all));
         for (RecordedText kind : RecordedText.values()) {
@@ -111,14 +108,14 @@ public final class Conformance extends Command {
                                         "all",
                                         passed,
                                         count(verdicts, CaseResult::passesStrictly)));
-        if (list.isGiven() || !folder.hasList())
+        if (list.isGiven() || !dir.hasList())
             verdicts.stream()
                     .filter(verdict -> !verdict.passes())
-                    .forEach(verdict -> tellDifference(verdict, folder));
+                    .forEach(verdict -> reportDifference(verdict, dir));
         out().println(passed + " passed, " + (all - passed) + " failed");
     }
 
-    private void tellDifference(CaseResult verdict, CaseFolder folder) {
+    private void reportDifference(CaseResult verdict, CaseDirectory dir) {
         String kinds =
                 verdict.differing().stream()
                         .map(RecordedText::toString)
@@ -127,7 +124,7 @@ public final class Conformance extends Command {
         verdict.failure()
                 .ifPresent(reason -> out().println("  " + reason.lines().findFirst().orElse("")));
         RecordedCase about = verdict.about();
-        folder.recordedTime(about)
+        dir.recordedTime(about)
                 .filter(time -> !about.arguments().contains(time))
                 .map(time ->
                         "  recorded at a fixed time; add -t '%s=%s'".formatted(about.name(), time))

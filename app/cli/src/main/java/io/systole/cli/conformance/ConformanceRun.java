@@ -18,13 +18,14 @@ import java.util.concurrent.Future;
 
 /// Plays cases, as many at once as there are processors, and judges each.
 public final class ConformanceRun {
-    private final CaseFolder folder;
+    private final CaseDirectory directory;
     private final CaseRunner player;
     private final Optional<Path> out;
 
     /// @param out where to keep what came out
-    public ConformanceRun(CaseFolder folder, Policy policy, Instant present, Optional<Path> out) {
-        this.folder = folder;
+    public ConformanceRun(
+            CaseDirectory directory, Policy policy, Instant present, Optional<Path> out) {
+        this.directory = directory;
         this.player = new CaseRunner(policy, present);
         this.out = out;
     }
@@ -44,19 +45,19 @@ public final class ConformanceRun {
     private static CaseResult result(Future<CaseResult> future) {
         try {
             return future.get();
-        } catch (ExecutionException wrong) {
-            if (wrong.getCause() instanceof Failure failure) throw failure;
-            throw new IllegalStateException("a case could not be judged", wrong.getCause());
-        } catch (InterruptedException wrong) {
+        } catch (ExecutionException e) {
+            if (e.getCause() instanceof Failure failure) throw failure;
+            throw new IllegalStateException("a case could not be judged", e.getCause());
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new IllegalStateException("interrupted while cases were being judged", wrong);
+            throw new IllegalStateException("interrupted while cases were being judged", e);
         }
     }
 
     private CaseResult judge(RecordedCase about) {
-        return switch (player.play(folder.document(about), about.arguments())) {
+        return switch (player.play(directory.document(about), about.arguments())) {
             case CaseRunner.Outcome.Nothing(var reason) -> {
-                out.ifPresent(path -> CaseFolder.write(path, about, Map.of()));
+                out.ifPresent(path -> CaseDirectory.write(path, about, Map.of()));
                 yield new CaseResult(
                         about,
                         EnumSet.noneOf(RecordedText.class),
@@ -67,7 +68,7 @@ public final class ConformanceRun {
                 // Compared first, or a case would match itself if `out` is the directory of the
                 // cases.
                 var result = compare(about, texts);
-                out.ifPresent(path -> CaseFolder.write(path, about, texts));
+                out.ifPresent(path -> CaseDirectory.write(path, about, texts));
                 yield result;
             }
         };
@@ -78,15 +79,15 @@ public final class ConformanceRun {
         var strict = EnumSet.noneOf(RecordedText.class);
         var problems = new ArrayList<String>();
         for (RecordedText kind : RecordedText.values()) {
-            Path file = folder.expected(about, kind);
+            Path file = directory.expected(about, kind);
             try {
                 String expected = new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
                 String actual = texts.get(kind);
                 if (actual == null) continue;
                 if (TextComparison.equivalent(kind, expected, actual)) equivalent.add(kind);
                 if (TextComparison.strict(kind, expected, actual)) strict.add(kind);
-            } catch (IOException wrong) {
-                problems.add(FileProblem.describe(file, wrong));
+            } catch (IOException e) {
+                problems.add(FileProblem.describe(file, e));
             }
         }
         Optional<String> failure =

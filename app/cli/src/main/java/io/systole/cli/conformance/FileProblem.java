@@ -15,9 +15,9 @@ final class FileProblem {
     private FileProblem() {}
 
     /// `exp/web.exp: no such file`
-    static String describe(Path file, IOException wrong) {
+    static String describe(Path file, IOException failure) {
         String cause =
-                switch (wrong) {
+                switch (failure) {
                     case NoSuchFileException _ -> "no such file";
                     case AccessDeniedException _ -> "permission denied";
                     case NotDirectoryException _ -> "not a directory";
@@ -25,7 +25,7 @@ final class FileProblem {
                             other.getFile() + " is not a directory";
                     case CharacterCodingException _ -> "not UTF-8 text";
                     case FileSystemException other -> other.getReason();
-                    default -> wrong.getMessage();
+                    default -> failure.getMessage();
                 };
         return file + ": " + Objects.requireNonNullElse(cause, "input/output error");
     }

@@ -40,7 +40,7 @@ final class GraphContent {
         var synapses = root.children("synapse").toList();
         synapses.forEach(content::nameSteps);
         content.state(header(root));
-        for (Element synapse : synapses) content.state(content.told(synapse));
+        for (Element synapse : synapses) content.state(content.describe(synapse));
         return content.statements;
     }
 
@@ -69,7 +69,7 @@ final class GraphContent {
                                         step.attribute("internal_operation_key", ""))));
     }
 
-    private String told(Element synapse) {
+    private String describe(Element synapse) {
         var steps = new ArrayList<String>();
         synapse.children("action_set")
                 .forEach(set -> set.children().forEach(step -> steps.add(flat(step))));

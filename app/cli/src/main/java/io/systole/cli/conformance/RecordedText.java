@@ -15,7 +15,7 @@ public enum RecordedText {
         this.extension = extension;
     }
 
-    /// The folder it is kept in, and how its files end.
+    /// The directory it is kept in, and how its files end.
     String extension() {
         return extension;
     }

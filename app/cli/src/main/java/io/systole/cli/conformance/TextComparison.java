@@ -64,7 +64,7 @@ public final class TextComparison {
         return String.join("\n", lines);
     }
 
-    /// First and last line stay, those between are sorted and told once.
+    /// First and last line stay, those between are sorted, without duplicates.
     private static String sortedPicture(String text) {
         var lines = text.lines().filter(line -> !line.isBlank()).toList();
         if (lines.size() <= 2) return text;

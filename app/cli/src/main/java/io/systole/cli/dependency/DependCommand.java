@@ -71,7 +71,7 @@ public final class DependCommand extends ClusterCommand {
     private int list(DependencyGraph graph, Optional<String> vm) {
         Dependencies listed = vm.map(graph::around).orElseGet(graph::dependencies);
         print(
-                change.layout.tell(
+                change.layout.render(
                         () -> listed,
                         () -> DependencyTree.format(graph, listed, change.display.display())));
         return CommandLine.ExitCode.OK;

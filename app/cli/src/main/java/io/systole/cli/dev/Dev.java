@@ -2,9 +2,9 @@ package io.systole.cli.dev;
 
 import io.systole.cli.command.Command;
 import io.systole.cli.command.Failure;
-import io.systole.cli.command.Layout;
 import io.systole.cli.command.Options.Flag;
 import io.systole.cli.command.Options.Value;
+import io.systole.cli.command.OutputFormat;
 import io.systole.cli.command.PolicyWord;
 import io.systole.cli.command.Terminal;
 import io.systole.cli.files.Documents;
@@ -53,7 +53,7 @@ public final class Dev extends Command {
     final Flag plain =
             options.named("--plain").flag("Print a line per event instead of the live view.");
 
-    final Layout.Choice layout = Layout.option(options, "--format");
+    final OutputFormat.Choice layout = OutputFormat.option(options, "--format");
 
     final Value<Policy> policy =
             options.named("--policy")
@@ -119,7 +119,7 @@ public final class Dev extends Command {
                 isServed
                         ? serve(session, serve.given().get())
                         : isConversation ? converse(session) : session.play(view());
-        print(layout.tell(result::data, () -> String.join("\n", result.table()) + "\n"));
+        print(layout.render(result::data, () -> String.join("\n", result.table()) + "\n"));
         if (!isConversation && !layout.isData() && Terminal.isThere())
             out().println(
                             "To work with it in a browser: systole dev --serve, then open http://127.0.0.1:"
@@ -138,7 +138,7 @@ public final class Dev extends Command {
             int factor = Integer.parseInt(speed());
             if (factor > 0) return new ClockSpeed.Times(factor);
         } catch (NumberFormatException _) {
-            // Told below.
+            // Reported below.
         }
         throw new Failure(
                 Failure.USAGE,

@@ -45,8 +45,8 @@ final class DevCluster {
         cluster.powerOn();
     }
 
-    void tell(String sentence) {
-        operated.tell(sentence);
+    void announce(String sentence) {
+        operated.announce(sentence);
     }
 
     /// The same cluster, for operator requests.
@@ -101,7 +101,7 @@ final class DevCluster {
     private boolean balance() {
         Optional<BalanceMove> move = dueMove();
         if (move.isEmpty()) return false;
-        tell("Load balancing moves %s.".formatted(move.get().sentence()));
+        announce("Load balancing moves %s.".formatted(move.get().sentence()));
         return change(_ -> move.get().in(operated.snapshot(), Optional.empty())).isEmpty();
     }
 
@@ -122,7 +122,7 @@ final class DevCluster {
                 if (rebooted.remove(host.get()))
                     change(document -> MaintenanceRun.worked(document, host.get(), now()));
                 else {
-                    tell("Work on " + host.get() + " begins.");
+                    announce("Work on " + host.get() + " begins.");
                     cluster.membership().shutDown(host.get());
                 }
             }
@@ -150,7 +150,7 @@ final class DevCluster {
 
     /// Why the resource is where it is, or where it would go from here.
     String why(String resource) {
-        return WhyText.tell(Reasons.why(operated.snapshot(), resource));
+        return WhyText.render(Reasons.why(operated.snapshot(), resource));
     }
 
     /// Nothing will happen soon by itself.
@@ -169,7 +169,7 @@ final class DevCluster {
         return !view().awaitsRetry() && !view().snapshot().observe().strays().isEmpty();
     }
 
-    /// Then the cluster tries to reconnect for ever.
+    /// Then the cluster tries to reconnect forever.
     private boolean isRemoteNodeBroken() {
         return cluster.hosts().stream()
                 .anyMatch(

@@ -61,8 +61,8 @@ record DevDocument(Dev options) {
                         .toList();
         // Two resources would share one history, and the cluster would never become idle.
         if (Set.copyOf(ids).size() < ids.size())
-            throw new Failure(Failure.CONFIGURATION, Documents.tell(errors));
-        if (!errors.isEmpty()) options.err().println(Documents.tell(errors));
+            throw new Failure(Failure.CONFIGURATION, Documents.render(errors));
+        if (!errors.isEmpty()) options.err().println(Documents.render(errors));
         return document.cib();
     }
 
@@ -92,7 +92,7 @@ record DevDocument(Dev options) {
             return switch (CibReader.read(in, example.file())) {
                 case ReadResult.Read(var cib) -> cib;
                 case ReadResult.Refused(var problems) ->
-                        throw new Failure(Failure.CONFIGURATION, Documents.tell(problems));
+                        throw new Failure(Failure.CONFIGURATION, Documents.render(problems));
             };
         } catch (IOException impossible) {
             throw new UncheckedIOException("the program's own files can't be read", impossible);

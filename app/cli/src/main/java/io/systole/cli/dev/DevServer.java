@@ -12,7 +12,7 @@ import java.util.logging.Logger;
 
 /// The server of a simulated cluster.
 public final class DevServer implements AutoCloseable {
-    /// It tells of each change, as a conversation does anyway. A logger without references is discarded, with its level.
+    /// It reports each change, as a conversation does anyway. A logger without references is discarded, with its level.
     private static final Logger LOG = Logger.getLogger("io.systole.http");
 
     private final SharedCluster cluster;

@@ -29,12 +29,12 @@ public enum Example {
         return title;
     }
 
-    /// Its file, below the folder of the project.
+    /// Its file, below the directory of the project.
     public String file() {
         return "examples/" + word + "/cib.xml";
     }
 
-    /// The same, where it was packed with the program.
+    /// The same, where it is bundled with the program.
     public String resource() {
         return "/io/systole/" + file();
     }

@@ -110,7 +110,9 @@ final class FaultCommands {
                                     it -> cluster.resourceFaults().hangMonitor(it, times(2)),
                                     "time out");
                     case "sicken" ->
-                            monitor(cluster.resourceFaults()::sicken, "fail until it is restarted");
+                            monitor(
+                                    cluster.resourceFaults()::makeUnhealthy,
+                                    "fail until it is restarted");
                     case "lose-service" ->
                             service(
                                     cluster.services()::killInMigration,

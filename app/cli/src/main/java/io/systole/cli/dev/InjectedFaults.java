@@ -14,7 +14,7 @@ import java.util.Optional;
 final class InjectedFaults implements Faults {
     /// @param target of a migration; none: any
     private record Planned(String resource, Task task, Optional<NodeName> target, Fault fault) {
-        boolean strikes(AgentCall call) {
+        boolean matches(AgentCall call) {
             return call.resource().equals(resource)
                     && call.is(task)
                     && (target.isEmpty() || target.equals(call.partner()));
@@ -31,7 +31,7 @@ final class InjectedFaults implements Faults {
     public Optional<Fault> of(AgentCall call, NodeName host) {
         for (Iterator<Planned> all = planned.iterator(); all.hasNext(); ) {
             Planned next = all.next();
-            if (!next.strikes(call)) continue;
+            if (!next.matches(call)) continue;
             all.remove();
             return Optional.of(next.fault());
         }

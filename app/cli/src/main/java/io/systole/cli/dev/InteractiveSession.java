@@ -34,7 +34,7 @@ final class InteractiveSession {
     private final Partner partner;
     private final ClockSpeed pace;
     private final DevSession.Clock clock;
-    private int told;
+    private int reported;
 
     /// Until when the next line waits at most.
     private Optional<Instant> waiting;
@@ -72,10 +72,11 @@ final class InteractiveSession {
                     boolean goesOn = text.strip().endsWith(GO_ON);
                     Instant before = dev.now();
                     switch (interpreter.reply(text.replaceFirst(GO_ON + "\\s*$", ""))) {
-                        case Interpreter.Reply.Said(var lines) -> {
+                        case Interpreter.Reply.Output(var lines) -> {
                             lines.forEach(partner.output());
-                            // A command that has waited has told the news itself.
-                            if (dev.now().isAfter(before)) told += dev.eventsAfter(told).size();
+                            // A command that has waited has reported the news itself.
+                            if (dev.now().isAfter(before))
+                                reported += dev.eventsAfter(reported).size();
                             if (partner.isScript() && !goesOn) await();
                         }
                         case Interpreter.Reply.Wait() -> await();
@@ -133,8 +134,8 @@ final class InteractiveSession {
                 dev.runTo(dev.now().plus(times.of(Playback.FRAME)));
             }
         }
-        var news = dev.eventsAfter(told);
-        told += news.size();
+        var news = dev.eventsAfter(reported);
+        reported += news.size();
         news.stream().map(PlainView::line).forEach(partner.output());
     }
 }

@@ -44,7 +44,7 @@ final class Interpreter {
 
     /// What follows from a line.
     sealed interface Reply {
-        record Said(List<String> lines) implements Reply {}
+        record Output(List<String> lines) implements Reply {}
 
         /// Nothing more is read until the cluster is at rest.
         record Wait() implements Reply {}
@@ -79,14 +79,14 @@ final class Interpreter {
         if (typed.isEmpty()) return said("");
         String first = typed.getFirst();
         return switch (first) {
-            case "truth" -> new Reply.Said(ClusterPicture.of(dev, ink).lines());
+            case "truth" -> new Reply.Output(ClusterPicture.of(dev, ink).lines());
             case "wait" ->
                     typed.size() == 1
                             ? new Reply.Wait()
                             : new Reply.Pass(
                                     Duration.ofSeconds(LenientParser.atLeast(typed.get(1), 1)));
             case "help", "?" ->
-                    new Reply.Said(
+                    new Reply.Output(
                             Stream.of(commands.help(), FaultCommands.HELP, OWN_HELP, NOTES)
                                     .flatMap(List::stream)
                                     .toList());
@@ -101,7 +101,7 @@ final class Interpreter {
     }
 
     private static Reply said(String text) {
-        return new Reply.Said(text.lines().toList());
+        return new Reply.Output(text.lines().toList());
     }
 
     private String answer(List<String> words) {
@@ -113,8 +113,8 @@ final class Interpreter {
                     .orElseGet(() ->
                             "There is no command '%s'. %s"
                                     .formatted(first, Names.guess(first, words(), "Try 'help'.")));
-        } catch (Failure wrong) {
-            return wrong.getMessage();
+        } catch (Failure failure) {
+            return failure.getMessage();
         }
     }
 

@@ -74,7 +74,7 @@ final class MaintenanceDemo {
                         ? HostStateText.blocked(host, it)
                         : host + " could not be worked on.";
         blocked.add(sentence);
-        dev.tell(sentence);
+        dev.announce(sentence);
         dev.change(document -> MaintenanceRun.skipped(document, dev.now()));
     }
 }

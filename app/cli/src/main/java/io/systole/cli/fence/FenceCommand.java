@@ -42,7 +42,7 @@ public final class FenceCommand extends ClusterCommand {
     }
 
     /// The reason of each outage is the request itself.
-    private static String told(ImpactReport impact) {
+    private static String describe(ImpactReport impact) {
         if (impact.outages().isEmpty()) return "Nothing is interrupted.";
         return impact.outages().stream()
                 .map(it -> ImpactText.what(it) + ".")
@@ -61,18 +61,18 @@ public final class FenceCommand extends ClusterCommand {
         if (change.plan.isGiven()) {
             var lost = new Supposition(List.of(), List.of(target), List.of());
             print(
-                    change.layout.tell(
+                    change.layout.render(
                             () -> PlanReport.of(cluster.snapshot(), lost),
-                            () -> told(impact) + "\n"));
+                            () -> describe(impact) + "\n"));
             return impact.outages().isEmpty() ? ExitCodes.LIVE : ExitCodes.OUTAGE;
         }
-        var teller = new RequestExecution(cluster, change, this);
-        teller.tell(told(impact));
-        teller.agree(impact.outages().stream().map(Outage::resource).toList());
-        new FencingExecution(cluster, change, teller)
+        var execution = new RequestExecution(cluster, change, this);
+        execution.print(describe(impact));
+        execution.agree(impact.outages().stream().map(Outage::resource).toList());
+        new FencingExecution(cluster, change, execution)
                 .fence(target, off.isGiven() ? FenceAction.OFF : FenceAction.REBOOT);
-        teller.tell(target + " was fenced. `systole status` shows what runs where.");
-        print(change.layout.tell(cluster::status));
+        execution.print(target + " was fenced. `systole status` shows what runs where.");
+        print(change.layout.render(cluster::status));
         return CommandLine.ExitCode.OK;
     }
 }

@@ -71,7 +71,7 @@ final class FenceConfirmCommand extends ClusterCommand {
                     ExitCodes.OUTAGE,
                     "%s Nothing has been changed. To confirm that it is off, add --yes."
                             .formatted(risk));
-        try (var _ = new FencingReason(cluster, target, reason.given())) {
+        try (var _ = new FencingNote(cluster, target, reason.given())) {
             cluster.cluster().confirmOff(target).ifPresent(Failure::refusedByCluster);
         }
         out().println(

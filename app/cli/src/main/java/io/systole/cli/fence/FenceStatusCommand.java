@@ -3,7 +3,7 @@ package io.systole.cli.fence;
 import io.systole.cli.access.ClusterAccess;
 import io.systole.cli.access.ClusterCommand;
 import io.systole.cli.command.ExitCodes;
-import io.systole.cli.command.Layout;
+import io.systole.cli.command.OutputFormat;
 import io.systole.cli.render.FencingTable;
 import io.systole.control.status.HostFencing;
 import java.time.ZoneId;
@@ -12,7 +12,7 @@ import picocli.CommandLine;
 
 /// `systole fence status`: which hosts can be fenced.
 final class FenceStatusCommand extends ClusterCommand {
-    private final Layout.Choice layout = Layout.option(options);
+    private final OutputFormat.Choice layout = OutputFormat.option(options);
 
     FenceStatusCommand(ClusterAccess access) {
         super(access);
@@ -27,7 +27,7 @@ final class FenceStatusCommand extends ClusterCommand {
     public Integer call() {
         var cluster = connect();
         List<HostFencing> hosts = HostFencing.of(cluster.cluster(), cluster.snapshot());
-        print(layout.tell(() -> hosts, () -> FencingTable.of(hosts, ZoneId.systemDefault())));
+        print(layout.render(() -> hosts, () -> FencingTable.of(hosts, ZoneId.systemDefault())));
         return CommandLine.ExitCode.OK;
     }
 }

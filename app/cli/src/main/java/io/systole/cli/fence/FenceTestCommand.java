@@ -44,14 +44,14 @@ final class FenceTestCommand extends ClusterCommand {
             throw new Failure(
                     ExitCodes.BLOCKED,
                     ShutdownText.ofEmpty(target, shutdown) + "\nIt is not fenced for a test.");
-        var teller = new RequestExecution(cluster, change, this);
+        var execution = new RequestExecution(cluster, change, this);
         if (change.plan.isGiven()) {
-            teller.tell("%s would reboot. Nothing runs there.".formatted(target));
+            execution.print("%s would reboot. Nothing runs there.".formatted(target));
             return ExitCodes.LIVE;
         }
         Duration took =
-                new FencingExecution(cluster, change, teller).fence(target, FenceAction.REBOOT);
-        teller.tell(
+                new FencingExecution(cluster, change, execution).fence(target, FenceAction.REBOOT);
+        execution.print(
                 "%s can be fenced: it took %d s. When it is up again: systole undrain %s"
                         .formatted(target, took.toSeconds(), target));
         return CommandLine.ExitCode.OK;

@@ -29,13 +29,13 @@ final class FencingExecution {
 
     private final OperatedCluster cluster;
     private final ChangeOptions options;
-    private final RequestExecution teller;
-    private final Set<String> toldCauses = new HashSet<>();
+    private final RequestExecution execution;
+    private final Set<String> reportedCauses = new HashSet<>();
 
-    FencingExecution(OperatedCluster cluster, ChangeOptions options, RequestExecution teller) {
+    FencingExecution(OperatedCluster cluster, ChangeOptions options, RequestExecution execution) {
         this.cluster = cluster;
         this.options = options;
-        this.teller = teller;
+        this.execution = execution;
     }
 
     /// Returns how long the fencing took.
@@ -53,12 +53,13 @@ final class FencingExecution {
                     case Reported.Unknown(_) ->
                             it -> !it.at().isBefore(began.truncatedTo(ChronoUnit.SECONDS));
                 };
-        try (var _ = new FencingReason(cluster, host, options.reason.given());
+        try (var _ = new FencingNote(cluster, host, options.reason.given());
                 var _ = new InterruptMessage(MEANWHILE)) {
-            teller.tell("%s is being fenced.".formatted(host));
+            execution.print("%s is being fenced.".formatted(host));
             port.fence(host, action, Duration.between(began, latest))
                     .ifPresent(reason -> fail(host, reason));
-            teller.follower()
+            execution
+                    .follower()
                     .until(_ -> ended(host, isNew).isPresent() ? done() : underWay(), latest);
             PastFencing fencing =
                     ended(host, isNew)
@@ -69,7 +70,9 @@ final class FencingExecution {
             if (!fencing.worked()) fail(host, "no fence device could do it");
             Duration took = Duration.between(began, cluster.now());
             var recovery =
-                    teller.follower().until(view -> view.isSettled() ? done() : underWay(), latest);
+                    execution
+                            .follower()
+                            .until(view -> view.isSettled() ? done() : underWay(), latest);
             if (recovery instanceof Progress.UnderWay)
                 throw new Failure(
                         Failure.TIMEOUT,
@@ -102,11 +105,11 @@ final class FencingExecution {
     private Optional<PastFencing> ended(NodeName host, Predicate<PastFencing> isNew) {
         Reported<List<PastFencing>> history = cluster.cluster().fencings();
         history.whyUnknown()
-                .filter(toldCauses::add)
+                .filter(reportedCauses::add)
                 .map(
                         "Whether it has worked is not known: the fencing history can't be read (%s). Retrying."
                                 ::formatted)
-                .ifPresent(teller::tell);
+                .ifPresent(execution::print);
         return history.orElse(List.of()).stream()
                 .filter(fencing -> fencing.host().isSame(host.value()))
                 .filter(isNew)

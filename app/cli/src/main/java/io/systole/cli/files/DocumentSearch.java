@@ -22,10 +22,10 @@ import org.apache.commons.compress.archivers.zip.ZipArchiveInputStream;
 import org.apache.commons.compress.compressors.bzip2.BZip2CompressorInputStream;
 import org.tukaani.xz.XZInputStream;
 
-/// Hands over the documents in a file or folder, one at a time, in the order in which they are stored.
+/// Hands over the documents in a file or directory, one at a time, in the order in which they are stored.
 ///
-/// In folders and archives only files with a fitting name are opened, because logs quote documents, too. What can't be
-/// read is reported, and the search goes on.
+/// In directories and archives only files with a fitting name are opened, because logs quote documents, too. What can't be
+/// read is reported, and the search continues.
 public final class DocumentSearch {
     private static final int LOOKAHEAD = 64 * 1024;
     private static final int BEGINNING = 2048;
@@ -44,10 +44,10 @@ public final class DocumentSearch {
     /// The path that was asked for.
     private String asked = "";
 
-    private boolean leavesInputsPacked;
+    private boolean leavesInputsCompressed;
     private boolean readsOnlyBeginnings;
 
-    /// @param wanted is asked with the path of each file in a folder or archive, before it is unpacked
+    /// @param wanted is asked with the path of each file in a directory or archive, before it is unpacked
     public DocumentSearch(Limits limits, Predicate<String> wanted, Consumer<Found> found) {
         this.limits = limits;
         this.wanted = wanted;
@@ -55,8 +55,8 @@ public final class DocumentSearch {
     }
 
     /// Saved inputs are handed over as they are stored, so that other threads can unpack them.
-    public DocumentSearch leavingInputsPacked() {
-        leavesInputsPacked = true;
+    public DocumentSearch leavingInputsCompressed() {
+        leavesInputsCompressed = true;
         return this;
     }
 
@@ -71,7 +71,7 @@ public final class DocumentSearch {
         return SAVED_INPUT.matcher(lastPart(name)).matches();
     }
 
-    /// @param path may go on inside an archive
+    /// @param path may continue inside an archive
     public void search(Path path) {
         asked = path.toString();
         Path file = path;
@@ -83,8 +83,8 @@ public final class DocumentSearch {
         asked = name;
         try {
             readFile(in, name);
-        } catch (IOException wrong) {
-            report(name, wrong);
+        } catch (IOException failure) {
+            report(name, failure);
         }
     }
 
@@ -99,8 +99,8 @@ public final class DocumentSearch {
                     readFile(in, path.toString());
                 }
             }
-        } catch (IOException wrong) {
-            report(path.toString(), wrong);
+        } catch (IOException failure) {
+            report(path.toString(), failure);
         }
     }
 
@@ -123,7 +123,7 @@ public final class DocumentSearch {
         if (depth > Limits.PACKING_DEPTH)
             throw new IOException("it is compressed more than " + Limits.PACKING_DEPTH + " times");
         var in = new BufferedInputStream(raw);
-        switch (leavesInputsPacked && isSavedInput(name) ? Format.PLAIN : Format.of(in)) {
+        switch (leavesInputsCompressed && isSavedInput(name) ? Format.PLAIN : Format.of(in)) {
             case GZIP -> unpack(new GZIPInputStream(in, LOOKAHEAD), name, depth);
             case BZIP2 -> unpack(new BZip2CompressorInputStream(in, true), name, depth);
             case XZ -> unpack(Xz.unpacking(in), name, depth);
@@ -136,7 +136,7 @@ public final class DocumentSearch {
     }
 
     /// Loads the library only when it is needed, which keeps it out of the AOT cache. Its jar is sealed, and Java does not start with
-    /// classes of such a jar in a cache that was made in another folder.
+    /// classes of such a jar in a cache that was made in another directory.
     private static final class Xz {
         static InputStream unpacking(InputStream in) throws IOException {
             return new XZInputStream(in, Limits.XZ_MEMORY_KIB);
@@ -176,10 +176,10 @@ public final class DocumentSearch {
     private void member(InputStream content, String name, int depth) throws IOException {
         try {
             read(content, name, depth);
-        } catch (UnpackingBudget.Spent all) {
-            throw all;
-        } catch (IOException wrong) {
-            report(name, wrong);
+        } catch (UnpackingBudget.Spent failure) {
+            throw failure;
+        } catch (IOException failure) {
+            report(name, failure);
         }
     }
 
@@ -199,22 +199,23 @@ public final class DocumentSearch {
                                 name, "its text is " + limits.excess() + ". " + limits.advice()));
     }
 
-    private void report(String name, IOException wrong) {
+    private void report(String name, IOException failure) {
         String why =
-                switch (wrong) {
+                switch (failure) {
                     case NoSuchFileException _ -> "there is no such file";
                     case AccessDeniedException _ -> "permission denied";
                     case EOFException _ -> CUT_OFF;
                     // The reader of bzip2 has no type for it.
-                    case IOException _ when "Unexpected end of stream".equals(wrong.getMessage()) ->
+                    case IOException _
+                            when "Unexpected end of stream".equals(failure.getMessage()) ->
                             CUT_OFF;
-                    default -> "can't be read (" + wrong.getMessage() + ")";
+                    default -> "can't be read (" + failure.getMessage() + ")";
                 };
         found.accept(new Found.Unreadable(name, why));
     }
 
-    private static boolean isWithin(String path, String folder) {
-        return (path + "/").startsWith(folder + "/");
+    private static boolean isWithin(String path, String directory) {
+        return (path + "/").startsWith(directory + "/");
     }
 
     private static String lastPart(String name) {

@@ -19,7 +19,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/// Reads the one document that a command works with, from a file, a folder or standard input, and writes documents.
+/// Reads the one document that a command works with, from a file, a directory or standard input, and writes documents.
 public final class Documents {
     /// Stands for standard input.
     public static final String STANDARD_INPUT = "-";
@@ -32,7 +32,7 @@ public final class Documents {
 
     /// Reads a document that can be worked with. One that can't is refused with all that is wrong with it.
     ///
-    /// @param notes is told what was chosen or passed over
+    /// @param notes receives what was chosen or passed over
     public static Document read(String name, PrintWriter notes) {
         var limits = Limits.ofDocuments(Runtime.getRuntime().maxMemory());
         try {
@@ -89,7 +89,7 @@ public final class Documents {
         return switch (parsed) {
             case XmlTreeReader.Parsed.Tree(var root) ->
                     throw new Failure(
-                            Failure.CONFIGURATION, tell(DocumentChecks.check(root, text.name())));
+                            Failure.CONFIGURATION, render(DocumentChecks.check(root, text.name())));
             case XmlTreeReader.Parsed.Broken(var problem) -> {
                 var excerpt =
                         Excerpt.of(text.bytes())
@@ -103,11 +103,11 @@ public final class Documents {
         };
     }
 
-    public static String tell(List<Problem> problems) {
+    public static String render(List<Problem> problems) {
         return problems.stream().map(Problem::toString).collect(Collectors.joining("\n"));
     }
 
-    /// Whether the document is packed, or only a part of the file or folder: writing it back would destroy the rest.
+    /// Whether the document is compressed, or only a part of the file or directory: writing it back would destroy the rest.
     public static boolean isWrapped(Path file) {
         if (Files.isDirectory(file)) return true;
         try (var in = new BufferedInputStream(Files.newInputStream(file))) {
@@ -129,8 +129,9 @@ public final class Documents {
     public static void write(Path file, String text) {
         try {
             Files.writeString(file, text);
-        } catch (IOException wrong) {
-            throw new Failure(Failure.IO, file + ": can't be written (" + wrong.getMessage() + ")");
+        } catch (IOException failure) {
+            throw new Failure(
+                    Failure.IO, file + ": can't be written (" + failure.getMessage() + ")");
         }
     }
 }

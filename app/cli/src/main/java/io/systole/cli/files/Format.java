@@ -4,7 +4,7 @@ import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.util.HexFormat;
 
-/// How a file is packed. Its first bytes tell, whatever it is called.
+/// How a file is compressed. Its first bytes decide, whatever it is called.
 public enum Format {
     GZIP(0, "1f8b"),
     BZIP2(0, "425a68"),

@@ -2,7 +2,7 @@ package io.systole.cli.files;
 
 /// What a search comes across.
 public sealed interface Found {
-    /// The path, which goes on inside archives: `report.tar.gz/n1/cib.xml`.
+    /// The path, which continues inside archives: `report.tar.gz/n1/cib.xml`.
     String name();
 
     /// An unpacked file that should be a document.

@@ -1,7 +1,7 @@
 package io.systole.cli.files;
 
 import io.systole.cib.document.Element;
-import io.systole.cib.patch.Version;
+import io.systole.cib.patch.CibVersion;
 import io.systole.cib.xml.XmlTreeReader;
 import io.systole.model.Limits;
 import java.io.ByteArrayInputStream;
@@ -22,7 +22,7 @@ public final class NewestDocument {
         WHOLE
     }
 
-    private record Rank(Kind kind, Version version) {}
+    private record Rank(Kind kind, CibVersion version) {}
 
     private static final Comparator<Rank> ORDER =
             Comparator.comparing(Rank::kind).thenComparing(Rank::version);
@@ -74,7 +74,7 @@ public final class NewestDocument {
         String text = new String(file.bytes(), StandardCharsets.ISO_8859_1);
         int start = Math.max(0, text.indexOf("<cib"));
         var version =
-                Version.of(
+                CibVersion.of(
                         XmlTreeReader.head(
                                         new ByteArrayInputStream(
                                                 file.bytes(), start, text.length() - start))

@@ -1,4 +1,4 @@
-/// Documents out of files as people bring them: folders, packed files, archives within archives, and texts with a
+/// Documents out of files as people bring them: directories, compressed files, archives within archives, and texts with a
 /// prompt or a mail around them. All is read as a stream, within the limits, and nothing is unpacked to disk.
 @NullMarked
 package io.systole.cli.files;

@@ -44,7 +44,7 @@ final class ConfigDiffCommand extends ClusterCommand {
                 ConfigurationDifference.between(
                         history.document(earlier), history.document(later), source.disclosure());
         print(
-                source.layout.tell(
+                source.layout.render(
                         () -> lines,
                         () ->
                                 lines.isEmpty()

@@ -49,7 +49,7 @@ final class ConfigHistoryCommand extends ClusterCommand {
                         source,
                         PastConfigurations.cluster(this));
         print(
-                source.layout.tell(
+                source.layout.render(
                         history::changes,
                         () -> ConfigurationTable.of(history, zone, all.isGiven())));
         return CommandLine.ExitCode.OK;

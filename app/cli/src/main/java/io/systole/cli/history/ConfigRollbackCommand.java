@@ -46,7 +46,7 @@ final class ConfigRollbackCommand extends ClusterCommand {
         for (String line :
                 ConfigurationDifference.between(
                         present, request.in(present, cluster.now()), source.disclosure()))
-            execution.tell(line);
+            execution.print(line);
         boolean isQuestion =
                 !change.plan.isGiven()
                         && !change.yes.isGiven()

@@ -74,7 +74,7 @@ public final class HistoryCommand extends ClusterCommand {
         if (isEmpty) name.given().ifPresent(it -> requireKnown(it, past.document()));
         var text = new HistoryText(zone);
         out().print(
-                        source.layout.tell(
+                        source.layout.render(
                                 () -> HistoryText.data(history),
                                 () ->
                                         isEmpty
@@ -82,7 +82,7 @@ public final class HistoryCommand extends ClusterCommand {
                                                         + text.time(from)
                                                         + ".\n"
                                                 : text.table(history)));
-        if (!source.layout.isData()) text.tellGaps(history.gaps()).ifPresent(err()::println);
+        if (!source.layout.isData()) text.renderGaps(history.gaps()).ifPresent(err()::println);
         out().flush();
         return CommandLine.ExitCode.OK;
     }

@@ -3,9 +3,9 @@ package io.systole.cli.history;
 import io.systole.cli.access.ClusterCommand;
 import io.systole.cli.access.RemoteAccess;
 import io.systole.cli.command.Failure;
-import io.systole.cli.command.Layout;
 import io.systole.cli.command.Options;
 import io.systole.cli.command.Options.Value;
+import io.systole.cli.command.OutputFormat;
 import io.systole.control.PastFencing;
 import io.systole.control.Reported;
 import io.systole.control.access.AccessRights;
@@ -22,17 +22,17 @@ import java.time.Instant;
 import java.util.List;
 import java.util.function.Supplier;
 
-/// What all commands need to know that tell the past: how to tell it, and who knows it.
+/// What all commands need to know that show the history: its format, and its source.
 final class HistoryOptions {
-    final Layout.Choice layout;
+    final OutputFormat.Choice layout;
     private final Value<Path> journal;
     private final Options.Flag secrets;
 
     HistoryOptions(Options options) {
-        this(options, Layout.option(options));
+        this(options, OutputFormat.option(options));
     }
 
-    HistoryOptions(Options options, Layout.Choice layout) {
+    HistoryOptions(Options options, OutputFormat.Choice layout) {
         this.layout = layout;
         secrets =
                 options.named("--show-secrets")
@@ -43,7 +43,7 @@ final class HistoryOptions {
                                 Path.class,
                                 "FOLDER",
                                 "Another host's history, copied from its "
-                                        + Journal.USUAL_FOLDER
+                                        + Journal.DEFAULT_DIRECTORY
                                         + ".");
     }
 
@@ -61,12 +61,12 @@ final class HistoryOptions {
 
     /// Only root and hacluster can read this host's files. Others ask its daemon, which knows their rights.
     private JournalHistory journal(Supplier<Reported<List<PastFencing>>> fencer) {
-        Path folder = journal.given().orElse(Journal.USUAL_FOLDER).toAbsolutePath();
+        Path directory = journal.given().orElse(Journal.DEFAULT_DIRECTORY).toAbsolutePath();
         boolean isRead =
-                isJournalNamed() || AccessRights.isAlmighty(System.getProperty("user.name"));
+                isJournalNamed() || AccessRights.isSuperuser(System.getProperty("user.name"));
         return new JournalHistory(
-                folder,
-                isRead ? new JournalReader(folder) : new JournalCopy(HistoryOptions::fromDaemon),
+                directory,
+                isRead ? new JournalReader(directory) : new JournalCopy(HistoryOptions::fromDaemon),
                 disclosure(),
                 fencer);
     }

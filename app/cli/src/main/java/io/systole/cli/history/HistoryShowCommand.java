@@ -43,15 +43,15 @@ final class HistoryShowCommand extends ClusterCommand {
                             .formatted(wanted));
         var text = new HistoryText(ZoneId.systemDefault());
         print(
-                source.layout.tell(
+                source.layout.render(
                         () ->
                                 HistoryText.data(
                                         new ExplainedHistory(
                                                 decisions, hosts, List.of(), List.of(), List.of())),
                         () ->
-                                text.tellHosts(hosts)
+                                text.renderHosts(hosts)
                                         + decisions.stream()
-                                                .map(text::tell)
+                                                .map(text::render)
                                                 .collect(Collectors.joining("\n"))));
         return CommandLine.ExitCode.OK;
     }

@@ -29,7 +29,7 @@ import java.util.function.Supplier;
 
 /// The past out of a host's journal.
 record JournalHistory(
-        Path folder,
+        Path directory,
         PastDocuments journal,
         Disclosure disclosure,
         Supplier<Reported<List<PastFencing>>> fencer)
@@ -92,27 +92,27 @@ record JournalHistory(
 
     private <T> T read(Reader<T> reader) {
         try {
-            if (Files.exists(folder)) return reader.read(journal);
-            // An unreadable folder above it looks the same.
-            Path above = folder.resolveSibling("");
+            if (Files.exists(directory)) return reader.read(journal);
+            // An unreadable directory above it looks the same.
+            Path above = directory.resolveSibling("");
             if (Files.exists(above) && !Files.isReadable(above))
-                throw new AccessDeniedException(folder.toString());
-            throw new NoSuchFileException(folder.toString());
+                throw new AccessDeniedException(directory.toString());
+            throw new NoSuchFileException(directory.toString());
         } catch (NoSuchFileException absent) {
             throw new Failure(
                     Failure.UNAVAILABLE,
                     "There is no history in %s. The service systoled writes it; on a host of the cluster: systemctl enable --now systoled"
-                            .formatted(folder));
+                            .formatted(directory));
         } catch (AccessDeniedException refused) {
             throw new Failure(
                     Failure.NOT_ALLOWED,
                     "You may not read the history in %s. Root may, and members of the group haclient get this host's without --journal."
-                            .formatted(folder));
+                            .formatted(directory));
         } catch (IOException broken) {
             throw new Failure(
                     Failure.IO,
                     "The history in %s can't be read: %s. Another host has the same (--journal)."
-                            .formatted(folder, broken.getMessage()));
+                            .formatted(directory, broken.getMessage()));
         }
     }
 

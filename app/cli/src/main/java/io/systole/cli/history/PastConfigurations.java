@@ -45,7 +45,7 @@ final class PastConfigurations {
                                         .formatted(number)));
     }
 
-    /// Empty if none answers: then the journal still tells the past.
+    /// Empty if none answers: then the journal still has the history.
     static Optional<OperatedCluster> cluster(ClusterCommand command) {
         try {
             return Optional.of(command.connect());

@@ -17,7 +17,7 @@ import java.util.function.UnaryOperator;
 
 /// Does the work on an empty host, and reboots it. The cluster refills the host when it is back with a new boot id, also if this
 /// command has ended by then.
-record HostReboot(OperatedCluster cluster, RequestExecution teller, NodeName host) {
+record HostReboot(OperatedCluster cluster, RequestExecution execution, NodeName host) {
     /// How long a host may take to begin its shutdown after a command whose result is unclear.
     private static final Duration GOING_DOWN = Duration.ofSeconds(30);
 
@@ -63,7 +63,7 @@ record HostReboot(OperatedCluster cluster, RequestExecution teller, NodeName hos
                 cluster.cluster().checks().boot(host).filter(it -> !it.equals(boot)).isPresent();
         if (isNewBoot) return Optional.empty();
         if (isLeaving(cluster.view(), boot)) {
-            teller.tell(
+            execution.print(
                     "%s is leaving the cluster or has left it, and is refilled after its next boot. If it is not rebooting, reboot it."
                             .formatted(host));
             return Optional.empty();
@@ -74,7 +74,7 @@ record HostReboot(OperatedCluster cluster, RequestExecution teller, NodeName hos
             return HostWork.failed(
                     "%s was not rebooted. %s"
                             .formatted(host, ShutdownText.ofEmpty(host, shutdown)));
-        teller.tell(
+        execution.print(
                 "Rebooting %s.".formatted(host)
                         + (isThisHost
                                 ? " This command ends with it. The cluster refills the host when it is back: systole maintenance status"
@@ -94,7 +94,8 @@ record HostReboot(OperatedCluster cluster, RequestExecution teller, NodeName hos
     }
 
     private boolean leavesSoon(String boot) throws InterruptedException {
-        return teller.follower()
+        return execution
+                        .follower()
                         .until(
                                 view ->
                                         isLeaving(view, boot)

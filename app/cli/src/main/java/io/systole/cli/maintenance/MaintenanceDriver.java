@@ -35,27 +35,27 @@ import picocli.CommandLine;
 final class MaintenanceDriver {
 
     private final OperatedCluster cluster;
-    private final RequestExecution teller;
+    private final RequestExecution execution;
     private final ChangeOptions options;
     private final HostWork work;
     private volatile Optional<NodeName> workedOn = Optional.empty();
 
     MaintenanceDriver(
             OperatedCluster cluster,
-            RequestExecution teller,
+            RequestExecution execution,
             ChangeOptions options,
             HostWork work) {
         this.options = options;
         this.cluster = cluster;
-        this.teller = teller;
+        this.execution = execution;
         this.work = work;
     }
 
     /// Asks about what the plan interrupts, unless the run in this document has consent for it.
     void getConsent(RunPlan plan, Element run) {
-        teller.forgetConsent();
-        teller.agreeToOverride(plan.overriddenPins(run));
-        teller.agree(plan.interrupted(run));
+        execution.forgetConsent();
+        execution.agreeToOverride(plan.overriddenPins(run));
+        execution.agree(plan.interrupted(run));
     }
 
     /// @param request begins or resumes the run, and returns why it was refused, if it was
@@ -66,19 +66,20 @@ final class MaintenanceDriver {
         try (var lease = new RunLease(cluster.cluster())) {
             request.apply(accepted, work.terms(lease.isHeld()))
                     .ifPresent(MaintenanceRunCommand::fail);
-            teller.follower()
+            execution
+                    .follower()
                     .scope()
                     .add(List.copyOf(MaintenanceRun.of(cluster.document()).keySet()));
-            accepted.turns().forEach(it -> teller.follower().scope().add(it.drain()));
-            return teller.withFailedChecks(follow(latest), true);
+            accepted.turns().forEach(it -> execution.follower().scope().add(it.drain()));
+            return execution.withFailedChecks(follow(latest), true);
         }
     }
 
     /// The run has paused before an interruption that was not in its plan.
     private void planAgain() {
         RunPlan plan = RunPlan.ofRest(cluster.snapshot());
-        teller.tell("The cluster has changed, and the run is paused. The new plan:");
-        plan.lines(options.display.display()).forEach(teller::tell);
+        execution.print("The cluster has changed, and the run is paused. The new plan:");
+        plan.lines(options.display.display()).forEach(execution::print);
         getConsent(plan, cluster.document());
         new MaintenanceRequests(cluster, Optional.empty())
                 .resume(plan, work.terms(false))
@@ -86,7 +87,7 @@ final class MaintenanceDriver {
     }
 
     private int follow(Instant latest) throws InterruptedException {
-        var follower = teller.follower();
+        var follower = execution.follower();
         try (var _ =
                 new InterruptMessage(
                         meanwhile(),
@@ -99,15 +100,15 @@ final class MaintenanceDriver {
                 Progress progress = follower.until(this::untilWork, latest);
                 Optional<String> paused = MaintenanceText.unhealthy(cluster.document());
                 if (paused.isPresent()) {
-                    teller.tell(paused.get());
+                    execution.print(paused.get());
                     return ExitCodes.UNHEALTHY;
                 }
                 if (progress instanceof Progress.Blocked(var sentence)) {
-                    teller.tell(sentence);
+                    execution.print(sentence);
                     return ExitCodes.BLOCKED;
                 }
                 if (progress instanceof Progress.MustStayOn(var sentence)) {
-                    teller.tell(sentence);
+                    execution.print(sentence);
                     return ExitCodes.MUST_STAY_ON;
                 }
                 if (progress instanceof Progress.Done
@@ -117,7 +118,7 @@ final class MaintenanceDriver {
                 }
                 Optional<NodeName> host = emptied(cluster.view());
                 if (progress instanceof Progress.Done(var sentence) && host.isEmpty()) {
-                    teller.tell(sentence);
+                    execution.print(sentence);
                     return CommandLine.ExitCode.OK;
                 }
                 if (progress instanceof Progress.UnderWay) return timeIsUp();
@@ -132,13 +133,15 @@ final class MaintenanceDriver {
     /// Has the work done, and notes in the cluster if it was not finished.
     private boolean isDone(NodeName host) throws InterruptedException {
         if (!work.reboots()) cluster.change(document -> MaintenanceRun.working(document, host));
-        ShutdownText.note(host, cluster.view().shutdown(host)).ifPresent(teller::tell);
+        ShutdownText.note(host, cluster.view().shutdown(host)).ifPresent(execution::print);
         workedOn = Optional.of(host);
         Optional<HostWork.Unfinished> unfinished =
-                work.reboots() ? new HostReboot(cluster, teller, host).after(work) : work.on(host);
+                work.reboots()
+                        ? new HostReboot(cluster, execution, host).after(work)
+                        : work.on(host);
         unfinished.ifPresent(it -> {
             remark(host, it.how());
-            teller.tell(
+            execution.print(
                     "%s %s stays empty.\nTo repeat it: %s\nTo skip it: systole maintenance skip"
                             .formatted(it.sentence(), host, work.resumption()));
         });
@@ -149,7 +152,7 @@ final class MaintenanceDriver {
     private synchronized void remark(NodeName host, Remark remark) {
         cluster.change(document -> MaintenanceRun.remarked(document, host, remark))
                 .ifPresent(refusal ->
-                        teller.tell("That could not be noted in the cluster: " + refusal));
+                        execution.print("That could not be noted in the cluster: " + refusal));
     }
 
     private String meanwhile() {
@@ -161,7 +164,7 @@ final class MaintenanceDriver {
     }
 
     private int timeIsUp() {
-        teller.tell("Timed out. " + meanwhile());
+        execution.print("Timed out. " + meanwhile());
         return Failure.TIMEOUT;
     }
 

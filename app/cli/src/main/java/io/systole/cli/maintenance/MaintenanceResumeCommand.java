@@ -31,7 +31,7 @@ final class MaintenanceResumeCommand extends ClusterCommand {
     @Override
     public Integer call() throws InterruptedException {
         var cluster = connect();
-        var teller = new RequestExecution(cluster, change, this);
+        var execution = new RequestExecution(cluster, change, this);
         var requests = new MaintenanceRequests(cluster, change.reason.given());
         RunTerms terms = RunTerms.of(cluster.document());
         boolean reboots = reboot.isGiven() || terms.reboots();
@@ -39,29 +39,29 @@ final class MaintenanceResumeCommand extends ClusterCommand {
                 change.noWait.isGiven() || change.plan.isGiven()
                         ? new HostWork(work.given(), reboots)
                         : HostWork.of(work.given(), reboots);
-        if (change.plan.isGiven()) requests.status().forEach(teller::tell);
+        if (change.plan.isGiven()) requests.status().forEach(execution::print);
         else if (MaintenanceRun.of(cluster.document()).isEmpty())
             MaintenanceRunCommand.fail(MaintenanceRequests.NO_RUN);
         if (reboots && !reboot.isGiven())
-            teller.tell("The run was begun with --reboot, so each remaining host is rebooted.");
+            execution.print("The run was begun with --reboot, so each remaining host is rebooted.");
         if (terms.hasWork() && work.given().isEmpty())
-            teller.tell(
+            execution.print(
                     "The run was begun with --work. That command is not kept, and is not run unless it is given again.");
         RunPlan plan = RunPlan.ofRest(cluster.snapshot());
-        plan.lines(change.display.display()).forEach(teller::tell);
+        plan.lines(change.display.display()).forEach(execution::print);
         if (change.plan.isGiven()) {
-            print(change.layout.tell(plan::reports));
+            print(change.layout.render(plan::reports));
             return ExitCodes.of(plan.verdict());
         }
-        var driver = new MaintenanceDriver(cluster, teller, change, hostWork);
+        var driver = new MaintenanceDriver(cluster, execution, change, hostWork);
         driver.getConsent(plan, cluster.document());
         if (change.noWait.isGiven()) {
             requests.resume(plan, hostWork.terms(false)).ifPresent(MaintenanceRunCommand::fail);
-            requests.status().forEach(teller::tell);
+            requests.status().forEach(execution::print);
             return CommandLine.ExitCode.OK;
         }
         int exitCode = driver.drive(plan, requests::resume);
-        print(change.layout.tell(cluster::status));
+        print(change.layout.render(cluster::status));
         return exitCode;
     }
 }

@@ -59,19 +59,19 @@ final class MaintenanceRunCommand extends ClusterCommand {
     @Override
     public Integer call() throws InterruptedException {
         var cluster = connect();
-        var teller = new RequestExecution(cluster, change, this);
-        List<NodeName> names = inOrder(cluster, teller);
+        var execution = new RequestExecution(cluster, change, this);
+        List<NodeName> names = inOrder(cluster, execution);
         cluster.cluster().repeatChecks();
         if (reboot.isGiven()) requireBootIds(cluster, names);
         var requests = new MaintenanceRequests(cluster, change.reason.given());
         RunPlan plan = RunPlan.of(cluster.snapshot(), names, change.isForced());
-        plan.lines(change.display.display()).forEach(teller::tell);
+        plan.lines(change.display.display()).forEach(execution::print);
         plan.obstacle()
                 .ifPresent(obstacle -> {
                     throw new Failure(ExitCodes.BLOCKED, obstacle + "\nNothing has been changed.");
                 });
         if (change.plan.isGiven()) {
-            print(change.layout.tell(plan::reports));
+            print(change.layout.render(plan::reports));
             return ExitCodes.of(plan.verdict());
         }
         var hostWork =
@@ -80,22 +80,22 @@ final class MaintenanceRunCommand extends ClusterCommand {
                         : HostWork.of(work.given(), reboot.isGiven());
         // Before the lease is taken, which may be another command's.
         requests.objection().ifPresent(MaintenanceRunCommand::fail);
-        var driver = new MaintenanceDriver(cluster, teller, change, hostWork);
+        var driver = new MaintenanceDriver(cluster, execution, change, hostWork);
         driver.getConsent(plan, MaintenanceRun.begin(cluster.document(), names));
         if (change.noWait.isGiven()) {
             requests.run(plan, hostWork.terms(false)).ifPresent(MaintenanceRunCommand::fail);
-            teller.tell(
+            execution.print(
                     "The cluster has the request. To have the work done on each host: "
                             + hostWork.resumption());
             return CommandLine.ExitCode.OK;
         }
         int exitCode = driver.drive(plan, requests::run);
-        print(change.layout.tell(cluster::status));
+        print(change.layout.render(cluster::status));
         return exitCode;
     }
 
     /// The command ends when its own host goes down.
-    private List<NodeName> inOrder(OperatedCluster cluster, RequestExecution teller) {
+    private List<NodeName> inOrder(OperatedCluster cluster, RequestExecution execution) {
         var names = new ArrayList<>(hosts(cluster, hosts));
         Reported<Optional<NodeName>> here = cluster.cluster().thisHost();
         if (reboot.isGiven() && here instanceof Reported.Unknown(var cause))
@@ -103,13 +103,13 @@ final class MaintenanceRunCommand extends ClusterCommand {
         NodeName own = here.orElse(Optional.empty()).filter(names::contains).orElse(null);
         if (own == null) return names;
         if (!reboot.isGiven())
-            teller.tell(
+            execution.print(
                     "This command runs on %s, and ends if the work shuts that host down. For reboots, add --reboot."
                             .formatted(own));
         else if (!names.getLast().equals(own)) {
             names.remove(own);
             names.add(own);
-            teller.tell("%s comes last, because this command runs there.".formatted(own));
+            execution.print("%s comes last, because this command runs there.".formatted(own));
         }
         return names;
     }

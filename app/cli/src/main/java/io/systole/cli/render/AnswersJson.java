@@ -43,7 +43,7 @@ final class AnswersJson {
         map.put("resource", whyNot.resource());
         map.put("node", whyNot.node());
         map.put("verdict", whyNot.verdict());
-        map.put("text", whyNot.tell());
+        map.put("text", whyNot.describe());
         map.put("what", whyNot.what());
         map.put("obstacles", obstacles(whyNot.obstacles(), advised.advice()));
         map.put("advice", advised.advice().sentences());
@@ -89,14 +89,14 @@ final class AnswersJson {
 
     private static Weight weight(ScorePart part) {
         var by = Optional.of(part.by()).filter(it -> !it.isEmpty());
-        return new Weight(part.kind(), by, part.points().points(), part.tell());
+        return new Weight(part.kind(), by, part.points().points(), part.describe());
     }
 
     private record Remedy(String text, String condition, String effect, List<String> commands) {}
 
     private static List<Remedy> remedies(Advice advice) {
         return advice.ways().stream()
-                .map(it -> new Remedy(it.deed(), it.condition(), it.effect(), it.commands()))
+                .map(it -> new Remedy(it.action(), it.condition(), it.effect(), it.commands()))
                 .toList();
     }
 

@@ -10,7 +10,7 @@ import io.systole.model.Policy;
 import io.systole.scheduler.outage.Fix;
 import io.systole.simulator.audit.Audit;
 import io.systole.simulator.audit.AuditFinding;
-import io.systole.simulator.audit.HostEvent;
+import io.systole.simulator.audit.HostScenario;
 import io.systole.simulator.audit.Trial;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -23,7 +23,7 @@ public final class AuditText {
 
     private AuditText() {}
 
-    public static String tell(Audit audit, Display display) {
+    public static String render(Audit audit, Display display) {
         var text = new WrappedText(display);
         List<AuditProblem> problems = AuditProblem.of(audit.findings());
         text.paragraph(verdict(audit, problems.size()));
@@ -101,7 +101,7 @@ public final class AuditText {
 
     private static String table(Audit audit, Policy policy) {
         var rows = new LinkedHashMap<NodeName, List<String>>();
-        for (HostEvent event : HostEvent.values())
+        for (HostScenario event : HostScenario.values())
             for (Trial trial : audit.trials(event, policy))
                 rows.computeIfAbsent(trial.host(), it -> new ArrayList<>(List.of(it.value())))
                         .add(cell(trial));

@@ -6,11 +6,11 @@ import io.systole.control.text.Display;
 import io.systole.control.text.WrappedText;
 import java.util.List;
 
-/// The findings of a checkup, the worst first, each with what mends it.
+/// The findings of a checkup, the worst first, each with what fixes it.
 public final class CheckupText {
     private CheckupText() {}
 
-    public static String tell(ClusterStatus status, List<Finding> findings, Display display) {
+    public static String render(ClusterStatus status, List<Finding> findings, Display display) {
         var text =
                 new WrappedText(display)
                         .paragraph(status.protection().sentence())

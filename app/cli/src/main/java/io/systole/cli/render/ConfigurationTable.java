@@ -11,7 +11,7 @@ import java.util.List;
 public final class ConfigurationTable {
     private ConfigurationTable() {}
 
-    /// @param zone in which times are told
+    /// @param zone in which times are shown
     /// @param isWhole with Systole's own bookkeeping
     public static String of(ConfigurationHistory history, ZoneId zone, boolean isWhole) {
         var time = new HistoryText(zone);

@@ -11,7 +11,7 @@ import java.util.List;
 public final class FencingTable {
     private FencingTable() {}
 
-    /// @param zone in which times are told
+    /// @param zone in which times are shown
     public static String of(List<HostFencing> hosts, ZoneId zone) {
         var rows = new ArrayList<List<String>>();
         rows.add(List.of("HOST", "DEVICES", "LAST FENCED"));

@@ -61,7 +61,7 @@ public record HistoryText(ZoneId zone) {
         for (ExplainedDecision decision : history.decisions())
             for (ExplainedMovement explained : decision.movements()) {
                 Movement movement = explained.movement();
-                // A recovery is told by its end, and so after the fencing that it has waited for.
+                // A recovery is listed at its end, and so after the fencing that it has waited for.
                 Instant at =
                         movement.isAfterLoss()
                                 ? movement.began().plus(movement.down().orElse(Duration.ZERO))
@@ -82,7 +82,7 @@ public record HistoryText(ZoneId zone) {
     }
 
     /// A paragraph, unless there are none.
-    public String tellHosts(List<HostEvent> events) {
+    public String renderHosts(List<HostEvent> events) {
         var text = new StringBuilder();
         for (HostEvent event : events)
             text.append(time(event.at())).append("  ").append(sentence(event)).append('\n');
@@ -107,7 +107,7 @@ public record HistoryText(ZoneId zone) {
                         : "; %s went down with it".formatted(String.join(", ", event.resources())));
     }
 
-    public String tell(ExplainedDecision decision) {
+    public String render(ExplainedDecision decision) {
         var text =
                 new StringBuilder(
                         "%s at %s, by the policy %s%n"
@@ -126,8 +126,8 @@ public record HistoryText(ZoneId zone) {
         return text.toString();
     }
 
-    /// Tells when this host did not listen; empty if it always did.
-    public Optional<String> tellGaps(List<Gap> gaps) {
+    /// Reports when this host did not listen; empty if it always did.
+    public Optional<String> renderGaps(List<Gap> gaps) {
         if (gaps.isEmpty()) return Optional.empty();
         Gap last = gaps.getLast();
         String others = gaps.size() == 1 ? "" : ", and also earlier";

@@ -7,8 +7,8 @@ import io.systole.scheduler.Schedule;
 import io.systole.scheduler.explain.CopyLimitWarning;
 import io.systole.scheduler.explain.NodeChange;
 import io.systole.scheduler.explain.ResourceChange;
-import io.systole.scheduler.observe.ClusterStatus;
 import io.systole.scheduler.observe.NodeStatus;
+import io.systole.scheduler.observe.ObservedCluster;
 import io.systole.scheduler.observe.ResourceStatus;
 import io.systole.simulator.RunOutcome;
 import io.systole.simulator.SimulationReport;
@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// The story for programs.
+/// The simulation report as JSON.
 ///
 /// `docs/simulate-json.md` describes every member; a test holds the two together.
 public final class ReportJson {
@@ -29,23 +29,23 @@ public final class ReportJson {
     private ReportJson() {}
 
     /// @param problems   what is wrong with the document
-    /// @param answers    to tell as well
+    /// @param answers    to include
     /// @param withScores also every score placement looked at, line by line
     public static Map<String, Object> data(
-            SimulationReport story, List<Problem> problems, Answers answers, boolean withScores) {
+            SimulationReport report, List<Problem> problems, Answers answers, boolean withScores) {
         var all = new LinkedHashMap<String, Object>();
         all.put("schema", SCHEMA);
         all.put("problems", problems.stream().map(ReportJson::problem).toList());
-        all.put("time", story.time());
-        all.put("before", status(story.before().status()));
-        all.put("modifications", story.changed());
-        story.schedule()
+        all.put("time", report.time());
+        all.put("before", status(report.before().status()));
+        all.put("modifications", report.changed());
+        report.schedule()
                 .ifPresent(schedule -> {
                     all.put("plan", plan(schedule, answers));
                     if (withScores) all.put("scores", schedule.explanation().scores());
                 });
-        story.execution().ifPresent(execution -> all.put("execution", execution(execution)));
-        story.after().ifPresent(after -> all.put("after", status(after.settledStatus())));
+        report.execution().ifPresent(execution -> all.put("execution", execution(execution)));
+        report.after().ifPresent(after -> all.put("after", status(after.settledStatus())));
         return all;
     }
 
@@ -64,7 +64,7 @@ public final class ReportJson {
             List<Node> nodes,
             List<Record> resources) {}
 
-    private static Status status(ClusterStatus it) {
+    private static Status status(ObservedCluster it) {
         return new Status(
                 it.handsOff(),
                 it.count().instances(),
@@ -173,13 +173,14 @@ public final class ReportJson {
 
     private record FewerCopies(String kind, String resource, int asked, int made, String text) {}
 
-    private record Unheard(String kind, String text) {}
+    private record PreferencesOmitted(String kind, String text) {}
 
     private static Record shortfall(CopyLimitWarning it) {
         return switch (it) {
             case CopyLimitWarning.FewerCopies(var resource, int asked, int made) ->
                     new FewerCopies("fewer-copies", resource, asked, made, it.sentence());
-            case CopyLimitWarning.Unheard() -> new Unheard("unheard", it.sentence());
+            case CopyLimitWarning.PreferencesOmitted() ->
+                    new PreferencesOmitted("unheard", it.sentence());
         };
     }
 

@@ -1,4 +1,4 @@
-/// Pure text out: stories and plans as JSON, columns, colours.
+/// Pure text out: reports and plans as JSON, columns, colours.
 ///
 /// Reads values, opens nothing, prints nothing.
 @NullMarked

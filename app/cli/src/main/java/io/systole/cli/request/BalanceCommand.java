@@ -41,7 +41,7 @@ public final class BalanceCommand extends ClusterCommand {
         BalancePlan plan = BalancePlan.of(cluster.view(), BalancePlan.MOST_MOVES, Set.of());
         var execution = new RequestExecution(cluster, change, this);
         if (!change.plan.isGiven() || !change.layout.isData())
-            plan.lines().forEach(execution::tell);
+            plan.lines().forEach(execution::print);
         if (change.plan.isGiven())
             return finish(plan, plan.moves().isEmpty() ? CommandLine.ExitCode.OK : ExitCodes.LIVE);
         var made = new ArrayList<BalanceMove>();
@@ -71,12 +71,12 @@ public final class BalanceCommand extends ClusterCommand {
             if (next.isEmpty()) break;
             BalanceMove move = next.get();
             if (!move.equals(plan.moves().get(i)))
-                execution.tell("The plan has changed. Next: " + move.sentence());
+                execution.print("The plan has changed. Next: " + move.sentence());
             cluster.change(view.document(), move.in(view.snapshot(), change.reason.given()))
                     .ifPresent(Failure::refusedByCluster);
             if (change.noWait.isGiven()) {
                 made.add(move);
-                execution.tell(move.request().meanwhile());
+                execution.print(move.request().meanwhile());
                 break;
             }
             int exitCode = execution.follow(move.request(), latest);
@@ -93,7 +93,7 @@ public final class BalanceCommand extends ClusterCommand {
     }
 
     private int finish(BalancePlan plan, int exitCode) {
-        print(change.layout.tell(() -> plan));
+        print(change.layout.render(() -> plan));
         return exitCode;
     }
 }

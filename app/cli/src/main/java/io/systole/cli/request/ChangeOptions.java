@@ -2,10 +2,10 @@ package io.systole.cli.request;
 
 import io.systole.cli.command.DisplayOptions;
 import io.systole.cli.command.Failure;
-import io.systole.cli.command.Layout;
 import io.systole.cli.command.Options;
 import io.systole.cli.command.Options.Flag;
 import io.systole.cli.command.Options.Value;
+import io.systole.cli.command.OutputFormat;
 import io.systole.model.Interval;
 import java.time.Duration;
 import java.time.Instant;
@@ -17,7 +17,7 @@ public final class ChangeOptions {
     public final Flag yes;
     public final Value<String> reason;
     public final Flag noWait;
-    public final Layout.Choice layout;
+    public final OutputFormat.Choice layout;
     public final DisplayOptions display;
     private final Optional<Value<String>> timeout;
     private Optional<Flag> force = Optional.empty();
@@ -33,7 +33,7 @@ public final class ChangeOptions {
         reason = reason(options);
         noWait = options.named("--no-wait").flag("Return as soon as the cluster has the request.");
         timeout = hasTimeout ? Optional.of(timeout(options)) : Optional.empty();
-        layout = Layout.option(options);
+        layout = OutputFormat.option(options);
         display = DisplayOptions.of(options);
     }
 

@@ -80,7 +80,7 @@ public final class CheckCommand extends ClusterCommand {
         if (exitCode != 0 || change.plan.isGiven() || change.noWait.isGiven()) return exitCode;
         // A mistake in the check should not wait for the next migration to show.
         Result result = run(cluster, name, check);
-        execution.tell(result.sentence());
+        execution.print(result.sentence());
         return result.failure().isPresent() ? ExitCodes.UNHEALTHY : 0;
     }
 
@@ -90,7 +90,7 @@ public final class CheckCommand extends ClusterCommand {
 
     private int runNow(OperatedCluster cluster, String name, ServiceCheck check) {
         Result result = run(cluster, name, check);
-        print(change.layout.tell(() -> result, () -> result.sentence() + "\n"));
+        print(change.layout.render(() -> result, () -> result.sentence() + "\n"));
         if (result.passed()) return 0;
         return result.failure().isPresent() ? ExitCodes.UNHEALTHY : Failure.UNAVAILABLE;
     }

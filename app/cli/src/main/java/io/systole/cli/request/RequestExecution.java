@@ -35,7 +35,7 @@ public final class RequestExecution implements Submission.Requester {
     private final ChangeOptions options;
     private final Display display;
     private final PrintWriter answer;
-    private final PrintWriter story;
+    private final PrintWriter out;
     private final ProgressWatcher follower;
     private Steps steps = new Steps() {};
     private String shown = "";
@@ -49,8 +49,8 @@ public final class RequestExecution implements Submission.Requester {
         this.options = options;
         this.display = options.display.display();
         this.answer = command.out();
-        this.story = options.layout.isData() ? command.err() : command.out();
-        this.follower = new ProgressWatcher(cluster, this::tell);
+        this.out = options.layout.isData() ? command.err() : command.out();
+        this.follower = new ProgressWatcher(cluster, this::print);
     }
 
     /// What a command does outside the CIB. Nothing of it happens with `--plan`, or without consent.
@@ -72,7 +72,7 @@ public final class RequestExecution implements Submission.Requester {
         Instant latest = options.latest(cluster.now());
         follower.scope().add(request, cluster.document());
         Optional<String> objection = request.objection(cluster.document(), isForced());
-        objection.ifPresent(this::tell);
+        objection.ifPresent(this::print);
         if (objection.isEmpty()) {
             if (!isReady(request, latest))
                 throw new Failure(Failure.TIMEOUT, "Timed out. Nothing has been changed.");
@@ -83,11 +83,11 @@ public final class RequestExecution implements Submission.Requester {
         if (options.noWait.isGiven()) {
             if (objection.isEmpty()
                     || request.progress(cluster.view()) instanceof Progress.UnderWay)
-                tell(request.meanwhile());
+                print(request.meanwhile());
             return CommandLine.ExitCode.OK;
         }
         int exitCode = follow(request, latest);
-        answer.print(options.layout.tell(cluster::status));
+        answer.print(options.layout.render(cluster::status));
         answer.flush();
         return exitCode;
     }
@@ -97,11 +97,11 @@ public final class RequestExecution implements Submission.Requester {
         ChangePlan plan =
                 ChangePlan.of(cluster.snapshot(), request, options.reason.given(), isForced());
         answer.print(
-                options.layout.tell(
+                options.layout.render(
                         () -> PlanReport.of(plan.before(), Supposition.of(request)),
                         () -> plan.text(request, display)));
         Optional<String> refusal = plan.refusal(request, isForced());
-        refusal.map(it -> request.besidePlan(plan, it)).ifPresent(this::tell);
+        refusal.map(it -> request.besidePlan(plan, it)).ifPresent(this::print);
         answer.flush();
         return refusal.isPresent() ? ExitCodes.BLOCKED : ExitCodes.of(plan.verdict());
     }
@@ -123,11 +123,11 @@ public final class RequestExecution implements Submission.Requester {
         follower.scope().add(checked.plan());
         String text = checked.plan().text(checked.request(), display);
         if (!text.equals(shown))
-            story.print(
+            out.print(
                     shown.isEmpty()
                             ? text
                             : "The cluster has changed meanwhile. The new plan:\n" + text);
-        story.flush();
+        out.flush();
         shown = text;
         return new Checked(
                 checked.request(),
@@ -204,19 +204,19 @@ public final class RequestExecution implements Submission.Requester {
             int exitCode =
                     switch (follower.untilChecked(request::progress, latest)) {
                         case Progress.Done(var sentence) -> {
-                            tell(sentence);
+                            print(sentence);
                             yield CommandLine.ExitCode.OK;
                         }
                         case Progress.Blocked(var sentence) -> {
-                            tell(sentence);
+                            print(sentence);
                             yield ExitCodes.BLOCKED;
                         }
                         case Progress.MustStayOn(var sentence) -> {
-                            tell(sentence);
+                            print(sentence);
                             yield ExitCodes.MUST_STAY_ON;
                         }
                         case Progress.UnderWay _ -> {
-                            tell("Timed out. " + request.meanwhile());
+                            print("Timed out. " + request.meanwhile());
                             yield Failure.TIMEOUT;
                         }
                     };
@@ -229,7 +229,7 @@ public final class RequestExecution implements Submission.Requester {
     /// @param withEarlier also of those of the request that were unhealthy before
     public int withFailedChecks(int exitCode, boolean withEarlier) {
         List<String> failed = follower.failedChecks(withEarlier);
-        failed.forEach(this::tell);
+        failed.forEach(this::print);
         return exitCode == CommandLine.ExitCode.OK && !failed.isEmpty()
                 ? ExitCodes.UNHEALTHY
                 : exitCode;
@@ -239,25 +239,25 @@ public final class RequestExecution implements Submission.Requester {
         return follower;
     }
 
-    private void tell(Event event) {
-        story.print(
+    private void print(Event event) {
+        out.print(
                 new WrappedText(display)
                         .labelled(
                                 LocalTime.ofInstant(event.at(), ZoneId.systemDefault())
                                                 .format(CLOCK)
                                         + "  ",
                                 event.sentence()));
-        story.flush();
+        out.flush();
     }
 
-    public void tell(String sentence) {
+    public void print(String sentence) {
         // Lines that are laid out already are left as they are.
         sentence.lines()
                 .forEach(line ->
-                        story.print(
+                        out.print(
                                 line.startsWith(" ")
                                         ? display.localized(line) + "\n"
                                         : new WrappedText(display).paragraph(line)));
-        story.flush();
+        out.flush();
     }
 }

@@ -5,8 +5,8 @@ import io.systole.cli.access.ClusterCommand;
 import io.systole.cli.command.DisplayOptions;
 import io.systole.cli.command.ExitCodes;
 import io.systole.cli.command.Failure;
-import io.systole.cli.command.Layout;
 import io.systole.cli.command.Options.Value;
+import io.systole.cli.command.OutputFormat;
 import io.systole.control.request.Rest;
 import io.systole.control.status.ClusterProblem;
 import io.systole.control.text.Display;
@@ -17,7 +17,7 @@ import picocli.CommandLine;
 /// `systole wait`: returns when the cluster is at rest, and says what is wrong then.
 public final class WaitCommand extends ClusterCommand {
     private final Value<String> timeout = ChangeOptions.timeout(options);
-    private final Layout.Choice layout = Layout.option(options);
+    private final OutputFormat.Choice layout = OutputFormat.option(options);
     private final DisplayOptions display = DisplayOptions.of(options);
 
     public WaitCommand(ClusterAccess access) {
@@ -50,7 +50,7 @@ public final class WaitCommand extends ClusterCommand {
                             err().println(words.localized(news));
                             err().flush();
                         });
-        print(layout.tell(() -> rest, () -> words.localized(text(rest)) + "\n"));
+        print(layout.render(() -> rest, () -> words.localized(text(rest)) + "\n"));
         if (!rest.atRest()) return Failure.TIMEOUT;
         return rest.troubles().stream()
                 .mapToInt(WaitCommand::exitCode)

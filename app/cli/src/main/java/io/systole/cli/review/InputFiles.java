@@ -1,7 +1,7 @@
 package io.systole.cli.review;
 
 import io.systole.cib.document.Element;
-import io.systole.cib.patch.Version;
+import io.systole.cib.patch.CibVersion;
 import io.systole.cib.xml.XmlTreeReader;
 import io.systole.cli.command.Failure;
 import io.systole.cli.command.ProgressBar;
@@ -30,10 +30,10 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/// The documents in folders and archives, in the order of their time. Numbers wrap round and copies lose their dates, so the first
+/// The documents in directories and archives, in the order of their time. Numbers wrap round and copies lose their dates, so the first
 /// line of each file is read to sort them, and the whole file when its turn comes.
 final class InputFiles {
-    /// Of packed files out of archives. An archive with more is read again for each further portion.
+    /// Of compressed files out of archives. An archive with more is read again for each further portion.
     static final int HELD_BYTES = 32_000_000;
 
     /// After so many inputs. The serial collector would let old documents fill the whole heap first.
@@ -45,16 +45,16 @@ final class InputFiles {
     /// @param heldSize 0 for a file that can be opened by its name
     /// @param at none for a document that no scheduler has saved
     private record Head(
-            Path source, String name, int heldSize, Optional<Instant> at, Version version) {}
+            Path source, String name, int heldSize, Optional<Instant> at, CibVersion version) {}
 
     /// What a worker hands back.
-    private record Read<T>(Optional<T> value, List<Flaw> flaws) {
+    private record Read<T>(Optional<T> value, List<InputProblem> flaws) {
         static <T> Read<T> of(T value) {
             return new Read<>(Optional.of(value), List.of());
         }
 
         static <T> Read<T> damaged(String name, String why) {
-            return new Read<>(Optional.empty(), List.of(Flaw.damaged(name, why)));
+            return new Read<>(Optional.empty(), List.of(InputProblem.damaged(name, why)));
         }
 
         <U> Read<U> then(Function<T, Read<U>> next) {
@@ -67,18 +67,19 @@ final class InputFiles {
     private final List<Head> others = new ArrayList<>();
     private final Map<String, Found.Text> held = new HashMap<>();
     private final int mostHeld;
-    private final Consumer<Flaw> flaws;
+    private final Consumer<InputProblem> flaws;
     private final ProgressBar progress;
     private long seenBytes;
 
-    InputFiles(List<Path> sources, int mostHeld, Consumer<Flaw> flaws, ProgressBar progress) {
+    InputFiles(
+            List<Path> sources, int mostHeld, Consumer<InputProblem> flaws, ProgressBar progress) {
         this.mostHeld = mostHeld;
         this.flaws = flaws;
         this.progress = progress;
         try (var work = new OrderedWork<Read<Head>>(read -> take(read).ifPresent(this::note))) {
             for (Path source : sources)
                 new DocumentSearch(limits, _ -> true, found -> work.add(head(source, found)))
-                        .leavingInputsPacked()
+                        .leavingInputsCompressed()
                         .search(source);
             work.finish();
         }
@@ -103,7 +104,7 @@ final class InputFiles {
     /// The newest document that is no input, such as the `cib.xml` of a report, if it is newer than this input.
     Optional<SavedInput> after(SavedInput last) {
         return others.stream()
-                .filter(it -> it.version().compareTo(Version.of(last.document())) > 0)
+                .filter(it -> it.version().compareTo(CibVersion.of(last.document())) > 0)
                 .sorted(Comparator.comparing(Head::version).reversed())
                 .flatMap(head -> take(reading(List.of(head)).get()).stream())
                 .filter(it ->
@@ -144,7 +145,7 @@ final class InputFiles {
                                                 file.name(),
                                                 size,
                                                 savedAt(file, root),
-                                                Version.of(root))));
+                                                CibVersion.of(root))));
     }
 
     /// Old versions of Pacemaker don't note the time.
@@ -210,7 +211,7 @@ final class InputFiles {
                             if (found instanceof Found.Text file && names.contains(file.name()))
                                 held.put(file.name(), file);
                         });
-        sources.forEach(search.leavingInputsPacked()::search);
+        sources.forEach(search.leavingInputsCompressed()::search);
     }
 
     private Read<Element> document(Found.Text file) {
@@ -239,8 +240,8 @@ final class InputFiles {
             return new Read<>(
                     Optional.empty(),
                     List.of(
-                            new Flaw(
-                                    Flaw.Kind.DAMAGED,
+                            new InputProblem(
+                                    InputProblem.Kind.DAMAGED,
                                     String.valueOf(refused.getMessage())
                                             .replaceAll("\\s*\n\\s*", " "))));
         }

@@ -1,6 +1,6 @@
 package io.systole.cli.review;
 
-import io.systole.cib.patch.Version;
+import io.systole.cib.patch.CibVersion;
 import io.systole.control.CibDocument;
 import io.systole.control.review.SavedInput;
 import io.systole.model.NodeName;
@@ -26,19 +26,19 @@ final class InputSequence {
     private static final Pattern NAME =
             Pattern.compile("(.*)(pe-(?:input|warn|error)-)(\\d{1,9})(\\.[^/]*)?");
 
-    /// @param owner a folder or a coordinator: the inputs of one host may be spread over reports, and one folder may hold those of all
+    /// @param owner a directory or a coordinator: the inputs of one host may be spread over reports, and one directory may hold those of all
     private record Series(String owner, String prefix) {}
 
     private record Numbered(int number, Instant at) {}
 
     private final Map<Series, Numbered> latest = new HashMap<>();
     private final Set<NodeName> coordinators = new HashSet<>();
-    private final Consumer<Flaw> flaws;
+    private final Consumer<InputProblem> flaws;
     private final ReviewWords words;
     private Optional<SavedInput> last = Optional.empty();
     private boolean isOutOfOrder;
 
-    InputSequence(Consumer<Flaw> flaws, ReviewWords words) {
+    InputSequence(Consumer<InputProblem> flaws, ReviewWords words) {
         this.flaws = flaws;
         this.words = words;
     }
@@ -48,7 +48,7 @@ final class InputSequence {
     }
 
     Position add(SavedInput input) {
-        Optional<Flaw> gap = gapBefore(input);
+        Optional<InputProblem> gap = gapBefore(input);
         if (last.filter(it -> isCopy(it, input)).isPresent()) return Position.COPY;
         last.ifPresent(before -> checkOrder(before, input));
         last = Optional.of(input);
@@ -58,7 +58,7 @@ final class InputSequence {
     }
 
     /// Only the coordinator saves inputs.
-    Optional<Flaw> hostsWithoutInputs() {
+    Optional<InputProblem> hostsWithoutInputs() {
         var hosts =
                 last.stream()
                         .flatMap(it -> CibDocument.clusterNodes(it.document()).keySet().stream())
@@ -67,8 +67,8 @@ final class InputSequence {
                         .toList();
         if (hosts.isEmpty()) return Optional.empty();
         return Optional.of(
-                new Flaw(
-                        Flaw.Kind.HOST_WITHOUT_INPUTS,
+                new InputProblem(
+                        InputProblem.Kind.HOST_WITHOUT_INPUTS,
                         "No input is from %s. A host saves them only while it is the DC; if it has any, add its directory."
                                 .formatted(String.join(" or ", hosts))));
     }
@@ -76,7 +76,7 @@ final class InputSequence {
     /// A report masks secrets, so a copy need not have the same text.
     private static boolean isCopy(SavedInput one, SavedInput other) {
         return one.at().equals(other.at())
-                && Version.of(one.document()).equals(Version.of(other.document()))
+                && CibVersion.of(one.document()).equals(CibVersion.of(other.document()))
                 && coordinator(one).equals(coordinator(other));
     }
 
@@ -86,26 +86,26 @@ final class InputSequence {
 
     private void checkOrder(SavedInput before, SavedInput input) {
         if (isOutOfOrder
-                || Version.of(input.document())
+                || CibVersion.of(input.document())
                                 .next()
-                                .compareTo(Version.of(before.document()).next())
+                                .compareTo(CibVersion.of(before.document()).next())
                         >= 0) return;
         isOutOfOrder = true;
         flaws.accept(
-                new Flaw(
-                        Flaw.Kind.OUT_OF_ORDER,
+                new InputProblem(
+                        InputProblem.Kind.OUT_OF_ORDER,
                         "%s is later than %s, but has an older configuration: a clock was wrong, the cluster was split, or these are two clusters."
                                 .formatted(input.name(), before.name())));
     }
 
-    private Optional<Flaw> gapBefore(SavedInput input) {
+    private Optional<InputProblem> gapBefore(SavedInput input) {
         var name = NAME.matcher(input.name());
         if (!name.matches()) return Optional.empty();
-        String folder = name.group(1);
+        String directory = name.group(1);
         String prefix = name.group(2);
         var now = new Numbered(Integer.parseInt(name.group(3)), input.at());
         var before = new ArrayList<Numbered>();
-        for (String owner : List.of(coordinator(input), folder))
+        for (String owner : List.of(coordinator(input), directory))
             Optional.ofNullable(latest.put(new Series(owner, prefix), now)).ifPresent(before::add);
         if (before.isEmpty() || before.stream().anyMatch(it -> expected(it, now) >= now.number()))
             return Optional.empty();
@@ -116,18 +116,18 @@ final class InputSequence {
                         ? first + " is"
                         : "%d to %d are".formatted(first, now.number() - 1);
         return Optional.of(
-                new Flaw(
-                        Flaw.Kind.MISSING,
+                new InputProblem(
+                        InputProblem.Kind.MISSING,
                         "%s%s%s missing, between %s and %s."
                                 .formatted(
-                                        folder,
+                                        directory,
                                         prefix,
                                         files,
                                         words.time(before.getFirst().at()),
                                         words.time(now.at()))));
     }
 
-    /// A series begins anew with 0 or 1, depending on the version of Pacemaker.
+    /// A series begins again with 0 or 1, depending on the version of Pacemaker.
     private static int expected(Numbered before, Numbered now) {
         return now.number() >= before.number() ? before.number() + 1 : 1;
     }

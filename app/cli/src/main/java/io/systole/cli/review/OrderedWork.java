@@ -18,10 +18,10 @@ final class OrderedWork<T> implements AutoCloseable {
 
     private final ExecutorService threads = Executors.newFixedThreadPool(THREADS);
     private final Deque<CompletableFuture<T>> pending = new ArrayDeque<>();
-    private final Consumer<T> taker;
+    private final Consumer<T> consumer;
 
-    OrderedWork(Consumer<T> taker) {
-        this.taker = taker;
+    OrderedWork(Consumer<T> consumer) {
+        this.consumer = consumer;
     }
 
     void add(Supplier<T> task) {
@@ -35,7 +35,7 @@ final class OrderedWork<T> implements AutoCloseable {
 
     private void take() {
         try {
-            taker.accept(pending.remove().join());
+            consumer.accept(pending.remove().join());
         } catch (CompletionException failed) {
             if (failed.getCause() instanceof OutOfMemoryError full) throw full;
             throw failed;

@@ -2,10 +2,10 @@ package io.systole.cli.review;
 
 import io.systole.cli.command.Command;
 import io.systole.cli.command.Failure;
-import io.systole.cli.command.Layout;
 import io.systole.cli.command.Options.Flag;
 import io.systole.cli.command.Options.Value;
 import io.systole.cli.command.Options.Values;
+import io.systole.cli.command.OutputFormat;
 import io.systole.cli.command.ProgressBar;
 import io.systole.cli.files.Documents;
 import io.systole.control.review.Review;
@@ -18,14 +18,14 @@ import picocli.CommandLine;
 
 /// `systole review`: what was interrupted in the past, from the scheduler's saved inputs alone.
 public final class ReviewCommand extends Command {
-    static final String USUAL_FOLDER = "/var/lib/pacemaker/pengine";
+    static final String DEFAULT_DIRECTORY = "/var/lib/pacemaker/pengine";
 
     final Values<String> sources =
             options.unnamedList(
                     "0..*",
                     "FILE",
                     "Directories, saved inputs, or archives of crm_report or sosreport, from all hosts (default: "
-                            + USUAL_FOLDER
+                            + DEFAULT_DIRECTORY
                             + ").");
     final Value<Integer> show =
             options.named("--show")
@@ -44,7 +44,7 @@ public final class ReviewCommand extends Command {
             options.named("--anonymous")
                     .flag(
                             "Number resources and hosts, and leave out all other names and messages.");
-    final Layout.Choice layout = Layout.option(options);
+    final OutputFormat.Choice layout = OutputFormat.option(options);
 
     public ReviewCommand() {
         describe(
@@ -75,7 +75,8 @@ public final class ReviewCommand extends Command {
                 show.given()
                         .map(number -> one(report.review(), number, text))
                         .orElseGet(() ->
-                                layout.tell(() -> ReviewData.of(report), () -> text.all(report))));
+                                layout.render(
+                                        () -> ReviewData.of(report), () -> text.all(report))));
         html.given().ifPresent(file -> Documents.write(file, new ReviewPage(words).of(report)));
         return CommandLine.ExitCode.OK;
     }
@@ -87,21 +88,22 @@ public final class ReviewCommand extends Command {
                     Failure.NO_INPUT,
                     "There is no interruption %d: these inputs show %d."
                             .formatted(number, all.size()));
-        return layout.tell(
+        return layout.render(
                 () -> ReviewData.row(review, number), () -> text.one(all.get(number - 1)));
     }
 
     private ReviewReport read(ReviewWords words) {
-        List<String> names = sources.given().isEmpty() ? List.of(USUAL_FOLDER) : sources.given();
+        List<String> names =
+                sources.given().isEmpty() ? List.of(DEFAULT_DIRECTORY) : sources.given();
         if (names.contains("")) throw new Failure(Failure.NO_INPUT, "The file name is empty.");
         Optional<StockComparison> comparison =
                 compare.isGiven() ? Optional.of(StockComparison.ofThisHost()) : Optional.empty();
         try (var progress = ProgressBar.onTerminal()) {
             return new ReviewRun(words, comparison)
                     .over(names.stream().map(Path::of).toList(), InputFiles.HELD_BYTES, progress);
-        } catch (InvalidPathException wrong) {
+        } catch (InvalidPathException failure) {
             throw new Failure(
-                    Failure.NO_INPUT, wrong.getInput() + ": this is not a valid file name");
+                    Failure.NO_INPUT, failure.getInput() + ": this is not a valid file name");
         } catch (OutOfMemoryError _) {
             throw new Failure(
                     Failure.NO_INPUT,

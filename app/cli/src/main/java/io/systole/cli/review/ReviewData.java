@@ -20,7 +20,7 @@ public record ReviewData(
         int decisions,
         int copies,
         List<Row> interruptions,
-        List<Flaw> flaws,
+        List<InputProblem> flaws,
         Optional<ReviewReport.Comparison> comparison) {
 
     /// @param number for `--show`

@@ -128,18 +128,18 @@ record ReviewPage(ReviewWords words) {
     private static String style() {
         String sheets =
                 Stream.of("/web/style/base.css", "/web/style/views.css", "review.css")
-                        .map(name -> new String(packed(name), UTF_8))
+                        .map(name -> new String(compressed(name), UTF_8))
                         .collect(joining("\n"));
         return Pattern.compile("url\\(\\.\\./(fonts/[^)]+)\\)")
                 .matcher(sheets)
                 .replaceAll(font ->
                         "url(data:font/woff2;base64,"
                                 + Base64.getEncoder()
-                                        .encodeToString(packed("/web/" + font.group(1)))
+                                        .encodeToString(compressed("/web/" + font.group(1)))
                                 + ")");
     }
 
-    private static byte[] packed(String name) {
+    private static byte[] compressed(String name) {
         try (InputStream in = ReviewPage.class.getResourceAsStream(name)) {
             if (in == null)
                 throw new IllegalStateException(name + " was not packed with the program");

@@ -9,7 +9,7 @@ import java.util.Optional;
 ///
 /// @param copies files that repeat another input
 public record ReviewReport(
-        Review review, int copies, List<Flaw> flaws, Optional<Comparison> comparison) {
+        Review review, int copies, List<InputProblem> flaws, Optional<Comparison> comparison) {
     /// @param unanswered the inputs for which `crm_simulate` has no plan
     public record Comparison(int same, List<Different> different, List<String> unanswered) {
         private Comparison anonymous() {
@@ -27,7 +27,7 @@ public record ReviewReport(
         return new ReviewReport(
                 review.anonymous(),
                 copies,
-                flaws.stream().map(Flaw::anonymous).distinct().toList(),
+                flaws.stream().map(InputProblem::anonymous).distinct().toList(),
                 comparison.map(Comparison::anonymous));
     }
 }

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Takes the inputs from their files to the review and to the comparison. Good for one report.
 final class ReviewRun {
-    private final Set<Flaw> flaws = new LinkedHashSet<>();
+    private final Set<InputProblem> flaws = new LinkedHashSet<>();
     private final InputSequence sequence;
     private final Optional<StockComparison> comparison;
     private @Nullable ReviewPass pass;
@@ -55,6 +55,6 @@ final class ReviewRun {
                         + "No saved input (pe-input-N.bz2) could be read in %s. Each host that has been the DC has them in %s, readable by root."
                                 .formatted(
                                         sources.stream().map(Path::toString).collect(joining(", ")),
-                                        ReviewCommand.USUAL_FOLDER));
+                                        ReviewCommand.DEFAULT_DIRECTORY));
     }
 }

@@ -47,7 +47,7 @@ record ReviewWords(ZoneId zone) {
                 .formatted(many(count, "time"));
     }
 
-    /// Nothing tells a false alarm from a true one, so what rests on that is counted apart.
+    /// Nothing distinguishes a false alarm from a true one, so what rests on that is counted apart.
     static List<String> outlook(Review review) {
         var lines = new ArrayList<String>();
         var healthy = review.happened(Kind.HEALTHY);
@@ -211,7 +211,10 @@ record ReviewWords(ZoneId zone) {
 
     static List<String> remarks(ReviewReport report) {
         var lines = new ArrayList<String>();
-        long damaged = report.flaws().stream().filter(it -> it.kind() == Flaw.Kind.DAMAGED).count();
+        long damaged =
+                report.flaws().stream()
+                        .filter(it -> it.kind() == InputProblem.Kind.DAMAGED)
+                        .count();
         if (damaged > 1) lines.add(many(damaged, "file") + " can't be read.");
         lines.addAll(flaws(report.flaws()));
         if (report.copies() > 0)
@@ -219,8 +222,9 @@ record ReviewWords(ZoneId zone) {
         return lines;
     }
 
-    static List<String> flaws(List<Flaw> flaws) {
-        var lines = new ArrayList<>(flaws.stream().limit(MOST_FLAWS).map(Flaw::text).toList());
+    static List<String> flaws(List<InputProblem> flaws) {
+        var lines =
+                new ArrayList<>(flaws.stream().limit(MOST_FLAWS).map(InputProblem::text).toList());
         if (flaws.size() > MOST_FLAWS)
             lines.add("And %d more of this kind.".formatted(flaws.size() - MOST_FLAWS));
         return lines;

@@ -43,8 +43,8 @@ final class StockComparison implements AutoCloseable {
         // It is in /usr/sbin, which only root has in its PATH.
         Path simulator =
                 Stream.of((System.getenv().getOrDefault("PATH", "") + ":/usr/sbin").split(":"))
-                        .filter(folder -> !folder.isEmpty())
-                        .map(folder -> Path.of(folder, "crm_simulate"))
+                        .filter(directory -> !directory.isEmpty())
+                        .map(directory -> Path.of(directory, "crm_simulate"))
                         .filter(Files::isExecutable)
                         .findFirst()
                         .orElseThrow(() ->

@@ -1,4 +1,4 @@
-/// `systole review`: reads a cluster's saved inputs, and tells their interruptions as text, data or a page.
+/// `systole review`: reads a cluster's saved inputs, and reports their interruptions as text, data or a page.
 @NullMarked
 package io.systole.cli.review;
 

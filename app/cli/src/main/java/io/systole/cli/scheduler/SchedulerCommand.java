@@ -7,10 +7,10 @@ import io.systole.cli.command.Failure;
 import io.systole.cli.command.Options;
 import io.systole.cli.command.Options.Value;
 import io.systole.control.CibDocument;
-import io.systole.pacemaker.handover.Consent;
+import io.systole.pacemaker.handover.Approval;
 import io.systole.pacemaker.handover.Forecaster;
 import io.systole.pacemaker.handover.Handover;
-import io.systole.pacemaker.handover.Outcome;
+import io.systole.pacemaker.handover.HandoverResult;
 import io.systole.pacemaker.tools.PacemakerTools;
 import io.systole.pacemaker.tools.Programs;
 import io.systole.pacemaker.tools.SchedulerSwitch;
@@ -32,7 +32,7 @@ public final class SchedulerCommand extends Command {
     /// What a wish of the administrator leads to.
     @FunctionalInterface
     interface Wish {
-        Outcome fulfil(Handover handover, Consent consent) throws ToolException;
+        HandoverResult fulfil(Handover handover, Approval consent) throws ToolException;
     }
 
     private final Programs programs;
@@ -86,7 +86,7 @@ public final class SchedulerCommand extends Command {
     /// Declares `--plan` and `--yes`.
     ///
     /// @param more what else `--yes` allows
-    static Supplier<Consent> consent(Options options, String more) {
+    static Supplier<Approval> consent(Options options, String more) {
         var plan =
                 options.named("--plan")
                         .flag("Show what would happen to the resources, and change nothing.");
@@ -98,24 +98,24 @@ public final class SchedulerCommand extends Command {
                                         .strip());
         return () ->
                 plan.isGiven()
-                        ? Consent.PLAN_ONLY
-                        : yes.isGiven() ? Consent.GIVEN : Consent.IF_HARMLESS;
+                        ? Approval.PLAN_ONLY
+                        : yes.isGiven() ? Approval.GIVEN : Approval.IF_HARMLESS;
     }
 
-    /// Does it, and tells what came of it.
-    int answer(Command asked, Consent consent, Optional<String> why, Wish wish) {
+    /// Does it, and reports what came of it.
+    int answer(Command asked, Approval consent, Optional<String> why, Wish wish) {
         try {
             return switch (wish.fulfil(handover(asked), consent)) {
-                case Outcome.Done(var text) -> {
-                    if (consent != Consent.PLAN_ONLY) why.ifPresent(it -> note(it, asked));
+                case HandoverResult.Done(var text) -> {
+                    if (consent != Approval.PLAN_ONLY) why.ifPresent(it -> note(it, asked));
                     asked.out().println(text);
                     yield CommandLine.ExitCode.OK;
                 }
-                case Outcome.Planned(var text, var needsConsent) -> {
+                case HandoverResult.Planned(var text, var needsConsent) -> {
                     asked.out().println(text);
                     yield needsConsent ? ExitCodes.OUTAGE : CommandLine.ExitCode.OK;
                 }
-                case Outcome.Refused(var reason, var remedy) -> {
+                case HandoverResult.Refused(var reason, var remedy) -> {
                     asked.err().println(reason + "\nNothing has been changed. " + remedy);
                     yield ExitCodes.BLOCKED;
                 }
@@ -134,10 +134,10 @@ public final class SchedulerCommand extends Command {
     }
 
     Handover handover(Command asked) {
-        var folder = Path.of(System.getProperty("systole.installation", "/usr/lib/systole"));
+        var directory = Path.of(System.getProperty("systole.installation", "/usr/lib/systole"));
         return new Handover(
                 new PacemakerTools(programs),
-                new SchedulerSwitch(programs, folder),
+                new SchedulerSwitch(programs, directory),
                 new Forecaster(new PacemakerTools(programs), stock, InstantSource.system()),
                 second,
                 asked.err()::println);

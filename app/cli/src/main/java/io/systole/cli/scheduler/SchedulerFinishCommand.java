@@ -1,7 +1,7 @@
 package io.systole.cli.scheduler;
 
 import io.systole.cli.command.Options;
-import io.systole.pacemaker.handover.Consent;
+import io.systole.pacemaker.handover.Approval;
 import java.util.Optional;
 
 /// `systole scheduler finish`: does what an interrupted exchange has left undone.
@@ -26,7 +26,7 @@ final class SchedulerFinishCommand extends SchedulerSubcommand {
     public Integer call() {
         return parent.answer(
                 this,
-                plan.isGiven() ? Consent.PLAN_ONLY : Consent.IF_HARMLESS,
+                plan.isGiven() ? Approval.PLAN_ONLY : Approval.IF_HARMLESS,
                 Optional.empty(),
                 (handover, _) -> plan.isGiven() ? handover.planFinish() : handover.finish());
     }

@@ -2,7 +2,7 @@ package io.systole.cli.scheduler;
 
 import io.systole.cli.command.Options.Value;
 import io.systole.model.Policy;
-import io.systole.pacemaker.handover.Consent;
+import io.systole.pacemaker.handover.Approval;
 import java.util.function.Supplier;
 
 /// `systole scheduler policy`: by which policy Systole decides in the whole cluster.
@@ -15,7 +15,7 @@ final class SchedulerPolicyCommand extends SchedulerSubcommand {
                     "continuity: nothing that runs is interrupted needlessly. pacemaker: the rules of Pacemaker's own"
                             + " scheduler.");
 
-    final Supplier<Consent> consent =
+    final Supplier<Approval> consent =
             SchedulerCommand.consent(options, "continuity: also if a host is offline.");
 
     final Value<String> reason = SchedulerCommand.reason(options);

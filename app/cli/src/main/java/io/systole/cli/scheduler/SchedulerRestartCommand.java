@@ -1,13 +1,13 @@
 package io.systole.cli.scheduler;
 
-import io.systole.pacemaker.handover.Consent;
+import io.systole.pacemaker.handover.Approval;
 import io.systole.pacemaker.handover.Handover;
 import java.util.Optional;
 import java.util.function.Supplier;
 
 /// `systole scheduler restart`: starts the installed version of Systole in place of the running one.
 final class SchedulerRestartCommand extends SchedulerSubcommand {
-    final Supplier<Consent> consent = SchedulerCommand.consent(options, "");
+    final Supplier<Approval> consent = SchedulerCommand.consent(options, "");
 
     SchedulerRestartCommand(SchedulerCommand parent) {
         super(parent);

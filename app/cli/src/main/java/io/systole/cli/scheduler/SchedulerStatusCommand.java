@@ -1,13 +1,13 @@
 package io.systole.cli.scheduler;
 
-import io.systole.cli.command.Layout;
+import io.systole.cli.command.OutputFormat;
 import io.systole.cli.render.SchedulerStatusText;
 import io.systole.pacemaker.tools.ToolException;
 import picocli.CommandLine;
 
 /// `systole scheduler status`: the schedulers of all hosts. Changes nothing.
 final class SchedulerStatusCommand extends SchedulerSubcommand {
-    final Layout.Choice layout = Layout.option(options);
+    final OutputFormat.Choice layout = OutputFormat.option(options);
 
     SchedulerStatusCommand(SchedulerCommand parent) {
         super(parent);
@@ -24,7 +24,7 @@ final class SchedulerStatusCommand extends SchedulerSubcommand {
         try {
             var status = parent.handover(this).status();
             print(
-                    layout.tell(
+                    layout.render(
                             () -> SchedulerStatusText.data(status),
                             () -> SchedulerStatusText.text(status)));
             return CommandLine.ExitCode.OK;

@@ -1,7 +1,7 @@
 package io.systole.cli.scheduler;
 
 import io.systole.cli.command.Options.Value;
-import io.systole.pacemaker.handover.Consent;
+import io.systole.pacemaker.handover.Approval;
 import java.util.function.Supplier;
 
 /// `systole scheduler use`: exchanges the scheduler of this host.
@@ -18,7 +18,7 @@ final class SchedulerUseCommand extends SchedulerSubcommand {
                     "systole|stock",
                     "Systole, or Pacemaker's own scheduler.");
 
-    final Supplier<Consent> consent =
+    final Supplier<Approval> consent =
             SchedulerCommand.consent(
                     options,
                     "systole: also if this host is the DC and others come first."

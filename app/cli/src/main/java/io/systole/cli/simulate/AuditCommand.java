@@ -6,8 +6,8 @@ import io.systole.cli.command.Command;
 import io.systole.cli.command.DisplayOptions;
 import io.systole.cli.command.ExitCodes;
 import io.systole.cli.command.Failure;
-import io.systole.cli.command.Layout;
 import io.systole.cli.command.Options.Value;
+import io.systole.cli.command.OutputFormat;
 import io.systole.cli.files.Documents;
 import io.systole.cli.render.AuditJson;
 import io.systole.cli.render.AuditText;
@@ -21,7 +21,7 @@ public final class AuditCommand extends Command {
     final Value<String> file =
             options.unnamed("1", String.class, "FILE", "The CIB; - for standard input.");
 
-    final Layout.Choice layout = Layout.option(options);
+    final OutputFormat.Choice layout = OutputFormat.option(options);
 
     final DisplayOptions display = DisplayOptions.of(options);
 
@@ -52,7 +52,7 @@ public final class AuditCommand extends Command {
                 DocumentChecks.check(document.cib(), document.title()).stream()
                         .filter(Problem::isError)
                         .toList();
-        if (!errors.isEmpty()) err().println(Documents.tell(errors));
+        if (!errors.isEmpty()) err().println(Documents.render(errors));
         if (document.cib().status().nodes().isEmpty())
             throw new Failure(
                     Failure.CONFIGURATION,
@@ -60,9 +60,9 @@ public final class AuditCommand extends Command {
                             .formatted(document.title()));
         var audit = Audit.of(document.cib(), Instant.now(), AuditWorkers.showingProgress());
         print(
-                layout.tell(
+                layout.render(
                         () -> AuditJson.data(audit),
-                        () -> AuditText.tell(audit, display.display())));
+                        () -> AuditText.render(audit, display.display())));
         return audit.findings().isEmpty() ? CommandLine.ExitCode.OK : ExitCodes.OUTAGE;
     }
 }

@@ -6,7 +6,7 @@ import io.systole.cli.files.Documents;
 import java.util.List;
 import java.util.function.Consumer;
 
-/// Tells what is wrong with the document of a simulation.
+/// Reports what is wrong with the document of a simulation.
 final class DocumentProblems {
     private static final int MOST_WARNINGS = 10;
 
@@ -19,7 +19,7 @@ final class DocumentProblems {
                 : DocumentChecks.check(document.cib(), document.title());
     }
 
-    static void tell(
+    static void report(
             Documents.Document document,
             List<Problem> problems,
             SimulateOptions options,
@@ -31,16 +31,16 @@ final class DocumentProblems {
         if (isSilent(options)) return;
         int most = options.output.isVerbose() ? problems.size() : MOST_WARNINGS;
         var warnings = problems.stream().filter(problem -> !problem.isError()).toList();
-        var told =
+        var shown =
                 problems.stream()
                         .filter(problem -> problem.isError() || warnings.indexOf(problem) < most)
                         .toList();
-        if (!told.isEmpty()) warn.accept(Documents.tell(told));
-        if (told.size() < problems.size())
-            warn.accept("… and %d more warnings (-V)".formatted(problems.size() - told.size()));
+        if (!shown.isEmpty()) warn.accept(Documents.render(shown));
+        if (shown.size() < problems.size())
+            warn.accept("… and %d more warnings (-V)".formatted(problems.size() - shown.size()));
     }
 
     private static boolean isSilent(SimulateOptions options) {
-        return options.isClassical() && !options.output.isVerbose();
+        return options.isCrmSimulateFormat() && !options.output.isVerbose();
     }
 }

@@ -29,9 +29,9 @@ final class KnownNames {
         options.move.given().forEach(this::requireResourceAndNode);
         asked.why.given().forEach(this::requireResource);
         asked.whyNot.given().forEach(this::requireResourceAndNode);
-        var classical = new ArrayList<>(options.nodeDown.given());
-        classical.addAll(options.nodeFail.given());
-        for (String node : classical) if (!isNode(node)) remark.accept(noNode(node));
+        var crmSimulateHosts = new ArrayList<>(options.nodeDown.given());
+        crmSimulateHosts.addAll(options.nodeFail.given());
+        for (String node : crmSimulateHosts) if (!isNode(node)) remark.accept(noNode(node));
         for (String text : asked.failures.given()) remarkOnFailure(text, remark);
     }
 
@@ -70,9 +70,9 @@ final class KnownNames {
         return "there is no node '" + name + "'" + advice(name, nodes);
     }
 
-    private static String advice(String wrong, List<String> known) {
+    private static String advice(String misspelled, List<String> known) {
         return new SpellingSuggestion(known)
-                .nearest(wrong)
+                .nearest(misspelled)
                 .map("\nMaybe you mean '%s'."::formatted)
                 .orElse(known.size() <= 12 ? "\nThere are: " + String.join(", ", known) + "." : "");
     }

@@ -67,7 +67,7 @@ final class ModificationOptions {
                             "RSC_TASK_INTERVAL@NODE=RC",
                             "Record the result of an operation, for example web_monitor_10000@xen1=7.");
 
-    /// In the order in which the classical tool makes them true; ours last.
+    /// In the order in which `crm_simulate` applies them; Systole's own last.
     List<Modification> all() {
         var all = new ArrayList<Modification>();
         quorum.given().forEach(value -> all.add(new Modification.Quorum(value)));

@@ -13,8 +13,8 @@ record OccupiedHost(NodeName host, List<String> resources) {
     }
 
     /// Those of the hosts that the plan, once carried out, leaves occupied.
-    static List<OccupiedHost> among(List<String> hosts, SimulationReport story) {
-        return story.after().stream()
+    static List<OccupiedHost> among(List<String> hosts, SimulationReport report) {
+        return report.after().stream()
                 .flatMap(after ->
                         hosts.stream()
                                 .map(NodeName::new)
@@ -23,21 +23,21 @@ record OccupiedHost(NodeName host, List<String> resources) {
                                                 host,
                                                 Stream.concat(
                                                                 after.runningOn(host).stream(),
-                                                                inDoubt(story, host))
+                                                                inDoubt(report, host))
                                                         .distinct()
                                                         .toList())))
                 .filter(host -> !host.resources().isEmpty())
                 .toList();
     }
 
-    private static Stream<String> inDoubt(SimulationReport story, NodeName host) {
-        return story.schedule().stream()
+    private static Stream<String> inDoubt(SimulationReport report, NodeName host) {
+        return report.schedule().stream()
                 .flatMap(it -> it.impact().doubts().stream())
                 .filter(it -> it.concerns(host))
                 .map(Doubt::resource);
     }
 
-    String tell() {
+    String describe() {
         return "%s can NOT be emptied: %s %s there. (--why RSC explains why.)%n"
                 .formatted(
                         host,

@@ -1,21 +1,21 @@
 package io.systole.cli.simulate;
 
 import io.systole.cli.command.DisplayOptions;
-import io.systole.cli.command.Layout;
 import io.systole.cli.command.Options;
 import io.systole.cli.command.Options.Flag;
 import io.systole.cli.command.Options.Value;
 import io.systole.cli.command.Options.Values;
+import io.systole.cli.command.OutputFormat;
 import io.systole.simulator.ReportText.Extra;
 import java.nio.file.Path;
 import java.util.EnumSet;
 import java.util.Set;
 
-/// What is told, and where to.
+/// What is written, and where.
 final class OutputOptions {
     final Options options = new Options();
 
-    final Layout.Choice layout = Layout.option(options, "--format");
+    final OutputFormat.Choice layout = OutputFormat.option(options, "--format");
 
     final Flag scores = options.named("-s", "--show-scores").flag("Show the placement scores.");
 

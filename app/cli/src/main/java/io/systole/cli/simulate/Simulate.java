@@ -66,13 +66,13 @@ public final class Simulate extends Command {
         var document = Documents.read(asked.documentName(), err());
         var request = asked.request(document.cib(), Instant.now(), err()::println);
         var problems = DocumentProblems.find(document, asked);
-        DocumentProblems.tell(document, problems, asked, err()::println);
+        DocumentProblems.report(document, problems, asked, err()::println);
         var report = Simulation.play(request);
         new KnownNames(report.before()).check(asked, err()::println);
         warnings(report).forEach(err()::println);
         var impact = impact(report, request.policy());
         var occupied =
-                asked.isClassical()
+                asked.isCrmSimulateFormat()
                         ? List.<OccupiedHost>of()
                         : OccupiedHost.among(asked.modifications.standby.given(), report);
         var answers = new SimulateAnswers(asked).answer(report, impact);
@@ -90,7 +90,7 @@ public final class Simulate extends Command {
 
     private static List<String> warnings(SimulationReport report) {
         var warnings = new ArrayList<String>(report.remarks());
-        warnings.addAll(report.complaints());
+        warnings.addAll(report.warnings());
         report.schedule().flatMap(it -> it.warning()).ifPresent(warnings::add);
         report.schedule()
                 .ifPresent(schedule ->
@@ -112,15 +112,15 @@ public final class Simulate extends Command {
             List<Problem> problems,
             List<OccupiedHost> occupied,
             Answers answers) {
-        boolean onlyAnswers = asked.asks() && !asked.isClassical();
-        return asked.output.layout.tell(
+        boolean onlyAnswers = asked.asks() && !asked.isCrmSimulateFormat();
+        return asked.output.layout.render(
                 () -> ReportJson.data(report, problems, answers, asked.output.scores.isGiven()),
                 () ->
                         onlyAnswers
-                                ? WhyText.tell(answers, asked.output.display.display())
-                                : occupied.stream().map(OccupiedHost::tell).collect(joining())
+                                ? WhyText.render(answers, asked.output.display.display())
+                                : occupied.stream().map(OccupiedHost::describe).collect(joining())
                                         + preface(answers)
-                                        + ReportText.tell(report, asked.output.extras())
+                                        + ReportText.render(report, asked.output.extras())
                                         + appendix(answers));
     }
 
@@ -128,13 +128,13 @@ public final class Simulate extends Command {
         return asked.output.quiet.isGiven()
                 ? ""
                 : answers.impact()
-                        .map(it -> ImpactText.tell(it, asked.output.display.display()))
+                        .map(it -> ImpactText.render(it, asked.output.display.display()))
                         .orElse("");
     }
 
     private String appendix(Answers answers) {
         return answers.isEmpty()
                 ? ""
-                : "\n" + WhyText.tell(answers, asked.output.display.display());
+                : "\n" + WhyText.render(answers, asked.output.display.display());
     }
 }

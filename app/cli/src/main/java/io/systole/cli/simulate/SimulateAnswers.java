@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Answers what was asked by `--why` and `--why-not`; without a question, what is worth telling all the same.
+/// Answers what was asked by `--why` and `--why-not`; without a question, what is worth reporting all the same.
 record SimulateAnswers(SimulateOptions options) {
     Answers answer(SimulationReport report, Optional<ImpactReport> impact) {
         return report.schedule().map(schedule -> answers(schedule, impact)).orElse(Answers.NONE);
@@ -33,7 +33,7 @@ record SimulateAnswers(SimulateOptions options) {
             var node = new NodeName(text.substring(text.indexOf('=') + 1));
             Advisor.of(schedule).whyNot(resource, node).ifPresent(whyNots::add);
         }
-        if (!options.isClassical()) whyNots.addAll(failedMoves(schedule));
+        if (!options.isCrmSimulateFormat()) whyNots.addAll(failedMoves(schedule));
         var suspected =
                 Stream.concat(
                         explanation.observation().alarms().stream()
@@ -42,7 +42,9 @@ record SimulateAnswers(SimulateOptions options) {
                         explanation.observation().failedChecks().stream()
                                 .map(FailedCheck::resource));
         var whys =
-                (options.asks() || options.isClassical() ? options.why.given().stream() : suspected)
+                (options.asks() || options.isCrmSimulateFormat()
+                                ? options.why.given().stream()
+                                : suspected)
                         .flatMap(resource -> Advisor.of(schedule).why(resource).stream())
                         .distinct()
                         .toList();
@@ -56,10 +58,10 @@ record SimulateAnswers(SimulateOptions options) {
                                         resource -> Advisor.of(schedule).choices(resource).stream())
                                 .distinct()
                                 .toList();
-        boolean unasked = !options.asks() && (!options.isClassical() || isData);
-        boolean told = impact.isPresent() && !isData; // with its reasons, on the first lines
+        boolean unasked = !options.asks() && (!options.isCrmSimulateFormat() || isData);
+        boolean reported = impact.isPresent() && !isData; // with its reasons, on the first lines
         return new Answers(
-                unasked && !told
+                unasked && !reported
                         ? Stream.concat(
                                         whys.stream(),
                                         explanation.interruptions().stream()

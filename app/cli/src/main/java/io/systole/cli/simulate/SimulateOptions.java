@@ -77,7 +77,7 @@ final class SimulateOptions {
 
     final OutputOptions output = new OutputOptions();
 
-    /// @param warn is told of options that are ignored
+    /// @param warn receives warnings about options that are ignored
     SimulationRequest request(Cib cib, Instant present, Consumer<String> warn) {
         whyNot.given().forEach(SimulateOptions::requirePair);
         var time = time(present);
@@ -122,7 +122,7 @@ final class SimulateOptions {
     }
 
     /// Whether it was called as `crm_simulate` is called, whose output ours must equal then.
-    boolean isClassical() {
+    boolean isCrmSimulateFormat() {
         return simulate.isGiven()
                 || inPlace.isGiven()
                 || run.isGiven()
@@ -147,7 +147,7 @@ final class SimulateOptions {
         if (simulate.isGiven()
                 || inPlace.isGiven()
                 || !failures.given().isEmpty()
-                || !isClassical()) return Depth.EXECUTION;
+                || !isCrmSimulateFormat()) return Depth.EXECUTION;
         return Depth.PLAN;
     }
 
@@ -180,7 +180,7 @@ final class SimulateOptions {
     private List<Modification> modifications(Consumer<String> warn) {
         var all = modifications.all();
         boolean isIgnored =
-                isClassical()
+                isCrmSimulateFormat()
                         && !all.isEmpty()
                         && all.stream().allMatch(Modification.Quorum.class::isInstance);
         if (!isIgnored) return all;

@@ -4,7 +4,7 @@ import io.systole.cli.access.ClusterAccess;
 import io.systole.cli.access.ClusterCommand;
 import io.systole.cli.command.DisplayOptions;
 import io.systole.cli.command.ExitCodes;
-import io.systole.cli.command.Layout;
+import io.systole.cli.command.OutputFormat;
 import io.systole.cli.render.CheckupText;
 import io.systole.cli.simulate.AuditWorkers;
 import io.systole.control.Snapshot;
@@ -24,7 +24,7 @@ public final class DoctorCommand extends ClusterCommand {
     /// Hosts times VMs up to which the drain and the loss of each host are tried. That takes some seconds.
     private static final int MOST_TRIED = 2000;
 
-    private final Layout.Choice layout = Layout.option(options);
+    private final OutputFormat.Choice layout = OutputFormat.option(options);
     private final DisplayOptions display = DisplayOptions.of(options);
 
     public DoctorCommand(ClusterAccess access) {
@@ -69,9 +69,9 @@ public final class DoctorCommand extends ClusterCommand {
                                 access().schedulers(),
                                 access().isRecorded()));
         print(
-                layout.tell(
+                layout.render(
                         () -> findings,
-                        () -> CheckupText.tell(status, findings, display.display())));
+                        () -> CheckupText.render(status, findings, display.display())));
         Severity worst = findings.isEmpty() ? Severity.ADVICE : findings.getFirst().severity();
         return switch (worst) {
             case DANGER -> ExitCodes.OUTAGE;

@@ -2,7 +2,7 @@ package io.systole.cli.status;
 
 import io.systole.cli.access.ClusterCommand;
 import io.systole.cli.command.Failure;
-import io.systole.cli.command.Layout;
+import io.systole.cli.command.OutputFormat;
 import io.systole.cli.command.Terminal;
 import io.systole.control.output.AnsiColors;
 import io.systole.control.output.Query;
@@ -16,31 +16,35 @@ import picocli.CommandLine;
 final class QueryOutput {
     private QueryOutput() {}
 
-    static int print(ClusterCommand command, Query query, Layout.Choice layout, Display display) {
+    static int print(
+            ClusterCommand command, Query query, OutputFormat.Choice layout, Display display) {
         OutputRequest request = request(query, layout, display);
         Optional<String> quick =
-                layout.given() == Layout.yaml ? Optional.empty() : command.access().output(request);
+                layout.given() == OutputFormat.yaml
+                        ? Optional.empty()
+                        : command.access().output(request);
         command.print(quick.orElseGet(() -> compute(command.connect(), request, layout)));
 
         return CommandLine.ExitCode.OK;
     }
 
-    static OutputRequest request(Query query, Layout.Choice layout, Display display) {
+    static OutputRequest request(Query query, OutputFormat.Choice layout, Display display) {
         return new OutputRequest(
                 query,
-                layout.given() == Layout.json,
+                layout.given() == OutputFormat.json,
                 display,
                 Terminal.isThere() ? AnsiColors.ANSI : AnsiColors.NONE);
     }
 
-    static String compute(OperatedCluster cluster, OutputRequest request, Layout.Choice layout) {
+    static String compute(
+            OperatedCluster cluster, OutputRequest request, OutputFormat.Choice layout) {
         request.query()
                 .objection(cluster.snapshot())
                 .ifPresent(it -> {
                     throw new Failure(Failure.NO_INPUT, it);
                 });
-        return layout.given() == Layout.yaml
-                ? layout.tell(() -> request.query().data(cluster))
+        return layout.given() == OutputFormat.yaml
+                ? layout.render(() -> request.query().data(cluster))
                 : request.answer(cluster);
     }
 }

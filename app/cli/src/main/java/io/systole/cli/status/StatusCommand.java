@@ -4,9 +4,9 @@ import io.systole.cib.document.Element;
 import io.systole.cli.access.ClusterAccess;
 import io.systole.cli.access.ClusterCommand;
 import io.systole.cli.command.ExitCodes;
-import io.systole.cli.command.Layout;
 import io.systole.cli.command.Options.Flag;
 import io.systole.cli.command.Options.Values;
+import io.systole.cli.command.OutputFormat;
 import io.systole.cli.command.Terminal;
 import io.systole.cli.render.Screen;
 import io.systole.control.output.Query;
@@ -46,7 +46,7 @@ public final class StatusCommand extends ClusterCommand {
             options.named("-w", "--watch").flag("Keep running, and show each change.");
     private final Values<Boolean> ofCrmMon =
             options.named(OF_CRM_MON).hidden().flags("Options of crm_mon, which are ignored.");
-    private final Layout.Choice layout = Layout.option(options);
+    private final OutputFormat.Choice layout = OutputFormat.option(options);
 
     public StatusCommand(ClusterAccess access) {
         super(access);

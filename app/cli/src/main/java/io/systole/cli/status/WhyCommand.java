@@ -4,15 +4,15 @@ import io.systole.cli.access.ClusterAccess;
 import io.systole.cli.access.ClusterCommand;
 import io.systole.cli.command.DisplayOptions;
 import io.systole.cli.command.ExitCodes;
-import io.systole.cli.command.Layout;
 import io.systole.cli.command.Options.Value;
+import io.systole.cli.command.OutputFormat;
 import io.systole.control.output.Query;
 
 /// `systole why`: explains the state of a VM or a host.
 public final class WhyCommand extends ClusterCommand {
     private final Value<String> thing =
             options.unnamed("1", String.class, "VM|HOST", "The VM or host.");
-    private final Layout.Choice layout = Layout.option(options);
+    private final OutputFormat.Choice layout = OutputFormat.option(options);
     private final DisplayOptions display = DisplayOptions.of(options);
 
     public WhyCommand(ClusterAccess access) {

@@ -4,8 +4,8 @@ import io.systole.cli.access.ClusterAccess;
 import io.systole.cli.access.ClusterCommand;
 import io.systole.cli.command.DisplayOptions;
 import io.systole.cli.command.ExitCodes;
-import io.systole.cli.command.Layout;
 import io.systole.cli.command.Options.Value;
+import io.systole.cli.command.OutputFormat;
 import io.systole.control.output.Query;
 
 /// `systole why-not`: what keeps a VM away from a host.
@@ -13,7 +13,7 @@ public final class WhyNotCommand extends ClusterCommand {
     private final Value<String> resource = options.unnamed("1", String.class, "VM", "The VM.");
     private final Value<String> host =
             options.unnamed("1", String.class, "HOST", "The host on which it does not run.");
-    private final Layout.Choice layout = Layout.option(options);
+    private final OutputFormat.Choice layout = OutputFormat.option(options);
     private final DisplayOptions display = DisplayOptions.of(options);
 
     public WhyNotCommand(ClusterAccess access) {

@@ -248,7 +248,7 @@ final class AddCommand extends ClusterCommand {
                 keepers.put(path, storage.keepers(path, vm.home()));
                 vms.add(new NewVm(vm.id(), vm.found().definition(), path, vm.host(), needs, given));
             }
-            var copies = new Copies(hosts, keepers);
+            var copies = new DefinitionCopies(hosts, keepers);
             for (int i = 0; i < vms.size(); i++)
                 copies.plan(
                         vms.get(i).file(),

@@ -123,7 +123,7 @@ final class EditCommand extends ClusterCommand {
                 .toList();
     }
 
-    private static Copies copies(Hosts hosts, List<Vm> vms) {
+    private static DefinitionCopies copies(Hosts hosts, List<Vm> vms) {
         for (Vm vm : vms) {
             if (!vm.file().startsWith("/"))
                 throw Definitions.invalid(
@@ -137,10 +137,10 @@ final class EditCommand extends ClusterCommand {
         var storage = new Storage(hosts, vms.stream().map(Vm::file));
         var keepers = new LinkedHashMap<String, List<NodeName>>();
         vms.forEach(vm -> keepers.put(vm.file(), storage.keepers(vm.file(), vm.home())));
-        return new Copies(hosts, keepers);
+        return new DefinitionCopies(hosts, keepers);
     }
 
-    private static String text(Vm vm, Copies copies) {
+    private static String text(Vm vm, DefinitionCopies copies) {
         return copies.text(vm.file())
                 .orElseThrow(() ->
                         new Failure(
@@ -149,7 +149,8 @@ final class EditCommand extends ClusterCommand {
                                         .formatted(vm.file(), vm.id())));
     }
 
-    private int sync(Hosts hosts, List<Vm> vms, Copies copies) throws InterruptedException {
+    private int sync(Hosts hosts, List<Vm> vms, DefinitionCopies copies)
+            throws InterruptedException {
         var differing = new ArrayList<String>();
         for (Vm vm : vms) {
             String text = text(vm, copies);
@@ -170,7 +171,7 @@ final class EditCommand extends ClusterCommand {
                 "Your version is in %s. To use it: systole edit %s --file %s"
                         .formatted(edited, vm.id(), edited);
         try {
-            Copies copies = copies(hosts, List.of(vm));
+            DefinitionCopies copies = copies(hosts, List.of(vm));
             if (!text(vm, copies).equals(before))
                 throw new Failure(
                         ExitCodes.FAILED,
@@ -183,7 +184,7 @@ final class EditCommand extends ClusterCommand {
         }
     }
 
-    private int replace(Hosts hosts, Vm vm, Path source, Copies copies)
+    private int replace(Hosts hosts, Vm vm, Path source, DefinitionCopies copies)
             throws InterruptedException {
         String text = Definitions.read(source);
         Optional<String> before = copies.text(vm.file());
@@ -232,7 +233,8 @@ final class EditCommand extends ClusterCommand {
                             .formatted(vm.id(), definition.name()));
     }
 
-    private int run(Hosts hosts, Request request, Copies copies) throws InterruptedException {
+    private int run(Hosts hosts, Request request, DefinitionCopies copies)
+            throws InterruptedException {
         return new RequestExecution(hosts.cluster, change, this)
                 .run(
                         request,

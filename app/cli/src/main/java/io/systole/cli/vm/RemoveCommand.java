@@ -67,7 +67,7 @@ final class RemoveCommand extends ClusterCommand {
                         if (change.noWait.isGiven()
                                 && request.progress(cluster.view())
                                         instanceof Progress.Done(var sentence))
-                            execution.tell(sentence);
+                            execution.print(sentence);
                     }
                 });
     }

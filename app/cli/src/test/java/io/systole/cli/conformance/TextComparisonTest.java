@@ -57,11 +57,11 @@ class TextComparisonTest {
                   * two
                 """;
         String executedOtherwise = summary.replace("  * one\n  * two", "  * two\n  * one");
-        String toldOtherwise =
+        String reportedOtherwise =
                 summary.replace("  * Start  a\n  * Start  b", "  * Start  b\n  * Start  a");
         assertTrue(TextComparison.equivalent(RecordedText.SUMMARY, summary, executedOtherwise));
         assertFalse(TextComparison.strict(RecordedText.SUMMARY, summary, executedOtherwise));
-        assertFalse(TextComparison.equivalent(RecordedText.SUMMARY, summary, toldOtherwise));
+        assertFalse(TextComparison.equivalent(RecordedText.SUMMARY, summary, reportedOtherwise));
     }
 
     @Test
@@ -72,7 +72,7 @@ class TextComparisonTest {
     }
 
     @Test
-    void linesOfAPictureAreSortedAndToldOnce() {
+    void linesOfAPictureAreSortedAndReportedOnce() {
         assertTrue(
                 TextComparison.strict(
                         RecordedText.DOT,

@@ -75,7 +75,8 @@ class BalanceTest {
         String answer =
                 String.join(
                         " ",
-                        ((Interpreter.Reply.Said) new Interpreter(dev, AnsiColors.NONE).reply(line))
+                        ((Interpreter.Reply.Output)
+                                        new Interpreter(dev, AnsiColors.NONE).reply(line))
                                 .lines());
         pass(5);
         return answer.replaceAll("\\s+", " ");

@@ -227,11 +227,11 @@ class DevClusterTest {
         assertEquals(1, measured("domU2").crashes());
         assertEquals(0, stops());
         assertEquals(0, measured("domU2").twice());
-        var told = dev.eventsAfter(0).stream().map(OperatedCluster.Event::sentence).toList();
-        int lost = told.indexOf("xen2 is lost.");
-        int fenced = told.indexOf("xen2 has been fenced.");
-        int started = told.indexOf("domU2 is started on xen1.");
-        assertTrue(0 <= lost && lost < fenced && fenced < started, told.toString());
+        var reported = dev.eventsAfter(0).stream().map(OperatedCluster.Event::sentence).toList();
+        int lost = reported.indexOf("xen2 is lost.");
+        int fenced = reported.indexOf("xen2 has been fenced.");
+        int started = reported.indexOf("domU2 is started on xen1.");
+        assertTrue(0 <= lost && lost < fenced && fenced < started, reported.toString());
     }
 
     @Test

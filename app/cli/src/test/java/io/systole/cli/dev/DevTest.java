@@ -46,7 +46,7 @@ class DevTest {
     }
 
     @Test
-    void aTakenPortIsToldWithAnotherOne() throws IOException {
+    void aTakenPortIsReportedWithAnotherOne() throws IOException {
         try (var taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             int port = taken.getLocalPort();
             assertEquals(69, dev("--serve=" + port));
@@ -62,8 +62,8 @@ class DevTest {
     }
 
     @Test
-    void aPlannedStopIsTheExitCode(@TempDir Path folder) throws IOException {
-        Path file = folder.resolve("cib.xml");
+    void aPlannedStopIsTheExitCode(@TempDir Path directory) throws IOException {
+        Path file = directory.resolve("cib.xml");
         String founding =
                 Files.readString(
                         Path.of(System.getProperty("systole.home"), "examples/founding/cib.xml"));
@@ -75,8 +75,8 @@ class DevTest {
     }
 
     @Test
-    void theDocumentCanBeKeptAndPlayedAgain(@TempDir Path folder) {
-        Path file = folder.resolve("cib.xml");
+    void theDocumentCanBeKeptAndPlayedAgain(@TempDir Path directory) {
+        Path file = directory.resolve("cib.xml");
         dev("--speed", "max", "--save", file.toString());
         assertEquals(0, dev("--speed", "max", "--cib", file.toString()));
     }
@@ -99,11 +99,12 @@ class DevTest {
     }
 
     @Test
-    void aMissingOrUnusableDocumentIsTold(@TempDir Path folder) throws IOException {
-        assertEquals(Failure.NO_INPUT, dev("--cib", folder.resolve("none.xml").toString()));
+    void aMissingOrUnusableDocumentIsReported(@TempDir Path directory) throws IOException {
+        assertEquals(Failure.NO_INPUT, dev("--cib", directory.resolve("none.xml").toString()));
         Path broken =
                 Files.writeString(
-                        folder.resolve("broken.xml"), "<cib validate-with=\"pacemaker-3.9\"><conf");
+                        directory.resolve("broken.xml"),
+                        "<cib validate-with=\"pacemaker-3.9\"><conf");
         assertEquals(Failure.CONFIGURATION, dev("--cib", broken.toString()));
     }
 
@@ -127,7 +128,7 @@ class DevTest {
         }
     }
 
-    private void assertTold(String part) {
+    private void assertReported(String part) {
         assertTrue(
                 Output.shows(out.toString(), part), () -> "'" + part + "' should be in:\n" + out);
     }
@@ -144,27 +145,27 @@ class DevTest {
                         "drain xen1",
                         "status");
         assertEquals(0, code);
-        assertTold("domU2 could not migrate from xen2 to xen1: simulated failure.");
-        assertTold("domU2 has arrived on xen1.");
-        assertTold("domU1 could not migrate from xen1 to xen2: simulated failure.");
-        assertTold("domU1 has arrived on xen2.");
-        assertTold(", 0 stops.");
+        assertReported("domU2 could not migrate from xen2 to xen1: simulated failure.");
+        assertReported("domU2 has arrived on xen1.");
+        assertReported("domU1 could not migrate from xen1 to xen2: simulated failure.");
+        assertReported("domU1 has arrived on xen2.");
+        assertReported(", 0 stops.");
     }
 
     @Test
     void aTargetThatAlwaysFailsBlocksTheDrainAndNothingStops() {
         assertEquals(12, script("fail-migration domU2 xen1 1000", "drain xen2", "status"));
-        assertTold("xen2 can NOT be emptied: domU2 stays: its migration has failed ");
-        assertTold("0 migrations, 0 stops.");
+        assertReported("xen2 can NOT be emptied: domU2 stays: its migration has failed ");
+        assertReported("0 migrations, 0 stops.");
     }
 
     @Test
     void maintenanceOfBothFoundingHostsPutsEverythingBackAndStopsNothing() {
         assertEquals(0, script("maintenance run xen1 xen2", "maintenance status", "status"));
-        assertTold("xen1: done\nxen2: done\n");
-        assertTold("domU1  xen1   running");
-        assertTold("domU2  xen2   running");
-        assertTold("4 migrations, 0 stops.");
+        assertReported("xen1: done\nxen2: done\n");
+        assertReported("domU1  xen1   running");
+        assertReported("domU2  xen2   running");
+        assertReported("4 migrations, 0 stops.");
         assertFalse(out.toString().contains("fenced"), out.toString());
     }
 
@@ -200,11 +201,11 @@ class DevTest {
     }
 
     @Test
-    void whatWasSwappedWhileTheMaintenanceWentOnIsSwappedBackAtItsEnd(@TempDir Path folder)
+    void whatWasSwappedWhileTheMaintenanceWentOnIsSwappedBackAtItsEnd(@TempDir Path directory)
             throws IOException {
         Path file =
                 Files.writeString(
-                        folder.resolve("cib.xml"),
+                        directory.resolve("cib.xml"),
                         APART.formatted(machine("one"), machine("other")));
         int code =
                 script(
@@ -221,12 +222,12 @@ class DevTest {
                         "maintenance resume",
                         "status");
         assertEquals(0, code);
-        assertTold("one    xen1   running");
-        assertTold("other  xen2   running");
+        assertReported("one    xen1   running");
+        assertReported("other  xen2   running");
         String end = out.toString().substring(out.toString().lastIndexOf("> status"));
         assertTrue(end.contains("one    xen2   running"), out.toString());
         assertTrue(end.contains("other  xen1   running"), out.toString());
-        assertTold(", 0 stops.");
+        assertReported(", 0 stops.");
     }
 
     @Test
@@ -246,10 +247,10 @@ class DevTest {
                         "maintenance abort",
                         "maintenance status");
         assertEquals(0, code);
-        assertTold("No maintenance run is in progress.");
-        assertTold("xen1: done\nxen2: paused\n");
-        assertTold("xen1: done\nxen2: skipped\n");
-        assertTold(", 0 stops.");
+        assertReported("No maintenance run is in progress.");
+        assertReported("xen1: done\nxen2: paused\n");
+        assertReported("xen1: done\nxen2: skipped\n");
+        assertReported(", 0 stops.");
     }
 
     @Test
@@ -264,11 +265,11 @@ class DevTest {
                         "drain xen1",
                         "status");
         assertEquals(0, code);
-        assertTold(", 0 stops.");
+        assertReported(", 0 stops.");
     }
 
     @Test
-    void theAdvisedOptionKeepsAChangedVmRunningAndTheStatusTellsSo() {
+    void theAdvisedOptionKeepsAChangedVmRunningAndTheStatusReportsSo() {
         script(
                 "doctor",
                 "meta domU1 on-change=keep",
@@ -276,9 +277,9 @@ class DevTest {
                 "drain xen1",
                 "status",
                 "status --format json");
-        assertTold("With on-change=keep a VM keeps running");
-        assertTold("running, not started since its parameters were changed");
-        assertTold("\"changedSinceStart\": true");
-        assertTold(", 0 stops.");
+        assertReported("With on-change=keep a VM keeps running");
+        assertReported("running, not started since its parameters were changed");
+        assertReported("\"changedSinceStart\": true");
+        assertReported(", 0 stops.");
     }
 }

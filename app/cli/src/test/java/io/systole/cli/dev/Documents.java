@@ -7,7 +7,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 
-/// The examples, as packed with the program.
+/// The examples, as compressed with the program.
 public final class Documents {
     private Documents() {}
 

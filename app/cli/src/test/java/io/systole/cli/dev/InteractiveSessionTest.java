@@ -99,7 +99,7 @@ class InteractiveSessionTest {
         "stall-monitor domU2 20, true",
         "sicken domU2, true"
     })
-    void onlyAMonitorThatGoesOnFailingCostsARestart(String fault, boolean isRestarted)
+    void onlyAMonitorThatKeepsFailingCostsARestart(String fault, boolean isRestarted)
             throws InterruptedException {
         type(fault, "wait 300");
         assertTrue(
@@ -157,7 +157,7 @@ class InteractiveSessionTest {
     }
 
     @Test
-    void aHostThatCannotBeEmptiedIsToldFirstAndByTheExitCode() throws InterruptedException {
+    void aHostThatCannotBeEmptiedIsReportedFirstAndByTheExitCode() throws InterruptedException {
         var result = type("fail-migration domU2 xen1 1000", "drain xen2");
         assertTrue(
                 result.table().getFirst().startsWith("xen2 can NOT be emptied: domU2 stays"),

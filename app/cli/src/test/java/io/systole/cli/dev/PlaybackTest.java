@@ -36,7 +36,7 @@ class PlaybackTest {
     }
 
     @Test
-    void theTableTellsWhatWasMeasured() throws InterruptedException {
+    void theTableReportsWhatWasMeasured() throws InterruptedException {
         var result = play(new ClockSpeed.Max(), View.NONE);
         assertEquals(
                 """

@@ -30,10 +30,10 @@ class CancelTest extends RehearsedCommands {
         Element before = cluster.document();
         begin("migrate domU1 xen2");
         assertEquals(0, type("cancel domU1"), () -> out + err);
-        assertTold("0 resources move live");
-        assertTold("domU1 stays on xen1: its migration to xen2 is cancelled.");
-        assertTold("domU1 could not migrate from xen1 to xen2: it was cancelled.");
-        assertTold("domU1 runs on xen1");
+        assertReported("0 resources move live");
+        assertReported("domU1 stays on xen1: its migration to xen2 is cancelled.");
+        assertReported("domU1 could not migrate from xen1 to xen2: it was cancelled.");
+        assertReported("domU1 runs on xen1");
         assertNeverLeft();
         assertTrue(CibDocument.isSame(before, cluster.document()));
     }
@@ -43,7 +43,7 @@ class CancelTest extends RehearsedCommands {
         cluster = started(document -> withoutHomes(withAgent(document, "VirtualDomain")), _ -> {});
         begin("migrate domU1 xen2");
         assertEquals(0, type("cancel domU1"), () -> out + err);
-        assertTold("domU1 will probably arrive on xen2");
+        assertReported("domU1 will probably arrive on xen2");
         assertFalse(out.contains("stays on xen1"), out);
         assertEquals(2, cluster.running().measured("domU1", cluster.now()).migrations());
         assertNothingStopped();
@@ -54,7 +54,7 @@ class CancelTest extends RehearsedCommands {
         cluster = started(document -> withoutHomes(withAgent(document, "VirtualDomain")), _ -> {});
         begin("drain xen1");
         assertEquals(12, type("cancel domU1"), () -> out + err);
-        assertTold("could not be cancelled: domU1 has left xen1, and runs on xen2.");
+        assertReported("could not be cancelled: domU1 has left xen1, and runs on xen2.");
     }
 
     /// libvirt keeps copying after the agent has been killed.
@@ -79,8 +79,8 @@ class CancelTest extends RehearsedCommands {
 
         assertEquals(0, type("cancel domU1"), () -> out + err);
 
-        assertTold("is in doubt");
-        assertTold("domU1 runs on %s.".formatted(source));
+        assertReported("is in doubt");
+        assertReported("domU1 runs on %s.".formatted(source));
         cluster.runTo(cluster.now().plusSeconds(600));
         assertEquals(Optional.of(source), host("domU1"));
         assertEquals(2, cluster.running().measured("domU1", cluster.now()).migrations());
@@ -142,7 +142,7 @@ class CancelTest extends RehearsedCommands {
 
         assertEquals(0, type("cancel domU1"), () -> out + err);
 
-        assertTold("1 outage");
+        assertReported("1 outage");
         assertEquals(1, out.split("domU1 stays on xen1", -1).length - 1, out);
         assertEquals(Optional.of(XEN1), host("domU1"));
     }
@@ -158,10 +158,10 @@ class CancelTest extends RehearsedCommands {
     void duringADrainTheVmStaysUntilTheDrainIsRepeated() {
         begin("drain xen1");
         assertEquals(0, type("cancel domU1"), () -> out + err);
-        assertTold("To move it after all: systole drain xen1");
+        assertReported("To move it after all: systole drain xen1");
         assertNeverLeft();
         type("why xen1");
-        assertTold("domU1 stays: its migration was cancelled. To move it: systole drain xen1");
+        assertReported("domU1 stays: its migration was cancelled. To move it: systole drain xen1");
 
         assertEquals(0, type("drain xen1"), () -> out + err);
         assertEquals(Optional.of(XEN2), host("domU1"));
@@ -222,7 +222,7 @@ class CancelTest extends RehearsedCommands {
     void withoutAMigrationNothingChanges() {
         Element before = cluster.document();
         assertEquals(0, type("cancel domU1"), () -> out + err);
-        assertTold("domU1 is not being migrated.");
+        assertReported("domU1 is not being migrated.");
         assertEquals(before, cluster.document());
     }
 

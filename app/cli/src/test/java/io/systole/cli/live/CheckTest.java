@@ -83,11 +83,11 @@ class CheckTest extends RehearsedCommands {
     @Test
     void aCheckIsRunWhenItIsSetAndOnRequest() {
         expect(0, "check domU1 tcp://db:3306");
-        assertTold("The check tcp://db:3306 passes on xen1.");
+        assertReported("The check tcp://db:3306 passes on xen1.");
         cluster.services().breakDown("domU1");
         expect(14, "check domU1 tcp://db:3307");
         expect(14, "check domU1");
-        assertTold("its check has failed on xen1 (tcp://db:3307: Connection refused)");
+        assertReported("its check has failed on xen1 (tcp://db:3307: Connection refused)");
         assertTrue(isUnhealthy(), out);
         cluster.services().repair("domU1");
         expect(0, "check domU1");
@@ -162,7 +162,7 @@ class CheckTest extends RehearsedCommands {
         cluster.services().breakDown("domU1");
         assertEquals(306, waitAfterLoss().toSeconds());
         type("why domU1");
-        assertTold("domU1 is unhealthy: its check has failed after its start on xen2");
+        assertReported("domU1 is unhealthy: its check has failed after its start on xen2");
         assertEquals(2, cluster.running().measured("domU1", cluster.now()).starts());
     }
 
@@ -174,16 +174,16 @@ class CheckTest extends RehearsedCommands {
                 it -> entries.add(new Entry(cluster.now(), new CibUpdate(it, Optional.empty()))));
         loseServiceInMigration();
         expect(14, command);
-        assertTold(UNHEALTHY + ". Repair the service in the guest.");
+        assertReported(UNHEALTHY + ". Repair the service in the guest.");
         expect(14, command);
         pass(60);
         assertTrue(isUnhealthy(), out);
         for (String question : List.of("status", "why domU1", "doctor")) {
             type(question);
-            assertTold(UNHEALTHY);
+            assertReported(UNHEALTHY);
         }
         expect(14, "wait");
-        assertTold(UNHEALTHY);
+        assertReported(UNHEALTHY);
         type("status -o json");
         assertTrue(out.matches("(?s).*\"state\" *: *\"unhealthy\".*"), out);
         assertEquals(
@@ -267,7 +267,7 @@ class CheckTest extends RehearsedCommands {
         meta("on-migration-check-fail", "restart");
         loseServiceInMigration();
         expect(14, "drain xen1");
-        assertTold(
+        assertReported(
                 "domU1 was restarted after it became unhealthy: its check has failed after its migration to xen2");
         assertFalse(isUnhealthy(), out);
     }
@@ -276,8 +276,8 @@ class CheckTest extends RehearsedCommands {
     void aMaintenanceRunPausesBeforeTheWorkUntilItIsResumed() {
         loseServiceInMigration();
         expect(14, "maintenance run xen1 xen2 --work false");
-        assertTold("The run is paused, because domU1 became unhealthy.");
-        assertTold(UNHEALTHY);
+        assertReported("The run is paused, because domU1 became unhealthy.");
+        assertReported(UNHEALTHY);
         pass(30);
         assertEquals(
                 List.of(MaintenanceRun.State.DRAINING, MaintenanceRun.State.PAUSED),
@@ -285,7 +285,7 @@ class CheckTest extends RehearsedCommands {
         assertFalse(Drain.isOn(cluster.document(), XEN2));
 
         expect(14, "maintenance resume --work true");
-        assertTold("The maintenance run is complete.");
+        assertReported("The maintenance run is complete.");
         assertNothingStopped();
     }
 

@@ -17,20 +17,20 @@ class ClusterCommandsTest extends RehearsedCommands {
     @Test
     void theFoundingScenarioIsSixCommands() {
         assertEquals(0, type("drain xen2"));
-        assertTold("domU2 migrates live from xen2 to xen1");
-        assertTold("domU2 has arrived on xen1.");
-        assertTold("xen2 is empty. Shut it down");
+        assertReported("domU2 migrates live from xen2 to xen1");
+        assertReported("domU2 has arrived on xen1.");
+        assertReported("xen2 is empty. Shut it down");
         assertEquals(0, type("status"));
-        assertTold(
+        assertReported(
                 "In maintenance: xen2 is drained; until it is back, the cluster can lose no other host. After the work: systole undrain xen2");
-        assertTold("xen2   empty · may be shut down");
+        assertReported("xen2   empty · may be shut down");
         assertEquals(0, type("undrain xen2"));
         assertEquals(Optional.of(XEN2), host("domU2"));
         assertEquals(0, type("drain xen1"));
         assertEquals(0, type("undrain xen1"));
         assertEquals(Optional.of(XEN1), host("domU1"));
         assertEquals(0, type("status"));
-        assertTold("Protected: all VMs run, and each host may be lost.");
+        assertReported("Protected: all VMs run, and each host may be lost.");
         assertNothingStopped();
     }
 
@@ -38,7 +38,7 @@ class ClusterCommandsTest extends RehearsedCommands {
     void aPlanChangesNothing() {
         Element before = cluster.document();
         assertEquals(10, type("drain xen2 --plan"));
-        assertTold("1 resource moves live, 0 outages");
+        assertReported("1 resource moves live, 0 outages");
         assertEquals(12, type("drain xen1 xen2 --plan"));
         assertEquals(0, type("undrain xen2 --plan"));
         assertEquals(before, cluster.document());
@@ -59,24 +59,24 @@ class ClusterCommandsTest extends RehearsedCommands {
     void aVmThatCannotLeaveBlocksTheDrain() {
         type("drain xen1");
         assertEquals(12, type("drain xen2 --partly"));
-        assertTold("xen2 can NOT be emptied: ");
+        assertReported("xen2 can NOT be emptied: ");
         assertNothingStopped();
     }
 
     @Test
-    void aCommandThatDoesNotWaitTellsHowToContinue() {
+    void aCommandThatDoesNotWaitReportsHowToContinue() {
         assertEquals(0, type("drain xen2 --no-wait --reason kernel"));
-        assertTold("`systole undrain xen2` ends it");
+        assertReported("`systole undrain xen2` ends it");
         assertEquals(0, type("drain xen2"));
-        assertTold("xen2 is being drained already.");
+        assertReported("xen2 is being drained already.");
         assertEquals(0, type("why xen2"));
-        assertTold("xen2 is drained (kernel), and empty.");
+        assertReported("xen2 is drained (kernel), and empty.");
     }
 
     @Test
     void aTimeLimitEndsTheWaitingOnly() {
         assertEquals(75, type("drain xen2 --timeout 1s"));
-        assertTold("Timed out. The drain continues.");
+        assertReported("Timed out. The drain continues.");
         assertEquals(64, type("drain xen2 --timeout soon"));
     }
 
@@ -94,13 +94,13 @@ class ClusterCommandsTest extends RehearsedCommands {
         cluster.membership().shutDown(XEN2);
         cluster.runTo(cluster.now().plusSeconds(60));
         assertEquals(0, type("drain xen2"));
-        assertTold("xen2 is safe to power off.");
+        assertReported("xen2 is safe to power off.");
         assertEquals(12, type("undrain xen2 --no-wait"));
         assertEquals(75, type("undrain xen2 --timeout 5s"));
         assertTrue(err.contains("Timed out. Nothing has been changed."), err);
         cluster.membership().boot(XEN2);
         assertEquals(0, type("undrain xen2"));
-        assertTold("xen2: not in the cluster yet.");
+        assertReported("xen2: not in the cluster yet.");
         assertEquals(Optional.of(XEN2), host("domU2"));
     }
 
@@ -120,7 +120,7 @@ class ClusterCommandsTest extends RehearsedCommands {
     void withoutAHostTheOtherOneIsTaken() {
         cluster = started(RehearsedCommands::withoutHomes);
         assertEquals(10, type("migrate domU2 --plan"));
-        assertTold("domU2 migrates live from xen2 to xen1");
+        assertReported("domU2 migrates live from xen2 to xen1");
     }
 
     @Test
@@ -141,11 +141,11 @@ class ClusterCommandsTest extends RehearsedCommands {
     @Test
     void whyAndWhyNotGiveReasons() {
         assertEquals(0, type("why domU2"));
-        assertTold("it stays on xen2");
+        assertReported("it stays on xen2");
         assertEquals(0, type("why-not domU2 xen1"));
-        assertTold("domU2 prefers xen2");
+        assertReported("domU2 prefers xen2");
         assertEquals(0, type("why-not domU2 xen1 -o json"));
-        assertTold("\"answer\": \"domU2 will not run on xen1.\"");
+        assertReported("\"answer\": \"domU2 will not run on xen1.\"");
     }
 
     @Test
@@ -161,10 +161,10 @@ class ClusterCommandsTest extends RehearsedCommands {
     @Test
     void aMaintenanceRunHasEachHostWorkedOn() {
         assertEquals(0, type("maintenance run xen2 xen1 --work true"));
-        assertTold("xen1 is back in service.");
-        assertTold("The maintenance run is complete.");
+        assertReported("xen1 is back in service.");
+        assertReported("The maintenance run is complete.");
         assertEquals(0, type("maintenance status"));
-        assertTold("xen2: done\nxen1: done\n");
+        assertReported("xen2: done\nxen1: done\n");
         assertEquals(Optional.of(XEN1), host("domU1"));
         assertEquals(Optional.of(XEN2), host("domU2"));
         assertNothingStopped();
@@ -173,27 +173,27 @@ class ClusterCommandsTest extends RehearsedCommands {
     @Test
     void workThatFailsStopsTheRunUntilItIsResumed() {
         assertEquals(1, type("maintenance run xen2 xen1 --work false"));
-        assertTold("The work on xen2 failed with exit code 1. xen2 stays empty.");
+        assertReported("The work on xen2 failed with exit code 1. xen2 stays empty.");
         assertEquals(0, type("maintenance abort"));
         assertEquals(0, type("maintenance resume --work true"));
         assertEquals(0, type("maintenance status"));
-        assertTold("xen2: done\nxen1: skipped, the run was aborted\n");
+        assertReported("xen2: done\nxen1: skipped, the run was aborted\n");
     }
 
     @Test
     void programsGetTheStatusAsData() {
         type("drain xen2");
         assertEquals(0, type("status -o json"));
-        assertTold("\"level\": \"in-maintenance\"");
-        assertTold("\"state\": \"empty\"");
-        assertTold("\"safeToPowerOff\": false");
+        assertReported("\"level\": \"in-maintenance\"");
+        assertReported("\"state\": \"empty\"");
+        assertReported("\"safeToPowerOff\": false");
     }
 
     @Test
     void aWatchedStatusShowsEachChange() {
         typeAndInterrupt("status --watch", () -> cluster.membership().breakDown(XEN2));
-        assertTold("Protected: ");
-        assertTold("At risk: xen2 is lost.");
+        assertReported("Protected: ");
+        assertReported("At risk: xen2 is lost.");
         assertTrue(Thread.interrupted());
     }
 
@@ -206,19 +206,19 @@ class ClusterCommandsTest extends RehearsedCommands {
     @Test
     void programsGetAPlanAsATimetable() {
         assertEquals(10, type("drain xen2 --plan -o json"));
-        assertTold("\"vm\": \"domU2\"");
-        assertTold("\"how\": \"live\"");
-        assertTold("\"command\": \"systole drain xen2\"");
+        assertReported("\"vm\": \"domU2\"");
+        assertReported("\"how\": \"live\"");
+        assertReported("\"command\": \"systole drain xen2\"");
     }
 
     @Test
-    void aLostHostIsToldFirst() {
+    void aLostHostIsReportedFirst() {
         cluster.membership().breakDown(XEN2);
         cluster.runTo(cluster.now().plusSeconds(1));
         assertEquals(0, type("status"));
         cluster.runTo(cluster.now().plusSeconds(3));
         assertEquals(0, type("status"));
-        assertTold("At risk: xen2 is lost.");
+        assertReported("At risk: xen2 is lost.");
     }
 
     @Test
@@ -226,8 +226,8 @@ class ClusterCommandsTest extends RehearsedCommands {
         cluster.membership().breakDown(XEN2);
         cluster.runTo(cluster.now().plusSeconds(60));
         assertEquals(0, type("status"));
-        assertTold("At risk: xen2 is down. If xen1 were lost too,");
-        assertTold("Switch xen2 on, and start Pacemaker there.");
+        assertReported("At risk: xen2 is down. If xen1 were lost too,");
+        assertReported("Switch xen2 on, and start Pacemaker there.");
     }
 
     @Test
@@ -241,7 +241,7 @@ class ClusterCommandsTest extends RehearsedCommands {
                                                 "constraints",
                                                 rules -> rules.adding(notOnXen2("domU1")))));
         assertEquals(0, type("status"));
-        assertTold("At risk: if xen1 were lost, domU1 and domU2 would stay down.");
+        assertReported("At risk: if xen1 were lost, domU1 and domU2 would stay down.");
     }
 
     private static Element notOnXen2(String resource) {

@@ -18,16 +18,16 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// The past of the configuration: since an hour ago domU2 is pinned to xen2, and since half an hour the cluster ignores its quorum.
 class ConfigCommandsTest extends RehearsedCommands {
-    @TempDir private Path folder;
+    @TempDir private Path directory;
     private String before = "";
 
     private int typeWithJournal(String line) {
-        return type(line + " --journal " + folder);
+        return type(line + " --journal " + directory);
     }
 
     @BeforeEach
     void changeTheConfiguration() throws IOException {
-        try (var journal = new Journal(folder, Journal.USUALLY_KEPT)) {
+        try (var journal = new Journal(directory, Journal.USUALLY_KEPT)) {
             before = write(journal, 90);
             type("pin domU2 xen2");
             write(journal, 60);
@@ -48,8 +48,8 @@ class ConfigCommandsTest extends RehearsedCommands {
     @Test
     void eachChangeIsListedWithWhatItChanged() {
         assertEquals(0, typeWithJournal("config history"));
-        assertTold("rsc_location cli-prefer-domU2 added");
-        assertTold("no-quorum-policy = ignore");
+        assertReported("rsc_location cli-prefer-domU2 added");
+        assertReported("no-quorum-policy = ignore");
         assertEquals(0, typeWithJournal("config diff " + before));
         assertEquals(2, out.lines().count(), out);
         assertEquals(66, typeWithJournal("config diff 0.999"));
@@ -59,13 +59,13 @@ class ConfigCommandsTest extends RehearsedCommands {
     void aRollbackIsShownFirstAndBringsBackOnlyTheConfiguration() {
         assertEquals(0, type("drain xen2 --yes"), out + err);
         assertEquals(11, typeWithJournal("config rollback " + before));
-        assertTold("rsc_location cli-prefer-domU2 removed");
+        assertReported("rsc_location cli-prefer-domU2 removed");
         assertTrue(err.contains("add --yes"), err);
         assertEquals(0, typeWithJournal("config rollback " + before + " --yes"));
-        assertTold("The configuration is that of " + before + ".");
+        assertReported("The configuration is that of " + before + ".");
         assertEquals(Optional.empty(), CibDocument.option(cluster.document(), "no-quorum-policy"));
         assertTrue(Drain.isOn(cluster.document(), XEN2), "the drain is under way, not configured");
         assertEquals(0, typeWithJournal("config rollback " + before));
-        assertTold("The configuration is that of " + before + " already.");
+        assertReported("The configuration is that of " + before + " already.");
     }
 }

@@ -271,7 +271,7 @@ class DependCommandTest extends TextbookCommands {
                 """,
                 out);
         expect("depend front", 0, "storage-clone", "web");
-        assertNotTold("mail");
+        assertNotReported("mail");
         expect("depend -o json", 0, "\"symmetrical\": false");
     }
 

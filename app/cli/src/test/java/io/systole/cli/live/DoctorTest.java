@@ -15,8 +15,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 class DoctorTest extends RehearsedCommands {
     private void isFound(int exitCode, String sentence, String command) {
         assertEquals(exitCode, type("doctor --tool PACEMAKER"), () -> out + err);
-        assertTold(sentence);
-        assertTold("Next: " + command);
+        assertReported(sentence);
+        assertReported("Next: " + command);
     }
 
     @Test
@@ -33,11 +33,11 @@ class DoctorTest extends RehearsedCommands {
         cluster.resourceFaults().hangMonitor("domU1", 2);
         cluster.runTo(cluster.now().plusSeconds(20));
         type("doctor");
-        assertTold("At risk: the monitor of domU1 has failed");
+        assertReported("At risk: the monitor of domU1 has failed");
     }
 
     @Test
-    void aFalseAlarmIsToldForAWeek() {
+    void aFalseAlarmIsReportedForAWeek() {
         cluster.resourceFaults().falseAlarm("domU1");
         cluster.runTo(cluster.now().plusSeconds(3600));
         isFound(
@@ -79,15 +79,15 @@ class DoctorTest extends RehearsedCommands {
                         ResourceSettings.withParameter(
                                 document, "domU1", "migrate_options", options));
         type("doctor");
-        assertTold(sentence);
+        assertReported(sentence);
     }
 
     @Test
     void aVmThatOnlyOneHostMayRunIsADanger() {
         type("avoid domU2 xen1");
         isFound(11, "If xen2 is lost, domU2 will stay down.", "systole why-not domU2 xen1");
-        assertTold("xen2 can NOT be emptied: domU2 stays there.");
-        assertTold("domU2 avoids xen1, with no expiry.");
+        assertReported("xen2 can NOT be emptied: domU2 stays there.");
+        assertReported("domU2 avoids xen1, with no expiry.");
     }
 
     @Test
@@ -150,7 +150,7 @@ class DoctorTest extends RehearsedCommands {
     @Test
     void programsGetTheFindingsAsData() {
         assertEquals(0, type("doctor -o json"));
-        assertTold("\"severity\": \"advice\"");
+        assertReported("\"severity\": \"advice\"");
     }
 
     private void change(String name, String value) {
@@ -167,11 +167,11 @@ class DoctorTest extends RehearsedCommands {
         change("migration_speed", "1G");
         for (String command : List.of("status", "why domU1")) {
             type(command);
-            assertTold("agent fails with");
-            assertTold("Correct the parameters");
+            assertReported("agent fails with");
+            assertReported("Correct the parameters");
         }
         assertEquals(11, type("cleanup domU1"));
-        assertTold("then no clean-up is needed");
+        assertReported("then no clean-up is needed");
     }
 
     @Test
@@ -181,12 +181,12 @@ class DoctorTest extends RehearsedCommands {
                         ResourceSettings.withParameter(
                                 document, "domU1", "save_config_on_stop", "true"));
         type("doctor");
-        assertTold("Any change of a parameter reboots domU2 (");
+        assertReported("Any change of a parameter reboots domU2 (");
         cluster.change(
                 cluster.document(),
                 ResourceSettings.with(cluster.document(), "domU1", "on-change", "keep"));
         type("doctor");
-        assertTold("on-change=keep has no effect on domU1");
+        assertReported("on-change=keep has no effect on domU1");
     }
 
     @Test
@@ -198,6 +198,6 @@ class DoctorTest extends RehearsedCommands {
                 cluster.document(),
                 CibDocument.withOption(cluster.document(), "dc-version", "2.1.2"));
         type("doctor");
-        assertTold("migration-check has no effect on domU1");
+        assertReported("migration-check has no effect on domU1");
     }
 }

@@ -24,11 +24,11 @@ class DrainAdviceTest extends TextbookCommands {
                 "drain kvm2 kvm3 --yes",
                 13,
                 "kvm3 is empty, but must stay on for the quorum. Without kvm3 and kvm2 the cluster has 1 vote and needs 2: all VMs would be stopped.");
-        assertNotTold("Shut it down");
+        assertNotReported("Shut it down");
         cluster.membership().shutDown(KVM2);
         pass(60);
         expect("status", 0, "empty · must stay on for the quorum");
-        assertNotTold("may be shut down");
+        assertNotReported("may be shut down");
         expect("why kvm3", 0, "must stay on");
         expect("fence test kvm3 --yes", 12, "must stay on");
         assertNothingStopped();

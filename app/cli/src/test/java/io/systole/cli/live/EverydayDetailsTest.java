@@ -34,14 +34,14 @@ class EverydayDetailsTest extends RehearsedCommands {
                 ResourceSettings.with(cluster.document(), "domU1", "resource-stickiness", "1000"));
         assertEquals(0, type("migrate domU1 xen2 --no-wait"), () -> out + err);
         assertEquals(0, type("migrate domU1 xen1"), () -> out + err);
-        assertTold("domU1 is leaving xen1");
+        assertReported("domU1 is leaving xen1");
         assertEquals(Optional.of(new NodeName("xen1")), host("domU1"));
     }
 
     @Test
     void whatOnlyRestartsIsNotLostWithAHost() {
         assertEquals(11, type("fence xen1 --plan"), () -> out + err);
-        assertTold(
+        assertReported(
                 "domU1 is lost with xen1 and starts again on xen2. domU2 stops on xen2 and starts again there.");
     }
 
@@ -54,7 +54,7 @@ class EverydayDetailsTest extends RehearsedCommands {
     void anUndrainThatLeavesTheVmsDoesNotSayThatTheyReturn() {
         type("drain xen1");
         assertEquals(0, type("undrain xen1 --stay --no-wait"), () -> out + err);
-        assertTold("The VMs stay where they are.");
+        assertReported("The VMs stay where they are.");
     }
 
     @Test

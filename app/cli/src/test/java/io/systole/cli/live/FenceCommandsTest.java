@@ -14,25 +14,25 @@ class FenceCommandsTest extends RehearsedCommands {
     @Test
     void aFencingThatInterruptsNeedsAYes() {
         assertEquals(11, type("fence xen2 --plan"));
-        assertTold("domU2 is lost with xen2 and starts again on xen1.");
+        assertReported("domU2 is lost with xen2 and starts again on xen1.");
         assertEquals(11, type("fence xen2"));
         assertEquals(Optional.of(XEN2), host("domU2"));
         assertEquals(0, type("fence xen2 --yes --reason stuck"));
-        assertTold("xen2 was fenced.");
+        assertReported("xen2 was fenced.");
         assertFalse(cluster.document().toString().contains("stuck"));
     }
 
     @Test
     void anEmptyHostIsFencedForATestAndTheProofIsListed() {
         assertEquals(0, type("fence status"));
-        assertTold("xen2  fence-xen2  not since the cluster started");
+        assertReported("xen2  fence-xen2  not since the cluster started");
         assertEquals(12, type("fence test xen2"));
         assertTrue(err.contains("First: systole drain xen2"), err);
         type("drain xen2");
         assertEquals(0, type("fence test xen2"));
-        assertTold("xen2 can be fenced: it took ");
+        assertReported("xen2 can be fenced: it took ");
         assertEquals(0, type("fence status"));
-        assertTold("by xen1");
+        assertReported("by xen1");
         assertNothingStopped();
     }
 

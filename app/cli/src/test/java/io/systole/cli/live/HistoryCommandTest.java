@@ -33,7 +33,7 @@ import picocli.CommandLine;
 
 /// The journal of a rehearsed cluster in which a host was drained an hour ago.
 class HistoryCommandTest {
-    @TempDir private Path folder;
+    @TempDir private Path directory;
     private final StringWriter out = new StringWriter();
     private final StringWriter err = new StringWriter();
     private int version;
@@ -66,7 +66,7 @@ class HistoryCommandTest {
                         founding,
                         new RehearsedCluster.Setup(
                                 start, usual.seed(), usual.faults(), usual.scheduling()));
-        try (var journal = new Journal(folder, Journal.USUALLY_KEPT)) {
+        try (var journal = new Journal(directory, Journal.USUALLY_KEPT)) {
             cluster.watch(document -> write(journal, cluster.now(), document));
             cluster.powerOn();
             cluster.runTo(start.plusSeconds(600));
@@ -93,27 +93,27 @@ class HistoryCommandTest {
     }
 
     @Test
-    void tellsWhereAMachineWentAndWhy() throws IOException {
+    void reportsWhereAMachineWentAndWhy() throws IOException {
         drainAHost();
-        assertEquals(0, run("--journal", folder.toString()), err::toString);
+        assertEquals(0, run("--journal", directory.toString()), err::toString);
         String last = out.toString().lines().toList().getLast();
         assertTrue(last.contains("migrated live"), out::toString);
         assertTrue(last.contains("it was requested: new kernel"), out::toString);
         out.getBuffer().setLength(0);
-        assertEquals(0, run("show", last.split(" ")[0], "--journal", folder.toString()));
+        assertEquals(0, run("show", last.split(" ")[0], "--journal", directory.toString()));
         assertTrue(out.toString().contains("xen1 is drained"), out::toString);
         assertTrue(out.toString().contains("standby = on"), out::toString);
     }
 
     @Test
     void whatIsNotThereIsNamed() throws IOException {
-        assertEquals(69, run("--journal", folder.resolve("none").toString()));
+        assertEquals(69, run("--journal", directory.resolve("none").toString()));
         assertTrue(err.toString().contains("systemctl enable --now systoled"), err::toString);
         drainAHost();
-        assertEquals(66, run("domU", "--journal", folder.toString()));
+        assertEquals(66, run("domU", "--journal", directory.toString()));
         assertTrue(err.toString().contains("Maybe you mean 'domU"), err::toString);
-        assertEquals(66, run("show", "0.0.0", "--journal", folder.toString()));
-        assertEquals(64, run("--since", "yesterday", "--journal", folder.toString()));
+        assertEquals(66, run("show", "0.0.0", "--journal", directory.toString()));
+        assertEquals(64, run("--since", "yesterday", "--journal", directory.toString()));
     }
 
     @Test

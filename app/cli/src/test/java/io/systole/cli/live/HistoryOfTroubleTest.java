@@ -36,7 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// What the history says of a bad night in the office, from the journal and from a server alike.
 class HistoryOfTroubleTest extends RehearsedCommands {
-    @TempDir private Path folder;
+    @TempDir private Path directory;
     private final List<Entry> entries = new ArrayList<>();
     private int failingMigrations;
 
@@ -67,19 +67,19 @@ class HistoryOfTroubleTest extends RehearsedCommands {
     }
 
     private String journal() throws IOException {
-        try (var journal = new Journal(folder, Journal.USUALLY_KEPT)) {
+        try (var journal = new Journal(directory, Journal.USUALLY_KEPT)) {
             for (Entry entry : entries) journal.write(entry.at(), entry.update());
         }
-        return " --journal " + folder;
+        return " --journal " + directory;
     }
 
     private String line(String part) {
-        assertTold(part);
+        assertReported(part);
         return out.lines().filter(it -> it.contains(part)).findFirst().orElseThrow();
     }
 
     @Test
-    void aDrainTellsItsFailedAttemptsAndItsCauseButNotItsBookkeeping() throws IOException {
+    void aDrainReportsItsFailedAttemptsAndItsCauseButNotItsBookkeeping() throws IOException {
         failingMigrations = 1;
         assertEquals(0, type("drain kvm3 --yes"), out + err);
         assertEquals(0, type("undrain kvm3 --yes"), out + err);
@@ -94,16 +94,16 @@ class HistoryOfTroubleTest extends RehearsedCommands {
                 () -> "each has a reason:\n" + out);
 
         type("config history" + source);
-        assertTold("standby = on");
-        assertTold("--all shows it");
+        assertReported("standby = on");
+        assertReported("--all shows it");
         assertFalse(out.contains("systole-drain") || out.contains("cli-prefer"), out);
         type("config history --all" + source);
-        assertTold("systole-drain");
-        assertTold("cli-prefer");
+        assertReported("systole-drain");
+        assertReported("cli-prefer");
     }
 
     @Test
-    void aHostWhosePacemakerStartsAnewIsNotToldAsLost() throws IOException {
+    void aHostWhosePacemakerStartsAgainIsNotReportedAsLost() throws IOException {
         var own = Element.of("node_state", "id", "1", "uname", "kvm1");
         note(CibDocument.withStatus(cluster.document(), Element.of("status").adding(own)));
         note(cluster.document());
@@ -129,7 +129,7 @@ class HistoryOfTroubleTest extends RehearsedCommands {
     }
 
     @Test
-    void aFalseAlarmIsToldOnceAndATrueOneIsNotCalledFalse() throws IOException {
+    void aFalseAlarmIsReportedOnceAndATrueOneIsNotCalledFalse() throws IOException {
         cluster.resourceFaults().hangMonitor("db", 2);
         cluster.runTo(cluster.now().plusSeconds(1800));
         cluster.resourceFaults().crash("db");
@@ -137,11 +137,11 @@ class HistoryOfTroubleTest extends RehearsedCommands {
         type("history db" + journal());
         assertTrue(line("db kept running").contains("its monitor failed (timed out)"), out);
         assertEquals(1, out.lines().filter(it -> it.contains("false alarm")).count(), out);
-        assertTold("db restarted");
+        assertReported("db restarted");
     }
 
     @Test
-    void aLostHostIsToldWithItsFencingAndWhatWentDown() throws IOException {
+    void aLostHostIsReportedWithItsFencingAndWhatWentDown() throws IOException {
         NodeName host = host("db").orElseThrow();
         cluster.membership().losePower(host);
         cluster.runTo(cluster.now().plusSeconds(900));
@@ -152,7 +152,7 @@ class HistoryOfTroubleTest extends RehearsedCommands {
                                 cluster,
                                 cluster::now,
                                 _ -> Policy.CONTINUITY,
-                                new JournalReader(folder),
+                                new JournalReader(directory),
                                 "test",
                                 Optional::empty),
                         List.of(new Listener.Loopback(0)),
@@ -160,16 +160,16 @@ class HistoryOfTroubleTest extends RehearsedCommands {
             for (String source : List.of(journal, " --server http://127.0.0.1:" + server.port())) {
                 type("history db" + source);
                 assertTrue(line(host + " was lost;").contains("db"), out);
-                assertTold(host + " was fenced");
+                assertReported(host + " was fenced");
                 String recovery = line("db went down with " + host + " and started on");
                 assertTrue(recovery.contains("(down for "), recovery);
                 assertTrue(out.indexOf(" was fenced") < out.indexOf(recovery), out);
 
                 type("history show " + recovery.split(" ", 2)[0] + source);
-                assertTold(host + " was lost");
-                assertTold("because " + host + " went down");
+                assertReported(host + " was lost");
+                assertReported("because " + host + " went down");
             }
-            assertTold(host + " was fenced by ");
+            assertReported(host + " was fenced by ");
         }
     }
 }

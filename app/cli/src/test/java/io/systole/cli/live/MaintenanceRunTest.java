@@ -23,7 +23,7 @@ class MaintenanceRunTest extends TextbookCommands {
         long outages = stops("vip") + stops("proxy");
         assertEquals(4, outages);
         out = plan;
-        assertTold("In total: 4 outages.");
+        assertReported("In total: 4 outages.");
     }
 
     @Test
@@ -82,8 +82,8 @@ class MaintenanceRunTest extends TextbookCommands {
     void aCommandDoesNotReportTheVmsOfAnother() {
         expect("migrate mail kvm2 --no-wait", 0);
         expect("migrate web kvm3", 0, "web has arrived on kvm3");
-        assertNotTold("mail migrates from");
-        assertNotTold("mail has arrived");
+        assertNotReported("mail migrates from");
+        assertNotReported("mail has arrived");
     }
 
     private long stops(String resource) {

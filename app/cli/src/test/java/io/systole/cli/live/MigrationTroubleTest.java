@@ -32,7 +32,7 @@ class MigrationTroubleTest extends TextbookCommands {
                 };
     }
 
-    private void assertToldOnce(String part) {
+    private void assertReportedOnce(String part) {
         assertEquals(
                 1,
                 Pattern.compile(Pattern.quote(part))
@@ -74,10 +74,10 @@ class MigrationTroubleTest extends TextbookCommands {
     void aVmThatItsTargetCannotSeeIsNamedOnceWithTheWayOut() {
         drainToAHostWithoutTheXml();
         expect("status", 0, "At risk: " + UNSEEN, "systole cleanup web");
-        assertToldOnce("usually the domain XML");
-        assertNotTold("may be shut down");
+        assertReportedOnce("usually the domain XML");
+        assertNotReported("may be shut down");
         expect("why web", 0, "is not installed");
-        assertToldOnce("usually the domain XML");
+        assertReportedOnce("usually the domain XML");
         expect("undrain kvm1 --timeout 20m", 12, UNSEEN);
         expect("drain kvm3 --plan", 12, "1 resource moves live, 1 in doubt");
         expect("drain kvm3 --plan --partly -o json", 12, "\"verdict\": \"blocked\"");
@@ -106,8 +106,8 @@ class MigrationTroubleTest extends TextbookCommands {
     void aDrainWaitsForAMigrationThatIsStillCopying() {
         outliveTheTimeout();
         expect("drain kvm1 --timeout 30m", 0, "kvm1 is not empty yet", "kvm1 is empty");
-        assertToldOnce(COPYING);
-        assertNotTold("what is wrong");
+        assertReportedOnce(COPYING);
+        assertNotReported("what is wrong");
     }
 
     @Test
@@ -120,6 +120,6 @@ class MigrationTroubleTest extends TextbookCommands {
             expect("cleanup web --plan", 11, COPYING);
         }
         expect("status", 0, "At risk: web is in doubt");
-        assertToldOnce("virsh domjobabort");
+        assertReportedOnce("virsh domjobabort");
     }
 }

@@ -51,7 +51,7 @@ class PreflightTest extends RehearsedCommands {
     @Test
     void doctorNamesItUnlessTheVmMayNotGoThere() {
         type("doctor");
-        assertTold(FINDING);
+        assertReported(FINDING);
         type("avoid domU1 xen2");
         type("doctor");
         assertFalse(out.contains(FINDING), out);
@@ -64,7 +64,7 @@ class PreflightTest extends RehearsedCommands {
                 cluster.document(),
                 ResourceSettings.with(cluster.document(), "domU1", "migration-check", "20"));
         type("doctor");
-        assertTold(finding);
+        assertReported(finding);
         cluster.change(
                 cluster.document(),
                 ResourceSettings.withParameter(
@@ -78,7 +78,7 @@ class PreflightTest extends RehearsedCommands {
 
         Element before = cluster.document();
         assertEquals(12, type("migrate domU1 xen2 --force"), () -> out + err);
-        assertTold("domU1 stays where it is: its migration has failed once to xen2 (" + ERROR);
+        assertReported("domU1 stays where it is: its migration has failed once to xen2 (" + ERROR);
         assertTrue(CibDocument.isSame(before, cluster.document()));
     }
 
@@ -92,14 +92,14 @@ class PreflightTest extends RehearsedCommands {
     }
 
     @Test
-    void aDrainGivesUpAfterItsAttemptsAndGoesOnAfterTheRepair() {
+    void aDrainGivesUpAfterItsAttemptsAndContinuesAfterTheRepair() {
         assertEquals(12, type("drain xen1 --force --timeout 10m"), () -> out + err);
-        assertTold(
+        assertReported(
                 "xen1 can NOT be emptied: domU1 stays: its migration has failed 3 times to xen2 ("
                         + ERROR);
-        assertTold("xen1 is not empty yet: domU1 stays: its migration has failed once");
+        assertReported("xen1 is not empty yet: domU1 stays: its migration has failed once");
         type("why domU1");
-        assertTold(ERROR);
+        assertReported(ERROR);
 
         cluster.resourceFaults().restoreDisk("domU1", XEN2);
         assertEquals(0, type("cleanup domU1"), () -> out + err);

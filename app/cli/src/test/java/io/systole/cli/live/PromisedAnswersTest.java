@@ -28,14 +28,14 @@ class PromisedAnswersTest extends RehearsedCommands {
     /// In a command, NUMBER is the first number that the one before it has told.
     private static final Pattern NUMBER = Pattern.compile("\"number\": \"([^\"]+)\"");
 
-    @TempDir Path folder = Path.of("");
+    @TempDir Path directory = Path.of("");
     private int updates;
 
     @Test
     void commandsKeepTheirExitCodesAndFields() throws Exception {
         var promised = new ArrayList<String>();
         var offered = new LinkedHashSet<String>();
-        try (var journal = new Journal(folder, Journal.USUALLY_KEPT)) {
+        try (var journal = new Journal(directory, Journal.USUALLY_KEPT)) {
             writeTo(journal);
             for (String paragraph : Files.readString(Promised.file("answers.txt")).split("\n\n")) {
                 String command = paragraph.lines().findFirst().orElseThrow();
@@ -78,7 +78,7 @@ class PromisedAnswersTest extends RehearsedCommands {
                         .map(found -> found.group(1))
                         .findFirst()
                         .orElse("none");
-        String line = command.replace("NUMBER", number).replace("JOURNAL", folder.toString());
+        String line = command.replace("NUMBER", number).replace("JOURNAL", directory.toString());
         String[] words = line.split(" ");
         return ClusterCommands.all().containsKey(words[0])
                 ? new Answer(type(line), out)

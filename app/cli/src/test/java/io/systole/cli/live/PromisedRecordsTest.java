@@ -38,12 +38,14 @@ class PromisedRecordsTest extends RehearsedCommands {
 
     @Test
     void itsDecisionsKeepTheirNumbers() throws IOException {
-        var told = new ArrayList<String>();
+        var reported = new ArrayList<String>();
         for (var decision : ClusterHistory.of(journal, Instant.EPOCH, AFTERWARDS).decisions())
             for (var movement : decision.movements())
-                told.add(decision.number() + " " + movement.resource() + " " + movement.manner());
+                reported.add(
+                        decision.number() + " " + movement.resource() + " " + movement.manner());
         assertEquals(
-                List.of("0.8.11 db STARTED", "0.8.11 web STARTED", "0.12.1 web MIGRATED"), told);
+                List.of("0.8.11 db STARTED", "0.8.11 web STARTED", "0.12.1 web MIGRATED"),
+                reported);
     }
 
     @Test
@@ -51,10 +53,10 @@ class PromisedRecordsTest extends RehearsedCommands {
         Element last = journal.at(AFTERWARDS).orElseThrow().update().document();
         cluster = started(_ -> last);
         type("status -o json");
-        assertTold("new kernel");
-        assertTold("\"pin\"");
+        assertReported("new kernel");
+        assertReported("\"pin\"");
         type("why db");
-        assertTold("dongle");
+        assertReported("dongle");
         assertEquals(Optional.of(XEN1), host("web"));
 
         assertEquals(0, type("undrain xen2"), () -> out + err);

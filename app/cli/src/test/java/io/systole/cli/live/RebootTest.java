@@ -38,14 +38,15 @@ class RebootTest extends RehearsedCommands {
     void thePlanOfARunWarnsOfPostCopy() {
         cluster = started(document -> withMigrateOptions(document, "--postcopy"));
         type("maintenance run xen1 xen2 --reboot --plan");
-        assertTold("domU1 migrates with post-copy: if that fails, it may have to be restarted.");
+        assertReported(
+                "domU1 migrates with post-copy: if that fails, it may have to be restarted.");
     }
 
     @Test
     void theClusterRefillsTheHostIfTheCommandHasEnded() {
         type("maintenance run xen1 --reboot --timeout 60s");
         type("maintenance status");
-        assertTold("xen1: waiting for its reboot");
+        assertReported("xen1: waiting for its reboot");
         assertEquals(Optional.empty(), FollowUp.due(view()));
 
         cluster.runTo(cluster.now().plusSeconds(120));
@@ -64,7 +65,7 @@ class RebootTest extends RehearsedCommands {
         continueAsSystoled();
         for (String command : List.of("status", "maintenance status", "why xen1")) {
             type(command);
-            assertTold("interrupted: systole maintenance resume --reboot");
+            assertReported("interrupted: systole maintenance resume --reboot");
             assertFalse(out.contains("undrain") || out.contains("working"), out);
         }
         assertEquals(0, type("maintenance resume --work true"), () -> out + err);
@@ -77,7 +78,7 @@ class RebootTest extends RehearsedCommands {
         type("maintenance run xen1 --reboot --no-wait");
         continueAsSystoled();
         assertEquals(0, type("undrain xen1"), () -> out + err);
-        assertTold("The maintenance run skips xen1");
+        assertReported("The maintenance run skips xen1");
         assertEquals(State.SKIPPED, MaintenanceRun.of(cluster.document()).get(XEN1));
     }
 
@@ -91,12 +92,12 @@ class RebootTest extends RehearsedCommands {
         cluster.membership().shutDown(XEN1);
         cluster.runTo(cluster.now().plusSeconds(60));
         assertEquals(75, type("maintenance resume --reboot --timeout 6m"), () -> out + err);
-        assertTold("xen1 has been away for 2 min");
-        assertTold("xen1 has been away for 5 min");
+        assertReported("xen1 has been away for 2 min");
+        assertReported("xen1 has been away for 5 min");
         for (String command : List.of("status", "maintenance status", "why xen1")) {
             type(command);
-            assertTold("xen1 has been away for 7 min");
-            assertTold("To continue without it: systole maintenance skip");
+            assertReported("xen1 has been away for 7 min");
+            assertReported("To continue without it: systole maintenance skip");
             assertFalse(out.contains("safe to power off") || out.contains("undrain"), out);
         }
     }
@@ -108,10 +109,10 @@ class RebootTest extends RehearsedCommands {
         cluster.change(cluster.document(), asEarlier(cluster.document()));
         cluster.reboot(XEN1);
         type("maintenance status");
-        assertTold("xen1: waiting for its reboot\nxen2: waiting\n");
+        assertReported("xen1: waiting for its reboot\nxen2: waiting\n");
         assertEquals(0, type("maintenance resume --reboot"), () -> out + err);
         type("maintenance status");
-        assertTold("xen1: done\nxen2: done\n");
+        assertReported("xen1: done\nxen2: done\n");
         assertEquals(Optional.of(XEN1), host("domU1"));
     }
 
@@ -134,7 +135,7 @@ class RebootTest extends RehearsedCommands {
     @Test
     void failedWorkIsNotFollowedByAReboot() {
         assertEquals(1, type("maintenance run xen1 --reboot --work false"), () -> out + err);
-        assertTold("systole maintenance resume --reboot --work 'false'");
+        assertReported("systole maintenance resume --reboot --work 'false'");
         assertFalse(CibDocument.isShuttingDown(cluster.document(), XEN1));
     }
 
@@ -147,7 +148,7 @@ class RebootTest extends RehearsedCommands {
         });
         assertEquals(
                 1, type("maintenance run xen1 --reboot --work true --timeout 5m"), () -> out + err);
-        assertTold("xen1 was not rebooted.");
+        assertReported("xen1 was not rebooted.");
         assertFalse(out.contains("Rebooting"), out);
     }
 
@@ -159,7 +160,7 @@ class RebootTest extends RehearsedCommands {
                 cluster.membership().shutDown(XEN1);
         });
         type("maintenance run xen1 --reboot --work true --timeout 5m");
-        assertTold("If it is not rebooting, reboot it.");
+        assertReported("If it is not rebooting, reboot it.");
         assertFalse(out.contains("Rebooting"), out);
         assertEquals(Optional.of(XEN2), host("domU1"));
     }
@@ -169,9 +170,9 @@ class RebootTest extends RehearsedCommands {
         cluster.membership().shutDown(XEN1);
         cluster.runTo(cluster.now().plusSeconds(5));
         type("status");
-        assertTold("In maintenance: xen1 is shutting down; domU1 has yet to leave.");
+        assertReported("In maintenance: xen1 is shutting down; domU1 has yet to leave.");
         type("why xen1");
-        assertTold("xen1 is shutting down; domU1 has yet to leave.");
+        assertReported("xen1 is shutting down; domU1 has yet to leave.");
     }
 
     private ClusterView view() {

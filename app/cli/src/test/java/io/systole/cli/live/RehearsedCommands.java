@@ -113,7 +113,7 @@ abstract class RehearsedCommands {
         return exitCode;
     }
 
-    void assertTold(String part) {
+    void assertReported(String part) {
         assertTrue(Output.shows(out, part), () -> "'" + part + "' should be in:\n" + out + err);
     }
 

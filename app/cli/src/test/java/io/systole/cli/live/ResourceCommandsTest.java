@@ -18,7 +18,7 @@ class ResourceCommandsTest extends RehearsedCommands {
     @Test
     void aStopNamesWhatElseStopsAndNeedsAYesForIt() {
         assertEquals(11, type("stop domU1 --plan"));
-        assertTold("domU2 stops on xen2 and stays down");
+        assertReported("domU2 stops on xen2 and stays down");
         assertEquals(11, type("stop domU1"));
         assertTrue(err.contains("To accept the interruption of domU2, add --yes."), err);
         assertEquals(Optional.of(XEN1), host("domU1"));
@@ -28,20 +28,20 @@ class ResourceCommandsTest extends RehearsedCommands {
     void aVmThatNothingDependsOnIsStoppedWithoutAQuestionAndStartedAgain() {
         Element before = cluster.document();
         assertEquals(0, type("stop domU2"));
-        assertTold("domU2 is stopped. To start it: systole start domU2");
+        assertReported("domU2 is stopped. To start it: systole start domU2");
         assertEquals(Optional.empty(), host("domU2"));
         assertEquals(0, type("stop domU2"));
-        assertTold("domU2 is stopped by configuration already.");
+        assertReported("domU2 is stopped by configuration already.");
         assertEquals(0, type("start domU2"));
-        assertTold("domU2 runs on xen2.");
+        assertReported("domU2 runs on xen2.");
         assertTrue(CibDocument.isSame(before, cluster.document()));
     }
 
     @Test
-    void aVmThatCannotStartIsToldWithTheWayToTheReason() {
+    void aVmThatCannotStartIsReportedWithTheWayToTheReason() {
         type("stop domU1 --yes");
         assertEquals(12, type("start domU2"));
-        assertTold("domU2 does not start. `systole why domU2` explains why.");
+        assertReported("domU2 does not start. `systole why domU2` explains why.");
     }
 
     // ---- Restart and relocation.
@@ -50,8 +50,8 @@ class ResourceCommandsTest extends RehearsedCommands {
     void aRestartLeavesNothingBehind() {
         Element before = cluster.document();
         assertEquals(0, type("restart domU2"));
-        assertTold("domU2 stops on xen2 and starts again there");
-        assertTold("domU2 runs on xen2.");
+        assertReported("domU2 stops on xen2 and starts again there");
+        assertReported("domU2 runs on xen2.");
         assertEquals(1, cluster.running().measured("domU2", cluster.now()).stops());
         assertTrue(CibDocument.isSame(before, cluster.document()));
     }
@@ -70,7 +70,7 @@ class ResourceCommandsTest extends RehearsedCommands {
         cluster = started(document -> withoutHomes(withoutLiveMigration(document)));
         assertEquals(12, type("migrate domU2 xen1"));
         assertEquals(11, type("relocate domU2"));
-        assertTold("domU2 stops on xen2 and starts again on xen1");
+        assertReported("domU2 stops on xen2 and starts again on xen1");
         assertEquals(0, type("relocate domU2 --yes"));
         assertEquals(Optional.of(XEN1), host("domU2"));
         assertFalse(cluster.document().toString().contains("cli-prefer"));
@@ -88,12 +88,12 @@ class ResourceCommandsTest extends RehearsedCommands {
     @Test
     void aPinnedVmGoesToItsHostAndIsListed() {
         assertEquals(0, type("pin domU2 xen1 --until 2h"));
-        assertTold("domU2 migrates live from xen2 to xen1");
-        assertTold("domU2 is pinned to xen1 until ");
+        assertReported("domU2 migrates live from xen2 to xen1");
+        assertReported("domU2 is pinned to xen1 until ");
         assertEquals(0, type("status"));
-        assertTold("domU2 is pinned to xen1 until ");
+        assertReported("domU2 is pinned to xen1 until ");
         assertEquals(0, type("status -o yaml"));
-        assertTold("    wishes:\n      - kind: pin\n        host: xen1\n");
+        assertReported("    wishes:\n      - kind: pin\n        host: xen1\n");
         assertEquals(0, type("unpin domU2"));
         assertEquals(Optional.of(XEN2), host("domU2"));
         assertNothingStopped();
@@ -104,7 +104,7 @@ class ResourceCommandsTest extends RehearsedCommands {
         type("pin domU2 xen2");
         type("avoid domU2 xen1");
         assertEquals(0, type("status"));
-        assertTold("domU2 is pinned to xen2.\ndomU2 avoids xen1.\n");
+        assertReported("domU2 is pinned to xen2.\ndomU2 avoids xen1.\n");
     }
 
     @Test
@@ -114,13 +114,13 @@ class ResourceCommandsTest extends RehearsedCommands {
         assertEquals(0, type("undrain xen2"));
         assertEquals(Optional.of(XEN2), host("domU2"));
         assertEquals(0, type("status"));
-        assertTold("domU2 is pinned to xen2");
+        assertReported("domU2 is pinned to xen2");
     }
 
     @Test
     void aVmLeavesTheHostThatItShallAvoid() {
         assertEquals(0, type("avoid domU2 xen2"));
-        assertTold("domU2 avoids xen2. To end it: systole unpin domU2");
+        assertReported("domU2 avoids xen2. To end it: systole unpin domU2");
         assertEquals(Optional.of(XEN1), host("domU2"));
         assertEquals(64, type("avoid domU2 xen2 --until 2020-01-01"));
         assertNothingStopped();
@@ -129,10 +129,10 @@ class ResourceCommandsTest extends RehearsedCommands {
     // ---- Other commands.
 
     @Test
-    void theReasonForAChangeIsToldByWhy() {
+    void theReasonForAChangeIsReportedByWhy() {
         type("stop domU2 --reason restore");
         assertEquals(0, type("why domU2"));
-        assertTold("restore");
+        assertReported("restore");
     }
 
     @Test
@@ -146,7 +146,7 @@ class ResourceCommandsTest extends RehearsedCommands {
     @Test
     void aVmInMaintenanceIsOnlyObserved() {
         assertEquals(0, type("maintenance on domU2"));
-        assertTold("The cluster only observes domU2.");
+        assertReported("The cluster only observes domU2.");
         assertEquals(12, type("stop domU2"));
         assertTrue(err.contains("The cluster would not stop domU2."), err);
         assertEquals(0, type("maintenance off domU2"));

@@ -62,15 +62,15 @@ class SbdCommandsTest extends RehearsedCommands {
     void twoHostsAreNotProtected() {
         start(document -> document);
         assertEquals(11, type("doctor"));
-        assertTold("At risk: if xen1 were lost, the other hosts would reset");
-        assertTold("Danger: SBD has no disk, and Corosync has two_node.");
+        assertReported("At risk: if xen1 were lost, the other hosts would reset");
+        assertReported("Danger: SBD has no disk, and Corosync has two_node.");
     }
 
     @Test
     void withADiskOneHostIsEnough() {
         start(document -> withOnlyDevice(document, "fence_sbd"));
         type("status");
-        assertTold("Protected");
+        assertReported("Protected");
         assertEquals(0, type("drain xen2"), () -> out + err);
     }
 
@@ -80,7 +80,7 @@ class SbdCommandsTest extends RehearsedCommands {
         start(document ->
                 CibDocument.withOption(withThirdHost(document), "no-quorum-policy", policy));
         type("doctor");
-        assertTold("no-quorum-policy=%s keeps no VM running".formatted(policy));
+        assertReported("no-quorum-policy=%s keeps no VM running".formatted(policy));
         assertEquals(0, type("drain xen3"), () -> out + err);
         assertNotEquals(0, type("drain xen2"));
         assertTrue((out + err).contains("the other hosts would reset"), out + err);
@@ -90,7 +90,7 @@ class SbdCommandsTest extends RehearsedCommands {
     void freezeIsNotRecommended() {
         start(SbdCommandsTest::withThirdHost);
         type("doctor");
-        assertTold("Protected");
+        assertReported("Protected");
         assertFalse(out.contains("freeze") || out.contains("two_node"), out);
     }
 
@@ -98,7 +98,7 @@ class SbdCommandsTest extends RehearsedCommands {
     void theWatchdogFencesOnlyTheHostsInItsList() {
         start(document -> withOnlyDevice(withThirdHost(document), "fence_watchdog"));
         type("doctor");
-        assertTold("xen2 can't be fenced: no fence device can reach it");
+        assertReported("xen2 can't be fenced: no fence device can reach it");
         assertFalse(out.contains("xen1 can't be fenced"), out);
     }
 
@@ -110,6 +110,6 @@ class SbdCommandsTest extends RehearsedCommands {
                         "stonith-watchdog-timeout",
                         "0"));
         type("doctor");
-        assertTold("xen1 can't be fenced: no fence device can reach it");
+        assertReported("xen1 can't be fenced: no fence device can reach it");
     }
 }

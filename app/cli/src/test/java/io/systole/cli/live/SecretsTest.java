@@ -37,7 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// The password of the fence devices was changed from `hunter-old` to `hunter-new`, and then a VM was moved.
 class SecretsTest extends RehearsedCommands {
-    @TempDir private Path folder;
+    @TempDir private Path directory;
     private final HttpClient client = HttpClient.newHttpClient();
     private ApiServer server;
     private String before = "";
@@ -58,7 +58,7 @@ class SecretsTest extends RehearsedCommands {
         cluster.watch(documents::add);
         cluster.change(cluster.document(), withPassword(cluster.document(), "hunter-new"));
         assertEquals(0, type("pin domU1 xen2 --yes"), out + err);
-        try (var journal = new Journal(folder, Journal.USUALLY_KEPT)) {
+        try (var journal = new Journal(directory, Journal.USUALLY_KEPT)) {
             for (Element document : documents) {
                 written = written.plusSeconds(1);
                 journal.write(written, new CibUpdate(document, Optional.empty()));
@@ -70,7 +70,7 @@ class SecretsTest extends RehearsedCommands {
                                 cluster,
                                 InstantSource.system(),
                                 _ -> Policy.CONTINUITY,
-                                new JournalReader(folder),
+                                new JournalReader(directory),
                                 "test",
                                 Optional::empty),
                         List.of(new Listener.Loopback(0)),
@@ -118,7 +118,7 @@ class SecretsTest extends RehearsedCommands {
 
     @Test
     void commandsShowSecretsOnlyWhenAskedAndARollbackRestoresThem() {
-        for (String source : List.of(" --journal " + folder, " --server " + url()))
+        for (String source : List.of(" --journal " + directory, " --server " + url()))
             for (String command :
                     List.of(
                             "config history",
@@ -128,7 +128,7 @@ class SecretsTest extends RehearsedCommands {
                 type(command + source);
                 assertMasked(out + err);
                 type(command + source + " --show-secrets");
-                assertTold("hunter-old");
+                assertReported("hunter-old");
             }
         assertEquals(
                 0,

@@ -57,7 +57,7 @@ abstract class TextbookCommands extends RehearsedCommands {
                     () -> "'" + part + "' should be in:\n" + out + err);
     }
 
-    void assertNotTold(String part) {
+    void assertNotReported(String part) {
         assertFalse(Output.shows(out + err, part), out + err);
     }
 }

@@ -47,7 +47,7 @@ class TrueStatusTest extends TextbookCommands {
         cluster = new RehearsedCluster(cluster.document(), RehearsedCluster.Setup.usual(1));
 
         expect("status", 0, "At risk: this host has not joined the cluster yet");
-        assertNotTold("not running");
+        assertNotReported("not running");
         expect("why db", 0, "has not joined the cluster yet");
         expect("drain kvm1 --no-wait", 12, "has not joined the cluster yet");
         expect("stop db --timeout 5s", 75, "Nothing has been changed.");
@@ -86,7 +86,7 @@ class TrueStatusTest extends TextbookCommands {
     }
 
     @Test
-    void aServiceThatPrefersAnotherHostStaysUntilTheToldCommandIsGiven() {
+    void aServiceThatPrefersAnotherHostStaysUntilTheSuggestedCommandIsGiven() {
         configure(
                 "constraints",
                 Element.of(
@@ -108,11 +108,11 @@ class TrueStatusTest extends TextbookCommands {
         expect("drain kvm3 --plan", 10);
         expect("relocate front kvm1 --yes", 0, "front runs on kvm1");
         expect("status", 0);
-        assertNotTold("prefers");
+        assertNotReported("prefers");
     }
 
     @Test
-    void aVmThatWouldTakeAServiceAlongStaysUntilTheToldCommandIsGiven() {
+    void aVmThatWouldTakeAServiceAlongStaysUntilTheSuggestedCommandIsGiven() {
         configure(
                 "constraints",
                 Element.of(
@@ -156,14 +156,14 @@ class TrueStatusTest extends TextbookCommands {
     }
 
     @Test
-    void aDrainThatIsStuckIsToldInTheFirstLine() {
+    void aDrainThatIsStuckIsReportedInTheFirstLine() {
         expect("maintenance on web", 0);
         change(document -> Drain.begin(document, KVM1, cluster.now()));
         expect("status", 0, "kvm1 is being drained; ", "web can't leave kvm1");
     }
 
     @Test
-    void aLostHostThatNoDeviceReachesIsToldBeforeAnyAttempt() {
+    void aLostHostThatNoDeviceReachesIsReportedBeforeAnyAttempt() {
         var lost =
                 new Snapshot(
                                 TargetRole.stopped(cluster.document(), "fence-kvm1"),
@@ -201,7 +201,7 @@ class TrueStatusTest extends TextbookCommands {
                 0,
                 "At risk: kvm3 is down. If kvm1 were lost too, the quorum would be gone, and all VMs would be stopped.",
                 "down · was fenced");
-        assertNotTold("safe to power off");
+        assertNotReported("safe to power off");
         expect("doctor", 11, "kvm3 is down");
     }
 
@@ -266,7 +266,7 @@ class TrueStatusTest extends TextbookCommands {
     }
 
     @Test
-    void aVmWhoseMigrationsFailRunsAndItsAttemptsAreTold() {
+    void aVmWhoseMigrationsFailRunsAndItsAttemptsAreReported() {
         fail("web", Task.MIGRATE_TO);
         expect(
                 "drain kvm1 --timeout 4m",
@@ -287,20 +287,20 @@ class TrueStatusTest extends TextbookCommands {
                 " to kvm2 and ",
                 " to kvm3. The cluster tries again at");
         type("doctor");
-        assertNotTold("does not run");
+        assertNotReported("does not run");
         expect("undrain kvm1 --no-wait", 0);
         expect("status", 0, "web   kvm1  running");
-        assertNotTold("does not run");
+        assertNotReported("does not run");
     }
 
     @Test
-    void aVmIsNotCalledDownWhileTheHostsAreAskedAnew() {
+    void aVmIsNotCalledDownWhileTheHostsAreAskedAgain() {
         cluster.cleanUp("web");
         expect("status", 0, "unknown, the hosts are being probed", "Not known: whether web runs.");
     }
 
     @Test
-    void fencingThatFailsIsToldFirstAndCommandsSayThatTheyWaitForIt() {
+    void fencingThatFailsIsReportedFirstAndCommandsSayThatTheyWaitForIt() {
 
         cluster.membership().breakFencing();
         cluster.membership().breakDown(KVM3);
@@ -346,7 +346,7 @@ class TrueStatusTest extends TextbookCommands {
     }
 
     @Test
-    void aRunTellsHowItsWorkEndedAndTheWholeCommandThatContinuesIt() {
+    void aRunReportsHowItsWorkEndedAndTheWholeCommandThatContinuesIt() {
         expect(
                 "maintenance run kvm3 kvm1 --work false",
                 1,
@@ -363,7 +363,7 @@ class TrueStatusTest extends TextbookCommands {
         pass(300);
         assertEquals(Optional.of(KVM3), host("mail"));
         expect("status", 0);
-        assertNotTold("maintenance run");
+        assertNotReported("maintenance run");
     }
 
     @Test
@@ -375,7 +375,7 @@ class TrueStatusTest extends TextbookCommands {
                 "In maintenance: kvm1 is being drained",
                 "front (vip, proxy)",
                 "storage-clone (storage)  kvm1 kvm2 kvm3  running");
-        assertNotTold("After the work");
+        assertNotReported("After the work");
         cluster.membership().breakDown(KVM1);
         pass(3);
         expect("status", 0, "At risk: kvm1 is lost.");

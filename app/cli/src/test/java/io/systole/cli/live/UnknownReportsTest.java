@@ -75,7 +75,7 @@ class UnknownReportsTest extends RehearsedCommands {
     void unreadableSchedulersAreNotTakenForEqualOnes() {
         areToolsBroken = true;
         assertNotEquals(0, type("doctor"));
-        assertTold("The schedulers of the hosts can't be read");
+        assertReported("The schedulers of the hosts can't be read");
     }
 
     @Test
@@ -91,10 +91,10 @@ class UnknownReportsTest extends RehearsedCommands {
                                 List.of(),
                                 RunCommand.UNKNOWN));
         type("status");
-        assertTold("whether a fencing has failed");
+        assertReported("whether a fencing has failed");
         for (String command : List.of("fence status", "doctor")) {
             type(command);
-            assertTold("The fencing history can't be read (no fencer).");
+            assertReported("The fencing history can't be read (no fencer).");
             assertFalse(out.contains("since the cluster started"), out);
         }
     }
@@ -132,7 +132,7 @@ class UnknownReportsTest extends RehearsedCommands {
         // As by a server: the request is accepted, and nothing comes of it.
         answers.put("fence", Optional::empty);
         assertNotEquals(0, type("fence xen2 --yes --timeout 30s"), () -> out + err);
-        assertTold("Whether it has worked is not known");
+        assertReported("Whether it has worked is not known");
         assertFalse(out.contains("was fenced"), out);
     }
 
@@ -159,7 +159,7 @@ class UnknownReportsTest extends RehearsedCommands {
                                 List.of(),
                                 cluster.checks().notRepeated("no route")));
         assertEquals(10, type("balance --plan"), () -> out + err);
-        assertTold("The checks on xen1 and xen2 could not be repeated (no route)");
+        assertReported("The checks on xen1 and xen2 could not be repeated (no route)");
     }
 
     private void reportLoads(String... texts) {
@@ -178,11 +178,11 @@ class UnknownReportsTest extends RehearsedCommands {
         String load = " 30 16.00 65536 0.00 0";
         reportLoads(now + load, (now - 600) + load);
         type("status");
-        assertTold("systoled on xen2: Its last report is out of date.");
+        assertReported("systoled on xen2: Its last report is out of date.");
         assertFalse(out.contains("systoled on xen1"), out);
         reportLoads(now + load);
         type("doctor");
-        assertTold("There is no report from systoled on xen2.");
+        assertReported("There is no report from systoled on xen2.");
     }
 
     @Test

@@ -87,7 +87,7 @@ class WaitCommandTest extends TextbookCommands {
         failMigrations(1);
         expect("migrate web kvm3", 12);
         expect("wait --timeout 1h", 0);
-        assertNotTold("next attempt");
+        assertNotReported("next attempt");
     }
 
     @Test

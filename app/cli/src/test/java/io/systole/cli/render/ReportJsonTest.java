@@ -114,24 +114,24 @@ class ReportJsonTest {
     }
 
     @Test
-    void anEmptiedHostIsToldAsDocumented() throws IOException {
+    void anEmptiedHostIsReportedAsDocumented() throws IOException {
         assertAsDocumented(
                 play("founding", new Modification.Standby("xen1", Modification.Switch.ON)));
     }
 
     @Test
-    void anEmptiedHostOfALargerEstateIsToldAsDocumented() throws IOException {
+    void anEmptiedHostOfALargerEstateIsReportedAsDocumented() throws IOException {
         assertAsDocumented(
                 play("office", new Modification.Standby("kvm1", Modification.Switch.ON)));
     }
 
     @Test
-    void aLargerEstateIsToldAsDocumented() throws IOException {
+    void aLargerEstateIsReportedAsDocumented() throws IOException {
         assertAsDocumented(play("office"));
     }
 
     @Test
-    void everyKindOfResourceAndAFencingAreToldAsDocumented() throws IOException {
+    void everyKindOfResourceAndAFencingAreReportedAsDocumented() throws IOException {
         String dummy = "<primitive id='%s' class='ocf' provider='pacemaker' type='Dummy'/>";
         assertAsDocumented(
                 play(
@@ -155,7 +155,7 @@ class ReportJsonTest {
     }
 
     @Test
-    void aPlanThatFallsShortIsToldAsDocumented() throws IOException {
+    void aPlanThatFallsShortIsReportedAsDocumented() throws IOException {
         var story =
                 play(
                         """

@@ -69,14 +69,14 @@ class RehearsedPastTest {
             assertEquals(List.of(), review.happened(Diagnosis.Kind.UNKNOWN), "seed " + seed);
             for (String resource : cluster.resources().single()) {
                 var counted = cluster.running().measured(resource, cluster.now());
-                var told =
+                var reported =
                         review.interruptions().stream()
                                 .filter(it -> it.resource().equals(resource))
                                 .toList();
                 assertEquals(
                         counted.outages(),
-                        told.size(),
-                        "seed %d, %s: %s".formatted(seed, resource, told));
+                        reported.size(),
+                        "seed %d, %s: %s".formatted(seed, resource, reported));
             }
         }
     }

@@ -30,7 +30,7 @@ class ReviewCommandTest {
     private static final Path PAST =
             Path.of(System.getProperty("systole.home", "../.."), "examples/past");
 
-    @TempDir private Path folder;
+    @TempDir private Path directory;
 
     private static String review(Object... words) {
         var out = new StringWriter();
@@ -70,18 +70,18 @@ class ReviewCommandTest {
     }
 
     private Path place(String name) throws IOException {
-        Files.createDirectories(folder.resolve(name).getParent());
-        return folder.resolve(name);
+        Files.createDirectories(directory.resolve(name).getParent());
+        return directory.resolve(name);
     }
 
-    private static void assertTold(String text, String... parts) {
+    private static void assertReported(String text, String... parts) {
         for (String part : parts)
             assertTrue(text.contains(part), () -> part + " is not in:\n" + text);
     }
 
     @Test
     void whatWasAskedForIsToldApartAndEachAssumptionIsNamed() {
-        assertTold(
+        assertReported(
                 review(PAST),
                 "Stopped although healthy: 5",
                 "Requested: 4",
@@ -90,8 +90,8 @@ class ReviewCommandTest {
                 "only if the alarm was false",
                 "only with on-change=keep",
                 "No input is from xen2");
-        assertTold(review(PAST, "--show", 2), "wiki", "db-then-wiki", "xen3/pe-");
-        assertTold(review(PAST, "-o", "json"), "\"decisions\": 29", "\"migration-failed\"");
+        assertReported(review(PAST, "--show", 2), "wiki", "db-then-wiki", "xen3/pe-");
+        assertReported(review(PAST, "-o", "json"), "\"decisions\": 29", "\"migration-failed\"");
     }
 
     @Test
@@ -101,15 +101,15 @@ class ReviewCommandTest {
             Files.move(
                     place("xen3/pe-input-" + number + ".bz2"),
                     place("xen3/pe-input-" + (number + 3991) % 4000 + ".bz2"));
-        assertEquals(review(PAST), review(folder));
+        assertEquals(review(PAST), review(directory));
     }
 
     @Test
     void copiesCountOnce() throws IOException {
         copy();
-        String review = review(folder, PAST);
+        String review = review(directory, PAST);
         assertEquals(rows(review(PAST)), rows(review));
-        assertTold(review, "copies of other inputs: 29 files");
+        assertReported(review, "copies of other inputs: 29 files");
     }
 
     @Test
@@ -118,8 +118,8 @@ class ReviewCommandTest {
         Files.delete(place("xen3/pe-input-1.bz2"));
         Path cut = place("xen1/pe-input-1.bz2");
         Files.write(cut, Arrays.copyOf(Files.readAllBytes(cut), 900));
-        assertTold(
-                review(folder),
+        assertReported(
+                review(directory),
                 "xen3/pe-input-1 is missing",
                 "xen1/pe-input-1.bz2",
                 "27 decisions");
@@ -127,7 +127,7 @@ class ReviewCommandTest {
 
     @Test
     void anArchiveThatDoesNotFitInMemoryGivesTheSame() throws IOException {
-        Path archive = folder.resolve("report.zip");
+        Path archive = directory.resolve("report.zip");
         try (var zip = new ZipOutputStream(Files.newOutputStream(archive))) {
             for (Path file : files()) {
                 zip.putNextEntry(new ZipEntry("report/" + file));
@@ -150,9 +150,9 @@ class ReviewCommandTest {
                         .replace(
                                 "<resources>",
                                 "<resources><template id='t' class='stonith' type='x'><instance_attributes id='i'><nvpair id='p' name='password' value='hunter2-secret'/></instance_attributes></template>"));
-        review(folder, "--html", place("page.html"));
+        review(directory, "--html", place("page.html"));
         String page = Files.readString(place("page.html"));
-        assertTold(page, "&lt;script&gt;", "<svg");
+        assertReported(page, "&lt;script&gt;", "<svg");
         for (String part : List.of("<script", "hunter2", " src=", "<link"))
             assertFalse(page.contains(part), part);
     }
@@ -165,14 +165,14 @@ class ReviewCommandTest {
                         + Files.readString(place("page.html"));
         for (String name : List.of("wiki", "xen1", "xen2", "examples"))
             assertFalse(all.contains(name), name);
-        assertTold(all, "Stopped although healthy: 5");
+        assertReported(all, "Stopped although healthy: 5");
     }
 
     @Test
     void theDiagramsOfACrmReportAreNoInputs() throws IOException {
         copy();
-        String before = review(folder);
-        Files.writeString(folder.resolve("pe-input-3.dot"), "digraph \"g\" {}");
-        assertEquals(before, review(folder));
+        String before = review(directory);
+        Files.writeString(directory.resolve("pe-input-3.dot"), "digraph \"g\" {}");
+        assertEquals(before, review(directory));
     }
 }

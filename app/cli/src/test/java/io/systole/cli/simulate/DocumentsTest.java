@@ -34,7 +34,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// Files as people bring them.
 class DocumentsTest {
-    @TempDir Path folder;
+    @TempDir Path directory;
     private final StringWriter notes = new StringWriter();
 
     private static String cib(int epoch) {
@@ -51,7 +51,7 @@ class DocumentsTest {
         return text.getBytes(UTF_8);
     }
 
-    private static byte[] packed(String packer, byte[] content) throws IOException {
+    private static byte[] compressed(String packer, byte[] content) throws IOException {
         var all = new ByteArrayOutputStream();
         try (var out = new CompressorStreamFactory().createCompressorOutputStream(packer, all)) {
             out.write(content);
@@ -83,13 +83,13 @@ class DocumentsTest {
                         "b/pacemaker.log",
                         bytes(cib(99)),
                         "b/pe-input-7.bz2",
-                        packed("bzip2", bytes(cib(7))),
+                        compressed("bzip2", bytes(cib(7))),
                         "c/cib.xml",
                         bytes(cib(11).replace("<node_state id=\"1\"/>", ""))));
     }
 
     private String file(String name, byte[] content) throws IOException {
-        return Files.write(folder.resolve(name), content).toString();
+        return Files.write(directory.resolve(name), content).toString();
     }
 
     private String epoch(String name) {
@@ -105,25 +105,25 @@ class DocumentsTest {
     @ParameterizedTest
     @ValueSource(strings = {"gz", "bzip2", "xz"})
     void theNewestDocumentWithAStatusIsTakenFromAReport(String packer) throws IOException {
-        assertEquals("10", epoch(file("report", packed(packer, report()))));
+        assertEquals("10", epoch(file("report", compressed(packer, report()))));
         assertTrue(notes.toString().contains("report/b/cib.xml"));
     }
 
     @Test
-    void aPathGoesOnThroughArchivesWithinArchives() throws IOException {
-        Path zip = folder.resolve("case.zip");
+    void aPathContinuesThroughArchivesWithinArchives() throws IOException {
+        Path zip = directory.resolve("case.zip");
         try (var out = new ZipOutputStream(Files.newOutputStream(zip))) {
             out.putNextEntry(new ZipEntry("sos.tar.xz"));
-            out.write(packed("xz", tar(Map.of("./crm.tar.gz", packed("gz", report())))));
+            out.write(compressed("xz", tar(Map.of("./crm.tar.gz", compressed("gz", report())))));
         }
-        assertEquals("10", epoch(folder.toString()));
+        assertEquals("10", epoch(directory.toString()));
         assertEquals("7", epoch(zip + "/sos.tar.xz/crm.tar.gz/b/pe-input-7.bz2"));
         assertEquals("9", epoch(zip + "/sos.tar.xz/crm.tar.gz/a"));
     }
 
     @Test
     void aDamagedInputIsNamedAndTheOthersAreRead() throws IOException {
-        byte[] cutOff = Arrays.copyOf(packed("bzip2", bytes(cib(9))), 40);
+        byte[] cutOff = Arrays.copyOf(compressed("bzip2", bytes(cib(9))), 40);
         assertEquals(
                 "8",
                 epoch(
@@ -180,7 +180,7 @@ class DocumentsTest {
     @Test
     void endlessPackingIsRefused() throws IOException {
         byte[] content = bytes(cib(1));
-        for (int i = 0; i <= Limits.PACKING_DEPTH; i++) content = packed("gz", content);
+        for (int i = 0; i <= Limits.PACKING_DEPTH; i++) content = compressed("gz", content);
         assertRefused(content, "compressed more than");
     }
 
@@ -198,8 +198,8 @@ class DocumentsTest {
     void whatUnpacksToTooMuchIsRefusedWithinASmallHeap(int megabytes, String words)
             throws Exception {
         var all = new ByteArrayOutputStream();
-        all.write(packed("gz", bytes("<cib>")));
-        byte[] megabyte = packed("gz", bytes("<a/>".repeat(250_000)));
+        all.write(compressed("gz", bytes("<cib>")));
+        byte[] megabyte = compressed("gz", bytes("<a/>".repeat(250_000)));
         for (int i = 0; i < megabytes; i++) all.write(megabyte);
         var process =
                 new ProcessBuilder(
@@ -228,6 +228,6 @@ class DocumentsTest {
                                         "#==[ Command ]====#\n# /usr/sbin/cibadmin -Q\n"
                                                 + cib(7)
                                                 + "\n#==[ Log File ]====#\n")));
-        assertEquals("7", epoch(file("scc_xen1.txz", packed("xz", report))));
+        assertEquals("7", epoch(file("scc_xen1.txz", compressed("xz", report))));
     }
 }

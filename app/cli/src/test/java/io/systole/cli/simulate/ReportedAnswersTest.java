@@ -36,7 +36,7 @@ class ReportedAnswersTest {
     }
 
     /// @param parts one that begins with `!` must not be in the answer
-    private static void assertTold(String line, String... parts) {
+    private static void assertReported(String line, String... parts) {
         String answer = answer(line);
         for (String part : parts)
             assertEquals(
@@ -47,12 +47,12 @@ class ReportedAnswersTest {
 
     @Test
     void replicatedStorageWithOnePrimaryNeedsMoreThanAllowMigrate() {
-        assertTold(
+        assertReported(
                 "simulate vm-on-single-primary-not-migratable --standby n1 --policy continuity",
                 "on-drain=relocate",
                 "promoted-max=2",
                 "It is not enough to set allow-migrate=true on erp");
-        assertTold(
+        assertReported(
                 "simulate vm-on-single-primary --standby n1 --policy continuity --why erp",
                 "only one instance may be promoted",
                 "pcs resource meta erp on-drain=relocate",
@@ -61,12 +61,12 @@ class ReportedAnswersTest {
 
     @Test
     void theConstraintOfDrbdsFenceHandlerIsNamedWithItsRisk() {
-        assertTold(
+        assertReported(
                 "simulate drbd-fence-constraint --why erp",
                 "the data on n2 may be old",
                 "bring n1 back",
                 "pcs constraint delete drbd-fence-by-handler-r0-ms-r0");
-        assertTold(
+        assertReported(
                 "simulate drbd-fence-constraint --why ms-r0",
                 "the data on n2 may be old",
                 "bring n1 back",
@@ -75,13 +75,13 @@ class ReportedAnswersTest {
 
     @Test
     void aVmInDoubtIsNotCountedAsUnharmed() {
-        assertTold(
+        assertReported(
                 "simulate xml-missing-on-target --policy continuity --standby xen2",
                 "0 resources move live, 1 in doubt",
                 "can't check that (not installed)",
                 "next step: restore what the agent lacks on xen2",
                 "xen2 can NOT be emptied: web");
-        assertTold(
+        assertReported(
                 "simulate p2p-still-copying --policy continuity --format json",
                 "\"doubts\"",
                 "`virsh domjobabort DOMAIN` on xen1");
@@ -89,19 +89,19 @@ class ReportedAnswersTest {
 
     @Test
     void theSourceOfAVmThatItsTargetCannotSeeIsNotEmpty() {
-        assertTold(
+        assertReported(
                 "simulate unseen-on-target --policy continuity --standby kvm1",
                 "kvm1 can NOT be emptied: pg");
     }
 
     @Test
     void aVmThatItsTargetCannotSeeIsNotStartedAfterAnElection() {
-        assertTold(
+        assertReported(
                 "simulate unseen-after-election --policy continuity",
                 "1 in doubt",
                 "!start on",
                 "!stop on");
-        assertTold(
+        assertReported(
                 "simulate unseen-after-election --policy continuity --why pg",
                 "it has migrated to kvm4 and probably runs there",
                 "Restore what the agent lacks on kvm4");
@@ -109,23 +109,24 @@ class ReportedAnswersTest {
 
     @Test
     void aPostCopyMigrationThatWasRefusedRestartsNothing() {
-        assertTold("simulate post-copy-refused", "0 outages", "!stop on");
+        assertReported("simulate post-copy-refused", "0 outages", "!stop on");
     }
 
     @Test
     void aSavedConnectionToAGuestNodeIsRead() {
-        assertTold("simulate saved-guest-connection", "due to unrunnable g3 start");
+        assertReported("simulate saved-guest-connection", "due to unrunnable g3 start");
     }
 
     @Test
     void aFailedStopIsRepairedAndCleanedUp() {
-        assertTold(
+        assertReported(
                 "simulate failed-stop-without-fencing --why pos-db",
                 "disk full",
                 "repair",
                 "pcs resource cleanup pos-db node=n1");
-        assertTold("simulate failed-stop-without-fencing --standby n1", "n1 can NOT be emptied");
-        assertTold(
+        assertReported(
+                "simulate failed-stop-without-fencing --standby n1", "n1 can NOT be emptied");
+        assertReported(
                 "audit failed-stop-without-fencing",
                 "n1 can NOT be emptied",
                 "pos-fs is ordered before pos-db");
@@ -133,7 +134,7 @@ class ReportedAnswersTest {
 
     @Test
     void anOrphanWhoseStopFailedCanBeGotRidOf() {
-        assertTold(
+        assertReported(
                 "simulate orphan-with-failed-stop --why oldvm",
                 "removed from the configuration",
                 "the stop of oldvm on n1 failed",
@@ -142,7 +143,7 @@ class ReportedAnswersTest {
 
     @Test
     void aMemberOfAGroupInMaintenanceIsNotStopped() {
-        assertTold(
+        assertReported(
                 "simulate managed-member-of-group-in-maintenance --policy continuity --why shop-db",
                 "Nothing happens to shop-db",
                 "maintenance=false of its own");
@@ -150,34 +151,34 @@ class ReportedAnswersTest {
 
     @Test
     void interleavingSparesAVmWhenAHostComesBack() {
-        assertTold(
+        assertReported(
                 "simulate clones-not-interleaved --why vmx",
                 "To avoid it: set interleave=true on gfs-clone");
-        assertTold(
+        assertReported(
                 "audit clones-not-interleaved", "returns, gfs and vmx restart", "interleave=true");
     }
 
     @Test
     void aBanThatAMoveLeftIsNamed() {
-        assertTold(
+        assertReported(
                 "simulate ban-left-by-move -d n2 --why mail --verbose",
                 "cli-ban-mail-on-n1",
                 "systole unpin mail",
                 "pcs resource clear mail");
-        assertTold("audit ban-left-by-move", "n2 is drained or fails, mail stays down");
+        assertReported("audit ban-left-by-move", "n2 is drained or fails, mail stays down");
     }
 
     @Test
     void aLostTicketComesBeforeTheFencingThatItCauses() {
-        assertTold(
+        assertReported(
                 "simulate lost-ticket --policy continuity --why geo",
                 "because geo needs the ticket 'ticketA'",
                 "To run it: grant the ticket");
     }
 
     @Test
-    void thePromotionScoresAreToldWithWhoSetsThem() {
-        assertTold(
+    void thePromotionScoresAreReportedWithWhoSetsThem() {
+        assertReported(
                 "simulate promotion-moves-to-joining-host --why pgsql-ha",
                 "the agent of pgsqld has set the promotion score 1001 on db1",
                 "900 on db2",
@@ -185,8 +186,8 @@ class ReportedAnswersTest {
     }
 
     @Test
-    void anAuditTellsWhatItCouldNotTry() {
-        assertTold(
+    void anAuditReportsWhatItCouldNotTry() {
+        assertReported(
                 "audit drbd-fence-constraint",
                 "Not in service, so not checked: n1.",
                 "Not running, or about to stop: erp.");
@@ -195,20 +196,21 @@ class ReportedAnswersTest {
     @Test
     void noVmIsRestartedOnASuspicion() {
         for (String file : List.of("monitor-timed-out", "guest-was-rebooting"))
-            assertTold(
+            assertReported(
                     "simulate " + file + " --policy continuity",
                     "0 outages",
                     "it is repeated on xen1",
                     "monitor=10000 on xen1");
-        assertTold(
+        assertReported(
                 "simulate harmless-parameter-changed --policy continuity",
                 "set on-change=keep on domU1");
     }
 
     @Test
     void aSingleMigrationMakesRoom() {
-        assertTold("simulate one-migration-makes-room --why kvm-c", "systole migrate kvm-a large");
-        assertTold(
+        assertReported(
+                "simulate one-migration-makes-room --why kvm-c", "systole migrate kvm-a large");
+        assertReported(
                 "simulate one-migration-makes-room --policy continuity --why kvm-c --why kvm-a",
                 "kvm-c starts on small",
                 "kvm-a migrates live from small to large");
@@ -216,7 +218,7 @@ class ReportedAnswersTest {
 
     @Test
     void aHealthyServiceIsNotStoppedToReturn() {
-        assertTold(
+        assertReported(
                 "simulate preferred-host-returns --policy continuity --why job",
                 "it stays on n2",
                 "systole relocate job n1",
@@ -225,7 +227,7 @@ class ReportedAnswersTest {
 
     @Test
     void aVmThatAFailedMigrationHasBlockedIsLocatedAndFreedByACleanUp() {
-        assertTold(
+        assertReported(
                 "simulate blocked-after-failed-migration --policy continuity --why books",
                 "on-fail=block prevents a new attempt",
                 "probably runs on sub1, not on sub2",
@@ -236,7 +238,7 @@ class ReportedAnswersTest {
 
     @Test
     void aThirdPartyVmHasItsMonitorRepeated() {
-        assertTold(
+        assertReported(
                 "simulate third-party-vm-monitor-timed-out --policy continuity",
                 "0 outages",
                 "it is repeated on sub1",
@@ -245,7 +247,7 @@ class ReportedAnswersTest {
 
     @Test
     void theFenceOfAStalePeerIsNeverLifted() {
-        assertTold(
+        assertReported(
                 "audit drbd-fenced-attribute --verbose",
                 "1 problem found",
                 "the data on sub2 may be stale",
@@ -257,19 +259,19 @@ class ReportedAnswersTest {
     @Test
     void anExclusivePinIsNamedOnce() {
         String line = "simulate exclusive-pin --standby hv1 --policy continuity --why relay";
-        assertTold(line, "on-drain=stay");
+        assertReported(line, "on-drain=stay");
         assertEquals(2, answer(line).split("pin-relay-onhv1", -1).length, answer(line));
     }
 
     @Test
     void aHostWhoseLibvirtdIsDeadIsFencedAfterTheHealthyVmHasLeft() {
-        assertTold(
+        assertReported(
                 "simulate libvirtd-dead --policy continuity --why logger --why hmi",
                 "logger migrates live from hv1",
                 "hmi waits until hv1 is fenced",
                 "!itself",
                 "!never");
-        assertTold(
+        assertReported(
                 "simulate libvirtd-dead --policy continuity",
                 "hmi is lost with hv1 and starts again",
                 "migrate_from on hv3 * Fencing hv1");
@@ -277,10 +279,10 @@ class ReportedAnswersTest {
 
     @Test
     void aHealthAgentMustBeAllowedOnItsUnhealthyNode() {
-        assertTold(
+        assertReported(
                 "simulate health-agent-locked-out --why disk-health",
                 "To run it: set allow-unhealthy-nodes=true on disk-health-clone");
-        assertTold(
+        assertReported(
                 "simulate health-agent-locked-out --why-not web=n1",
                 "#health-storage",
                 "!allow-unhealthy-nodes");
@@ -288,7 +290,7 @@ class ReportedAnswersTest {
 
     @Test
     void aPrimaryWithoutASuccessorIsAFinding() {
-        assertTold(
+        assertReported(
                 "audit secondary-cannot-take-over",
                 "1 problem found",
                 "If db1 is drained or fails, hdb has no promoted instance",
@@ -298,11 +300,11 @@ class ReportedAnswersTest {
 
     @Test
     void anAddressIsNotSeparatedFromItsPrimary() {
-        assertTold(
+        assertReported(
                 "simulate address-left-on-secondary --why vip",
                 "vip-with-hdb-clone",
                 "!To avoid it");
-        assertTold(
+        assertReported(
                 "audit address-left-on-secondary --verbose",
                 "!vip restarts",
                 "!resource-stickiness");
@@ -310,12 +312,12 @@ class ReportedAnswersTest {
 
     @Test
     void remoteNodesAreHosts() {
-        assertTold(
+        assertReported(
                 "audit remote-hosts",
                 "1 problem found",
                 "If cmp1 is drained or fails, gpu stays down",
                 "pcs constraint delete gpu-not-on-cmp2");
-        assertTold(
+        assertReported(
                 "simulate remote-hosts --fail cmp1 --why gpu",
                 "gpu stops on cmp1",
                 "cmp1 is lost",
@@ -325,7 +327,7 @@ class ReportedAnswersTest {
 
     @Test
     void aFiniteScoreIsAdvisedInsteadOfADeletion() {
-        assertTold(
+        assertReported(
                 "audit kept-apart-on-two-hosts --verbose",
                 "Fix: give the constraint 'member2-with-member1' the finite score",
                 "!delete");
@@ -333,7 +335,7 @@ class ReportedAnswersTest {
 
     @Test
     void aSwitchoverIsCalledOne() {
-        assertTold(
+        assertReported(
                 "simulate healthy-database --policy continuity --standby db1",
                 "stops on db1; the promoted role moves to db2",
                 "!stays down");
@@ -341,7 +343,7 @@ class ReportedAnswersTest {
 
     @Test
     void aFailedProbeIsNotCalledAMigration() {
-        assertTold(
+        assertReported(
                 "simulate third-party-vms --policy continuity --op-inject books_monitor_0@sub2=1 --why books",
                 "its probe failed on sub2",
                 "!migration");
@@ -356,7 +358,7 @@ class ReportedAnswersTest {
                 "healthy-remote-hosts"
             })
     void aHealthyClusterHasNoFinding(String file) {
-        assertTold("audit " + file, "No problems found: each host");
+        assertReported("audit " + file, "No problems found: each host");
     }
 
     @Test

@@ -20,11 +20,11 @@ class SimulateFilesTest extends SimulateFixture {
     @Test
     void compressedDocumentsAreReadWhateverTheyAreCalled() throws IOException {
         byte[] text = Files.readAllBytes(founding);
-        Path bzip2 = folder.resolve("pe-input-7.bz2");
+        Path bzip2 = directory.resolve("pe-input-7.bz2");
         try (var out = new BZip2CompressorOutputStream(Files.newOutputStream(bzip2))) {
             out.write(text);
         }
-        Path gzip = folder.resolve("saved");
+        Path gzip = directory.resolve("saved");
         try (var out = new GZIPOutputStream(Files.newOutputStream(gzip))) {
             out.write(text);
         }
@@ -48,9 +48,9 @@ class SimulateFilesTest extends SimulateFixture {
 
     @Test
     void graphPictureAndDocumentsAreSaved() throws IOException {
-        Path graph = folder.resolve("graph.xml");
-        Path picture = folder.resolve("picture.dot");
-        Path output = folder.resolve("after.xml");
+        Path graph = directory.resolve("graph.xml");
+        Path picture = directory.resolve("picture.dot");
+        Path output = directory.resolve("after.xml");
         simulate(
                 "--standby",
                 "xen1",
@@ -76,9 +76,9 @@ class SimulateFilesTest extends SimulateFixture {
 
     @Test
     void aMissingFileIsNoSurprise() {
-        var answer = run("simulate", folder.resolve("none.xml").toString());
+        var answer = run("simulate", directory.resolve("none.xml").toString());
         assertEquals(66, answer.exitCode());
-        assertEquals(folder.resolve("none.xml") + ": there is no such file\n", answer.err());
+        assertEquals(directory.resolve("none.xml") + ": there is no such file\n", answer.err());
     }
 
     @Test
@@ -92,12 +92,12 @@ class SimulateFilesTest extends SimulateFixture {
 
     @Test
     void anUnwritableFileIsAnInputOutputError() {
-        var answer = simulate("-R", "-G", folder.resolve("no/such/folder/graph").toString());
+        var answer = simulate("-R", "-G", directory.resolve("no/such/folder/graph").toString());
         assertEquals(74, answer.exitCode());
     }
 
     @Test
-    void whatIsWrongWithTheDocumentIsToldAlsoToPrograms() throws IOException {
+    void whatIsWrongWithTheDocumentIsReportedAlsoToPrograms() throws IOException {
         String text = Files.readString(founding);
         Files.writeString(
                 founding,
@@ -113,15 +113,15 @@ class SimulateFilesTest extends SimulateFixture {
     }
 
     @Test
-    void anOutputThatIsNotWrittenIsTold() {
-        Path output = folder.resolve("after.xml");
+    void anOutputThatIsNotWrittenIsReported() {
+        Path output = directory.resolve("after.xml");
         var answer = simulate("-R", "-O", output.toString());
         assertTrue(answer.err().contains("is not written"), answer.err());
         assertFalse(Files.exists(output));
     }
 
     @Test
-    void aMissingStatusIsTold() throws IOException {
+    void aMissingStatusIsReported() throws IOException {
         String text = Files.readString(founding);
         Files.writeString(founding, text.replaceFirst("(?s)<status>.*</status>", "<status/>"));
         assertTrue(simulate().err().contains("has no status"));
@@ -129,9 +129,9 @@ class SimulateFilesTest extends SimulateFixture {
 
     @Test
     void otherCompressionIsCalledByItsName() throws IOException {
-        Path packed = folder.resolve("cib.xml.zst");
-        Files.write(packed, new byte[] {0x28, (byte) 0xB5, 0x2F, (byte) 0xFD, 0, 0, 4});
-        var answer = run("simulate", packed.toString());
+        Path compressed = directory.resolve("cib.xml.zst");
+        Files.write(compressed, new byte[] {0x28, (byte) 0xB5, 0x2F, (byte) 0xFD, 0, 0, 4});
+        var answer = run("simulate", compressed.toString());
         assertEquals(66, answer.exitCode());
         assertTrue(answer.err().contains("compressed by zstd"), answer.err());
     }

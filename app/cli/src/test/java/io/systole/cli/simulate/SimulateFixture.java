@@ -13,7 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Runs `systole simulate` in this process, on a copy of the founding example that a test may change.
 abstract class SimulateFixture {
-    @TempDir Path folder = Path.of("");
+    @TempDir Path directory = Path.of("");
 
     Path founding = Path.of("");
 
@@ -21,7 +21,7 @@ abstract class SimulateFixture {
 
     @BeforeEach
     void layOutTheFoundingDocument() throws IOException {
-        founding = folder.resolve("founding.xml");
+        founding = directory.resolve("founding.xml");
         try (var in =
                 SimulateFixture.class.getResourceAsStream(
                         "/io/systole/examples/founding/cib.xml")) {

@@ -21,7 +21,7 @@ class SimulatePolicyTest extends SimulateFixture {
     }
 
     @Test
-    void anOutageIsTheExitCodeAndIsToldWithWhatWouldAvoidIt() throws IOException {
+    void anOutageIsTheExitCodeAndIsReportedWithWhatWouldAvoidIt() throws IOException {
         withoutMigrationOfDomU1();
         String text = Files.readString(founding);
         Files.writeString(founding, text.replaceAll("(?s)<rsc_order[^>]*/>", ""));
@@ -73,7 +73,7 @@ class SimulatePolicyTest extends SimulateFixture {
     }
 
     @Test
-    void aWrongPolicyIsToldWithTheNearestRightOne() {
+    void aWrongPolicyIsReportedWithTheNearestRightOne() {
         var answer = simulate("--policy", "continiuty");
         assertEquals(64, answer.exitCode());
         assertEquals(

@@ -36,7 +36,7 @@ class SimulateTest extends SimulateFixture {
     }
 
     @Test
-    void aWrongNameIsToldWithTheNearestRightOne() {
+    void aWrongNameIsReportedWithTheNearestRightOne() {
         assertEquals(
                 new Answer(64, "", "there is no node 'xen3'\nMaybe you mean 'xen1'.\n"),
                 simulate("--standby", "xen3"));
@@ -55,7 +55,7 @@ class SimulateTest extends SimulateFixture {
     }
 
     @Test
-    void aWrongOptionIsToldWithTheNearestRightOne() {
+    void aWrongOptionIsReportedWithTheNearestRightOne() {
         var answer = simulate("--stanby", "xen1");
         assertEquals(64, answer.exitCode());
         assertEquals(

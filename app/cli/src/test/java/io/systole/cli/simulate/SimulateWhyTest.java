@@ -57,7 +57,7 @@ class SimulateWhyTest extends SimulateFixture {
     }
 
     @Test
-    void whyNotTellsWhatIsInTheWayAndWhatWouldChangeIt() {
+    void whyNotReportsWhatIsInTheWayAndWhatWouldChangeIt() {
         assertEquals(
                 """
                 domU1 will not run on xen2.
@@ -93,7 +93,7 @@ class SimulateWhyTest extends SimulateFixture {
     }
 
     @Test
-    void aMoveThatCanNotBeIsToldWithItsReason() throws IOException {
+    void aMoveThatCanNotBeIsReportedWithItsReason() throws IOException {
         String text = Files.readString(founding);
         Files.writeString(
                 founding,

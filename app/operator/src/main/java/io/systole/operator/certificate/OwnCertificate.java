@@ -19,9 +19,9 @@ public final class OwnCertificate {
 
     private final Path file;
 
-    /// @param folder only the user hacluster may write there
-    public OwnCertificate(Path folder) {
-        file = folder.resolve("certificate.p12");
+    /// @param directory only the user hacluster may write there
+    public OwnCertificate(Path directory) {
+        file = directory.resolve("certificate.p12");
     }
 
     /// @param host the name of this host
@@ -35,10 +35,10 @@ public final class OwnCertificate {
         return ServerCertificate.read(file);
     }
 
-    /// In a folder that only this user may enter, so that no other user can ever read the key.
+    /// In a directory that only this user may enter, so that no other user can ever read the key.
     private void make(String host) throws IOException, InterruptedException {
-        Path folder = Files.createTempDirectory(file.getParent(), "new");
-        Path made = folder.resolve("certificate.p12");
+        Path directory = Files.createTempDirectory(file.getParent(), "new");
+        Path made = directory.resolve("certificate.p12");
         try {
             run(
                     List.of(
@@ -73,7 +73,7 @@ public final class OwnCertificate {
             Files.move(made, file, StandardCopyOption.ATOMIC_MOVE);
         } finally {
             Files.deleteIfExists(made);
-            Files.delete(folder);
+            Files.delete(directory);
         }
     }
 

@@ -58,7 +58,7 @@ public final class HostUsers implements SignIn {
         }
     }
 
-    /// A process keeps the groups that it was started with, so they are looked up anew.
+    /// A process keeps the groups that it was started with, so they are looked up again.
     @Override
     public Optional<UserRole> ofThisHost(String user) {
         try {
@@ -70,7 +70,7 @@ public final class HostUsers implements SignIn {
     }
 
     private Optional<UserRole> rights(String user) throws IOException {
-        if (AccessRights.isAlmighty(user)) return Optional.of(UserRole.OPERATOR);
+        if (AccessRights.isSuperuser(user)) return Optional.of(UserRole.OPERATOR);
         Set<String> groups = HostGroups.of(user);
         return groups.contains(HostGroups.OPERATORS)
                 ? Optional.of(AccessRights.of(document.get(), user, groups))

@@ -84,7 +84,7 @@ record Pam(String service) {
             return LINKER.upcallStub(answer, CONVERSATION, arena);
         }
 
-        /// PAM frees what it gets here. Nothing may be thrown: that would end the Java machine.
+        /// PAM frees what it gets here. Nothing may be thrown: that would end the JVM.
         @SuppressWarnings("unused") // PAM calls it
         int answer(int count, MemorySegment questions, MemorySegment answers, MemorySegment data) {
             try {

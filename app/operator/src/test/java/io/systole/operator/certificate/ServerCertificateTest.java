@@ -17,18 +17,18 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class ServerCertificateTest {
-    @TempDir private Path folder;
+    @TempDir private Path directory;
 
     @Test
     void itsOwnIsMadeOnceAndRenewedInItsLastYear() throws Exception {
-        var own = new OwnCertificate(folder);
+        var own = new OwnCertificate(directory);
         Instant now = Instant.now();
         String first = own.get("xen1", now).fingerprint();
         assertEquals(first, own.get("xen1", now.plus(Duration.ofDays(3280))).fingerprint());
         assertNotEquals(first, own.get("xen1", now.plus(Duration.ofDays(3290))).fingerprint());
 
-        try (var files = Files.list(folder)) {
-            Path file = folder.resolve("certificate.p12");
+        try (var files = Files.list(directory)) {
+            Path file = directory.resolve("certificate.p12");
             assertEquals(List.of(file), files.toList());
             assertEquals(
                     "rw-------",
@@ -38,9 +38,9 @@ class ServerCertificateTest {
 
     @Test
     void anAdministratorsPemFilesAreTaken() throws Exception {
-        var own = new OwnCertificate(folder).get("xen1", Instant.now());
-        Path certificate = folder.resolve("systoled.pem");
-        Path key = folder.resolve("key.pem");
+        var own = new OwnCertificate(directory).get("xen1", Instant.now());
+        Path certificate = directory.resolve("systoled.pem");
+        Path key = directory.resolve("key.pem");
         write(certificate, "CERTIFICATE", own.store().getCertificate("systoled").getEncoded());
         byte[] secret =
                 own.store()

@@ -17,9 +17,9 @@ public final class TestCertificates {
     /// One whose usages allow no client authentication.
     ///
     /// @param names how many host names it has
-    public static ServerCertificate forServers(Path folder, String algorithm, int names)
+    public static ServerCertificate forServers(Path directory, String algorithm, int names)
             throws Exception {
-        Path file = Files.createTempDirectory(folder, "key").resolve("key.p12");
+        Path file = Files.createTempDirectory(directory, "key").resolve("key.p12");
         String hosts =
                 IntStream.range(0, names)
                         .mapToObj(n -> "dns:host" + n + ".cluster.example.org")

@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class PeerProofTest {
     private static final Instant NOW = Instant.parse("2026-03-01T12:00:00Z");
 
-    @TempDir private Path folder;
+    @TempDir private Path directory;
 
     /// @param attribute what xen2 has published
     private static Peers peers(String attribute) {
@@ -34,15 +34,15 @@ class PeerProofTest {
     @ParameterizedTest
     @ValueSource(strings = {"EC", "RSA", "RSASSA-PSS", "Ed25519"})
     void eachUsualKindOfKeyMakesAProof(String algorithm) throws Exception {
-        ServerCertificate shared = TestCertificates.forServers(folder, algorithm, 1);
+        ServerCertificate shared = TestCertificates.forServers(directory, algorithm, 1);
         String proof = PeerProof.make(shared, shared.fingerprint(), NOW);
         assertTrue(PeerProof.isValid(proof, shared, peers(":7410 " + shared.fingerprint()), NOW));
     }
 
     @Test
     void itNeedsTheKeyOfAMemberAndHoldsForOneRecipientAndAFewMinutes() throws Exception {
-        ServerCertificate own = new OwnCertificate(folder).get("xen1", NOW);
-        ServerCertificate member = TestCertificates.forServers(folder, "EC", 1);
+        ServerCertificate own = new OwnCertificate(directory).get("xen1", NOW);
+        ServerCertificate member = TestCertificates.forServers(directory, "EC", 1);
         Peers peers = peers("- " + member.fingerprint());
         String proof = PeerProof.make(member, own.fingerprint(), NOW);
 

@@ -18,18 +18,19 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class SettingsFileTest {
-    @TempDir private Path folder;
+    @TempDir private Path directory;
 
     private Result read(String text) throws IOException {
-        Path file = folder.resolve("systoled.toml");
+        Path file = directory.resolve("systoled.toml");
         Files.writeString(file, text);
         return SettingsFile.read(file);
     }
 
     @Test
-    void theInstalledFileTellsEachSettingWithItsDefault() throws IOException {
+    void theInstalledFileReportsEachSettingWithItsDefault() throws IOException {
         assertEquals(
-                new Result.Understood(Settings.USUAL), SettingsFile.read(folder.resolve("none")));
+                new Result.Understood(Settings.USUAL),
+                SettingsFile.read(directory.resolve("none")));
 
         Path installed =
                 Path.of(
@@ -87,7 +88,7 @@ class SettingsFileTest {
             })
     void whatIsWrongIsRefusedWithItsPlaceAndAdvice(String line, String problem) throws IOException {
         assertEquals(
-                new Result.Refused(List.of(folder + "/systoled.toml:2  " + problem)),
+                new Result.Refused(List.of(directory + "/systoled.toml:2  " + problem)),
                 read("# a comment\n" + line));
     }
 }

@@ -56,9 +56,9 @@ final class Draft {
         children().add(child);
     }
 
-    void insert(int position, Draft child) throws MisfitException {
+    void insert(int position, Draft child) throws PatchMismatchException {
         if (position > children().size())
-            throw new MisfitException(
+            throw new PatchMismatchException(
                     "%s has %d children, too few for a %s at position %d"
                             .formatted(
                                     element.name(),
@@ -73,9 +73,9 @@ final class Draft {
         children().remove(child);
     }
 
-    void removeComment(int position) throws MisfitException {
+    void removeComment(int position) throws PatchMismatchException {
         if (position >= children().size() || !children().get(position).element.isComment())
-            throw new MisfitException(
+            throw new PatchMismatchException(
                     "%s has no comment at position %d".formatted(element.name(), position));
         children().remove(position);
     }

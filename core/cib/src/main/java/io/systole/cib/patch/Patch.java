@@ -14,11 +14,11 @@ import java.util.Optional;
 /// @param source the version it can be applied to
 /// @param target the version it leads to
 /// @param diff   the element it was read from
-public record Patch(Version source, Version target, Element diff) {
+public record Patch(CibVersion source, CibVersion target, Element diff) {
     public sealed interface Result {
         record Patched(Element document) implements Result {}
 
-        record Misfit(String reason) implements Result {}
+        record Mismatch(String reason) implements Result {}
     }
 
     /// An element to insert after all other changes have been made.
@@ -32,7 +32,10 @@ public record Patch(Version source, Version target, Element diff) {
                 .flatMap(source ->
                         version.flatMap(it -> it.child("target"))
                                 .map(target ->
-                                        new Patch(Version.of(source), Version.of(target), diff)));
+                                        new Patch(
+                                                CibVersion.of(source),
+                                                CibVersion.of(target),
+                                                diff)));
     }
 
     /// Does not compare the versions; that is up to the caller.
@@ -48,25 +51,25 @@ public record Patch(Version source, Version target, Element diff) {
                 insertion.parent().remove(insertion.element());
                 insertion.parent().insert(insertion.position(), insertion.element());
             }
-        } catch (MisfitException misfit) {
-            return new Result.Misfit(misfit.reason());
+        } catch (PatchMismatchException mismatch) {
+            return new Result.Mismatch(mismatch.reason());
         }
         return new Result.Patched(target.in(draft.freeze()));
     }
 
     private static void apply(Element change, Draft root, List<Insertion> insertions)
-            throws MisfitException {
+            throws PatchMismatchException {
         Path path = Path.parse(change.attribute("path", ""));
         switch (change.attribute("operation", "")) {
             case "create" -> {
                 if (change.children().size() != 1)
-                    throw new MisfitException("nothing to create in " + path);
+                    throw new PatchMismatchException("nothing to create in " + path);
                 Draft parent = path.in(root);
                 Element created = change.children().getFirst();
                 // Pacemaker may leave out that a comment is deleted if it creates the same one
                 // elsewhere.
                 if (parent.hasComment(created))
-                    throw new MisfitException("the same comment once more in " + path);
+                    throw new PatchMismatchException("the same comment once more in " + path);
                 insertions.add(new Insertion(parent, position(change), new Draft(created)));
             }
             case "delete" -> delete(change, path, root);
@@ -74,7 +77,8 @@ public record Patch(Version source, Version target, Element diff) {
                 Element result =
                         change.child("change-result")
                                 .flatMap(it -> it.children().stream().findFirst())
-                                .orElseThrow(() -> new MisfitException("no result for " + path));
+                                .orElseThrow(
+                                        () -> new PatchMismatchException("no result for " + path));
                 path.in(root).setAttributes(result);
             }
             case "move" -> {
@@ -85,22 +89,23 @@ public record Patch(Version source, Version target, Element diff) {
                 insertions.add(new Insertion(parent, position(change), moved));
             }
             default ->
-                    throw new MisfitException(
+                    throw new PatchMismatchException(
                             "unknown operation '%s'".formatted(change.attribute("operation", "")));
         }
     }
 
-    private static void delete(Element change, Path path, Draft root) throws MisfitException {
+    private static void delete(Element change, Path path, Draft root)
+            throws PatchMismatchException {
         Optional<Draft> parent = path.parent().find(root);
         if (parent.isEmpty()) return;
         if (path.isComment()) parent.get().removeComment(position(change));
         else path.find(root).ifPresent(parent.get()::remove);
     }
 
-    private static int position(Element change) throws MisfitException {
+    private static int position(Element change) throws PatchMismatchException {
         long position = LenientParser.integer(change.attribute("position", "")).orElse(-1);
         if (position < 0 || position > Integer.MAX_VALUE)
-            throw new MisfitException("a change without a position");
+            throw new PatchMismatchException("a change without a position");
         return (int) position;
     }
 }

@@ -18,7 +18,7 @@ record Path(List<Step> steps) {
 
     private static final Pattern STEP = Pattern.compile("/([^/\\[]+)(?:\\[@id='([^']*)'])?");
 
-    static Path parse(String text) throws MisfitException {
+    static Path parse(String text) throws PatchMismatchException {
         var steps = new ArrayList<Step>();
         Matcher matcher = STEP.matcher(text);
         int end = 0;
@@ -28,7 +28,7 @@ record Path(List<Step> steps) {
             end = matcher.end();
         }
         if (steps.isEmpty() || end < text.length())
-            throw new MisfitException("an unknown path: '%s'".formatted(text));
+            throw new PatchMismatchException("an unknown path: '%s'".formatted(text));
         return new Path(List.copyOf(steps));
     }
 
@@ -49,8 +49,8 @@ record Path(List<Step> steps) {
         return place;
     }
 
-    Draft in(Draft root) throws MisfitException {
-        return find(root).orElseThrow(() -> new MisfitException("there is no " + this));
+    Draft in(Draft root) throws PatchMismatchException {
+        return find(root).orElseThrow(() -> new PatchMismatchException("there is no " + this));
     }
 
     @Override

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/// Tells which values of a cluster are secret, and masks them.
+/// Determines which values of a cluster are secret, and masks them.
 public final class Secrets {
     public static final String MASK = "******";
 
@@ -18,7 +18,7 @@ public final class Secrets {
 
     private static final Pattern NAME = Pattern.compile("(?i).*(?:passw.*|" + WORDS + ")");
 
-    /// These only tell where a secret is kept.
+    /// These only say where a secret is kept.
     private static final Pattern PLACE = Pattern.compile("(?i).*(?:file|script|path)");
 
     /// Within a longer value: `user=me,password=x`, `--password x`, `https://me:x@host`. The secret follows the first group.
@@ -44,7 +44,7 @@ public final class Secrets {
         declared.remove("user");
     }
 
-    /// @param documents of one cluster. Their operation histories tell which parameters the agents call private
+    /// @param documents of one cluster. Their operation histories show which parameters the agents call private
     public static Secrets of(Element... documents) {
         return new Secrets(List.of(documents));
     }
@@ -78,7 +78,7 @@ public final class Secrets {
     public String maskedIn(String text) {
         var values = new ArrayList<String>();
         for (Element document : documents)
-            Settings.of(document)
+            ConfiguredValues.of(document)
                     .forEach((place, value) -> {
                         if (value.length() >= SHORTEST_IN_TEXT
                                 && text.contains(value)

@@ -95,7 +95,7 @@ public final class HistoryEntry implements Attributed {
         return isLastFailure;
     }
 
-    /// Whether a DC has written it anew from the memory of the node's controller, as after each election.
+    /// Whether a DC has written it again from the memory of the node's controller, as after each election.
     /// The DC's own entries are also rewritten whenever a host joins.
     public boolean isRewritten() {
         return attribute("crm-debug-origin", "").equals(REWRITTEN);
@@ -135,12 +135,12 @@ public final class HistoryEntry implements Attributed {
     }
 
     /// Of a live migration, if the entry names both nodes.
-    public Optional<Route> route() {
+    public Optional<MigrationRoute> route() {
         String source = attributes.get("migrate_source");
         String target = attributes.get("migrate_target");
         return source == null || target == null
                 ? Optional.empty()
-                : Optional.of(new Route(new NodeName(source), new NodeName(target)));
+                : Optional.of(new MigrationRoute(new NodeName(source), new NodeName(target)));
     }
 
     public int exitCode() {

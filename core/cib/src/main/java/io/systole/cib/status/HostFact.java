@@ -56,7 +56,7 @@ public sealed interface HostFact {
     /// @param seen     by the host's clock
     record Running(String resource, boolean isHidden, Instant seen, String domain)
             implements HostFact {
-        /// A `systoled` that hangs must not prevent a recovery for ever.
+        /// A `systoled` that hangs must not prevent a recovery forever.
         public static final Duration LIFETIME = Duration.ofMinutes(3);
 
         public Instant expiry() {

@@ -82,13 +82,13 @@ public final class OperationHistories {
     }
 
     /// The entry for leaving by this route; empty if there are several.
-    public Optional<HistoryEntry> departure(String resource, Route route) {
+    public Optional<HistoryEntry> departure(String resource, MigrationRoute route) {
         return only(resource, route.source(), Task.MIGRATE_TO, "migrate_target", route.target());
     }
 
     /// The entry for arriving by this route; empty if there are several. A node keeps only its last arrival, so this may
     /// belong to an earlier migration.
-    public Optional<HistoryEntry> arrival(String resource, Route route) {
+    public Optional<HistoryEntry> arrival(String resource, MigrationRoute route) {
         return only(resource, route.target(), Task.MIGRATE_FROM, "migrate_source", route.source());
     }
 

@@ -12,7 +12,7 @@ import java.util.Optional;
 /// @param host     the node that recorded the entry
 /// @param route    empty if the entry doesn't name both nodes; then only its own host is known
 public record RecordedMigration(
-        String resource, String host, Optional<Route> route, HistoryEntry entry) {
+        String resource, String host, Optional<MigrationRoute> route, HistoryEntry entry) {
 
     /// Empty for other operations, and for an entry that names another node than the one that recorded it.
     static Optional<RecordedMigration> of(String resource, String host, HistoryEntry entry) {

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.TestFactory;
 /// With `-Drewrite=true`, the actual problems replace the expected ones.
 class BadDocumentsTest {
     private static final String RULER = "----\n";
-    private static final Path FOLDER =
+    private static final Path DIRECTORY =
             Path.of(System.getProperty("systole.home", "../.."))
                     .resolve("core/cib/src/test/resources/bad-documents");
 
@@ -52,7 +52,7 @@ class BadDocumentsTest {
     }
 
     private static List<Path> files() throws IOException {
-        try (Stream<Path> files = Files.list(FOLDER)) {
+        try (Stream<Path> files = Files.list(DIRECTORY)) {
             return files.sorted().toList();
         }
     }
@@ -66,7 +66,7 @@ class BadDocumentsTest {
     }
 
     @Test
-    void everyProblemTellsWhatHappensToTheFaultyPart() throws IOException {
+    void everyProblemReportsWhatHappensToTheFaultyPart() throws IOException {
         for (Path file : files()) {
             String document = BadDocument.parse(Files.readString(file)).document();
             for (var problem : DocumentChecks.check(document, "cib.xml"))
@@ -76,7 +76,7 @@ class BadDocumentsTest {
 
     @Test
     void thereAreAtLeastThirtyBadDocuments() throws IOException {
-        assertTrue(files().size() >= 30, () -> FOLDER + " holds too few");
+        assertTrue(files().size() >= 30, () -> DIRECTORY + " holds too few");
     }
 
     private static void play(Path file) throws IOException {

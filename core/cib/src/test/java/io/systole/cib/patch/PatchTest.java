@@ -46,7 +46,7 @@ class PatchTest {
 
     private static String misfit(String changes) {
         var result = patch(changes).applyTo(parse(BEFORE));
-        return assertInstanceOf(Patch.Result.Misfit.class, result, result::toString).reason();
+        return assertInstanceOf(Patch.Result.Mismatch.class, result, result::toString).reason();
     }
 
     /// The resources in one line.
@@ -61,7 +61,7 @@ class PatchTest {
 
     @Test
     void theVersionIsThatOfTheTarget() {
-        assertEquals(new Version(0, 8, 0), Version.of(patched("")));
+        assertEquals(new CibVersion(0, 8, 0), CibVersion.of(patched("")));
     }
 
     @Test
@@ -151,8 +151,8 @@ class PatchTest {
 
     @Test
     void versionsAreOrderedByAdminEpochThenEpochThenUpdates() {
-        assertTrue(new Version(0, 7, 9).compareTo(new Version(0, 8, 0)) < 0);
-        assertTrue(new Version(1, 0, 0).compareTo(new Version(0, 9, 9)) > 0);
-        assertEquals("0.9.0", new Version(0, 8, 3).next().toString());
+        assertTrue(new CibVersion(0, 7, 9).compareTo(new CibVersion(0, 8, 0)) < 0);
+        assertTrue(new CibVersion(1, 0, 0).compareTo(new CibVersion(0, 9, 9)) > 0);
+        assertEquals("0.9.0", new CibVersion(0, 8, 3).next().toString());
     }
 }

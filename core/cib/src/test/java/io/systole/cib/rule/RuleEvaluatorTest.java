@@ -216,26 +216,26 @@ class RuleEvaluatorTest {
             assertFalse(passes(date, now), date.toString());
         }
 
-        private void tellsChange(String... instants) {
+        private void reportsChange(String... instants) {
             assertEquals(List.of(instants).stream().map(Instant::parse).toList(), changes);
         }
 
         @Test
         void afterTheStartNoFurtherChangeIsReported() {
             holds(date("operation=gt start=2025-06-15T13:14:14", "", ""));
-            tellsChange();
+            reportsChange();
         }
 
         @Test
         void gtPassesFromTheSecondAfterTheStart() {
             fails(date("operation=gt start=2025-06-15T13:14:15", "", ""));
-            tellsChange("2025-06-15T13:14:16Z");
+            reportsChange("2025-06-15T13:14:16Z");
         }
 
         @Test
         void beforeTheEndTheNextChangeIsTheEnd() {
             holds(date("operation=lt end=2025-06-16", "", ""));
-            tellsChange("2025-06-16T00:00:00Z");
+            reportsChange("2025-06-16T00:00:00Z");
             fails(date("operation=lt end=2025-06-15T13:14:15", "", ""));
         }
 
@@ -243,19 +243,19 @@ class RuleEvaluatorTest {
         void aRangeIncludesBothItsEnds() {
             holds(date("operation=in_range start=2025-06-15T13:14:15", "", ""));
             holds(date("end=2025-06-15T13:14:15", "", ""));
-            tellsChange("2025-06-15T13:14:16Z");
+            reportsChange("2025-06-15T13:14:16Z");
         }
 
         @Test
         void beforeARangeTheNextChangeIsItsStart() {
             fails(date("start=2025-07-01 end=2025-08-01", "", ""));
-            tellsChange("2025-07-01T00:00:00Z");
+            reportsChange("2025-07-01T00:00:00Z");
         }
 
         @Test
         void aDurationEndsARange() {
             holds(date("start=2025-06-15T13:00", "hours=1", ""));
-            tellsChange("2025-06-15T14:00:01Z");
+            reportsChange("2025-06-15T14:00:01Z");
             fails(date("start=2025-06-15T12:00", "hours=1", ""));
             fails(date("", "hours=1", ""));
         }
@@ -269,14 +269,14 @@ class RuleEvaluatorTest {
         void aYearLaterIsTheSameDayOfTheYear() {
             var c = at("2025-03-02T00:00:00Z");
             assertTrue(passes(date("start=2024-03-01", "years=1", ""), c));
-            tellsChange("2025-03-02T00:00:01Z");
+            reportsChange("2025-03-02T00:00:01Z");
         }
 
         @Test
         void aMonthLaterIsInTheNextMonth() {
             var c = at("2025-02-28T00:00:00Z");
             assertTrue(passes(date("start=2025-01-31", "months=1", ""), c));
-            tellsChange("2025-02-28T00:00:01Z");
+            reportsChange("2025-02-28T00:00:01Z");
         }
 
         @Test
@@ -302,7 +302,7 @@ class RuleEvaluatorTest {
                             "",
                             "years=2025- yeardays=166 weeks=24 weekyears=2025 minutes=14 seconds=-15"));
             fails(date("operation=date_spec", "", "weekdays=1-5"));
-            tellsChange();
+            reportsChange();
         }
 
         @Test
@@ -329,7 +329,7 @@ class RuleEvaluatorTest {
             var later = date("operation=lt end=2025-06-16", "", "");
             var holding = expression("attribute=a operation=not_defined");
             assertTrue(RuleEvaluator.passes(rule("or", holding, later), now));
-            tellsChange();
+            reportsChange();
         }
     }
 

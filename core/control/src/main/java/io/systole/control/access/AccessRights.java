@@ -15,17 +15,17 @@ public final class AccessRights {
     private static final Set<String> ALL = Set.of("/cib", "//cib", "/*");
 
     /// Pacemaker does not apply the lists to them.
-    private static final Set<String> ALMIGHTY = Set.of("root", "hacluster");
+    private static final Set<String> SUPERUSERS = Set.of("root", "hacluster");
 
     private AccessRights() {}
 
-    public static boolean isAlmighty(String user) {
-        return ALMIGHTY.contains(user);
+    public static boolean isSuperuser(String user) {
+        return SUPERUSERS.contains(user);
     }
 
     /// Whether the lists are in use, and hold for this user.
     static boolean restrict(Element document, String user) {
-        return !isAlmighty(user)
+        return !isSuperuser(user)
                 && CibDocument.option(document, "enable-acl")
                         .filter(LenientParser::isTrue)
                         .isPresent();
@@ -34,7 +34,7 @@ public final class AccessRights {
     /// @param document whole, or as Pacemaker shows it to this user
     /// @param groups of the user
     public static UserRole of(Element document, String user, Set<String> groups) {
-        if (isAlmighty(user)) return UserRole.OPERATOR;
+        if (isSuperuser(user)) return UserRole.OPERATOR;
         // Each document has this section, unless the lists hide it.
         if (document.child("configuration").flatMap(it -> it.child("crm_config")).isEmpty())
             return UserRole.EXCLUDED;

@@ -253,7 +253,7 @@ final class BalancePlanner {
         return Optional.empty();
     }
 
-    /// Simulates the request and the removal of its rule, and continues from there if all is well.
+    /// Simulates the request and the removal of its rule, and continues from there if there is no problem.
     private Optional<BalanceMove> attempt(Loads.Move move) {
         String vm = move.vm().resource();
         String movable = movable(vm);

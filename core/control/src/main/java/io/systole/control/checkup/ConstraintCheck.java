@@ -18,7 +18,7 @@ final class ConstraintCheck {
                 .forEach((resource, wish) ->
                         found.accept(
                                 Finding.advice(
-                                        wish.tell(resource) + ", with no expiry.",
+                                        wish.describe(resource) + ", with no expiry.",
                                         "It may be left from an earlier move, and limits where the VM can go.",
                                         "systole unpin " + resource)));
     }

@@ -19,7 +19,7 @@ public record Examined(
         ClusterStatus status,
         List<HostFencing> fencing,
         Optional<Audit> audit,
-        Reported<List<HostScheduler>> schedulers,
+        Reported<List<InstalledScheduler>> schedulers,
         Optional<Boolean> isRecorded) {
 
     Element document() {

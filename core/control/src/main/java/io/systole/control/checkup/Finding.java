@@ -4,11 +4,11 @@ import io.systole.model.Commands;
 import java.util.List;
 import java.util.Optional;
 
-/// Something that should be mended.
+/// Something that should be fixed.
 ///
 /// @param what    what is found, as a sentence
 /// @param why     why it matters, as a sentence
-/// @param command what mends it, or tells more, if that is one line
+/// @param command what fixes it, or reports more, if that is one line
 /// @param steps   the same for each tool
 public record Finding(
         Severity severity,

@@ -11,7 +11,7 @@ import io.systole.model.NodeName;
 import io.systole.scheduler.outage.ResourceImpact.Outage;
 import io.systole.simulator.audit.Audit;
 import io.systole.simulator.audit.AuditFinding;
-import io.systole.simulator.audit.HostEvent;
+import io.systole.simulator.audit.HostScenario;
 import io.systole.simulator.audit.Trial;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -39,7 +39,7 @@ final class HostLossCheck {
                 protection.level() == Level.AT_RISK || protection.level() == Level.UNPROTECTED;
         boolean isLastHost =
                 protection.level() == Level.IN_MAINTENANCE && protection.mayLose().isEmpty();
-        // The audit tells the same of all hosts.
+        // The audit reports the same of all hosts.
         if ((isAtRisk || isLastHost)
                 && homeless.isEmpty()
                 && unpromoted.isEmpty()
@@ -74,7 +74,7 @@ final class HostLossCheck {
         var homeless = new LinkedHashMap<List<String>, List<NodeName>>();
         if (cluster.snapshot().observe().isInMaintenanceMode()) return homeless;
         for (Audit audit : cluster.audit().stream().toList())
-            for (Trial trial : audit.trials(HostEvent.LOST, cluster.status().policy())) {
+            for (Trial trial : audit.trials(HostScenario.LOST, cluster.status().policy())) {
                 List<String> resources =
                         trial.surprises().stream()
                                 .filter(outage -> outage.to().isEmpty())

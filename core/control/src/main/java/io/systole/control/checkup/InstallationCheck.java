@@ -51,11 +51,11 @@ final class InstallationCheck {
                                                 .formatted(cause),
                                         "It is not known whether all hosts run Systole, and the same version.",
                                         "systole scheduler status")));
-        List<HostScheduler> schedulers = cluster.schedulers().orElse(List.of());
+        List<InstalledScheduler> schedulers = cluster.schedulers().orElse(List.of());
         List<NodeName> stock =
                 schedulers.stream()
                         .filter(host -> host.systole().isEmpty())
-                        .map(HostScheduler::host)
+                        .map(InstalledScheduler::host)
                         .toList();
         boolean isMixed = !stock.isEmpty() && stock.size() < schedulers.size();
         if (isMixed)
@@ -85,7 +85,7 @@ final class InstallationCheck {
                             "systole scheduler status"));
     }
 
-    /// Each host tells the version of its Pacemaker by this attribute.
+    /// Each host reports the version of its Pacemaker by this attribute.
     private static void pacemaker(Examined cluster, Consumer<Finding> found) {
         List<String> versions =
                 cluster.document().child("status").stream()

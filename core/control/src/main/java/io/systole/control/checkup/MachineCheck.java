@@ -148,20 +148,20 @@ final class MachineCheck {
 
     private void changes(Consumer<Finding> found) {
         if (cluster.snapshot().policy() == Policy.PACEMAKER) return;
-        List<String> inVain =
+        List<String> ineffective =
                 those(machine ->
                         overwritesDefinition(machine)
                                 && setting(machine, "on-change")
                                         .filter("keep"::equalsIgnoreCase)
                                         .isPresent());
-        if (!inVain.isEmpty())
+        if (!ineffective.isEmpty())
             found.accept(
                     Finding.warning(
                             "on-change=keep has no effect on %s: a changed parameter reboots the VM."
-                                    .formatted(NameList.and(inVain)),
+                                    .formatted(NameList.and(ineffective)),
                             "With save_config_on_stop or sync_config_on_stop, checking a new config file would overwrite it."
-                                    + others(inVain),
-                            command(inVain, "on-change", "restart")));
+                                    + others(ineffective),
+                            command(ineffective, "on-change", "restart")));
         List<String> undecided =
                 those(machine ->
                         setting(machine, "on-change").isEmpty() && !overwritesDefinition(machine));
@@ -184,18 +184,19 @@ final class MachineCheck {
 
     private void migrationChecks(Consumer<Finding> found) {
         if (pacemaker.recordsMigrationsSeparately()) return;
-        List<String> inVain =
+        List<String> ineffective =
                 those(machine ->
                         setting(machine, "migration-check")
                                 .filter(level -> !level.equals("0"))
                                 .isPresent());
-        if (!inVain.isEmpty())
+        if (!ineffective.isEmpty())
             found.accept(
                     Finding.warning(
-                            "migration-check has no effect on %s.".formatted(NameList.and(inVain)),
+                            "migration-check has no effect on %s."
+                                    .formatted(NameList.and(ineffective)),
                             "It needs Pacemaker 2.1.5 or later. Upgrade Pacemaker, or turn the check off."
-                                    + others(inVain),
-                            command(inVain, "migration-check", "0")));
+                                    + others(ineffective),
+                            command(ineffective, "migration-check", "0")));
     }
 
     /// The agents ignore the level of a monitor. Only their scripts see it.

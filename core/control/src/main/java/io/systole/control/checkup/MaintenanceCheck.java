@@ -5,7 +5,7 @@ import io.systole.control.text.AuditProblem;
 import io.systole.scheduler.outage.Fix;
 import io.systole.simulator.audit.Audit;
 import io.systole.simulator.audit.AuditFinding;
-import io.systole.simulator.audit.HostEvent;
+import io.systole.simulator.audit.HostScenario;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -29,7 +29,7 @@ final class MaintenanceCheck {
         var findings =
                 audit.findings().stream()
                         .filter(it ->
-                                it.event() != HostEvent.LOST
+                                it.event() != HostScenario.LOST
                                         && it.effect() != AuditFinding.Effect.UNPROMOTED)
                         .toList();
         AuditProblem.of(findings)

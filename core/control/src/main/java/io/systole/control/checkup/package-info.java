@@ -1,4 +1,4 @@
-/// What could hurt a cluster one day, and the commands that mend it.
+/// What could hurt a cluster one day, and the commands that fix it.
 @NullMarked
 package io.systole.control.checkup;
 

@@ -2,7 +2,7 @@ package io.systole.control.comparison;
 
 import static java.util.stream.Collectors.joining;
 
-import io.systole.control.comparison.Action.Kind;
+import io.systole.control.comparison.ComparedAction.Kind;
 import io.systole.scheduler.explain.Why;
 import java.util.List;
 
@@ -12,7 +12,7 @@ public final class ComparisonText {
 
     /// @param before who made the first plan, such as `Pacemaker's own scheduler`
     /// @param after  who made the second
-    public static String tell(PlanComparison comparison, String before, String after) {
+    public static String render(PlanComparison comparison, String before, String after) {
         if (comparison.differences().isEmpty())
             return "For the cluster as it is now, %s decides the same as %s."
                     .formatted(after, before);
@@ -20,7 +20,7 @@ public final class ComparisonText {
                 new StringBuilder(
                         "For the cluster as it is now, %s decides differently from %s:\n"
                                 .formatted(after, before));
-        for (Difference difference : comparison.differences()) {
+        for (PlanDifference difference : comparison.differences()) {
             text.append("  ").append(sentence(difference)).append('\n');
             var explained =
                     difference.whys().stream().filter(why -> !why.because().isEmpty()).toList();
@@ -38,29 +38,31 @@ public final class ComparisonText {
         return text.toString().stripTrailing();
     }
 
-    public static String sentence(Difference difference) {
+    public static String sentence(PlanDifference difference) {
         return "%s would be %s, instead of %s."
                 .formatted(
-                        difference.subject(), tell(difference.after()), tell(difference.before()));
+                        difference.subject(),
+                        render(difference.after()),
+                        render(difference.before()));
     }
 
-    private static String tell(List<Action> actions) {
+    private static String render(List<ComparedAction> actions) {
         if (actions.isEmpty()) return "left as it is";
         return actions.stream()
                 .filter(action -> !endsMigration(action, actions))
-                .map(ComparisonText::tell)
+                .map(ComparisonText::render)
                 .collect(joining(" and "));
     }
 
     /// The stop on the source of a live migration stops nothing.
-    private static boolean endsMigration(Action action, List<Action> all) {
+    private static boolean endsMigration(ComparedAction action, List<ComparedAction> all) {
         return action.kind() == Kind.STOP
                 && all.stream()
                         .anyMatch(other ->
                                 other.kind() == Kind.MIGRATE && other.host().equals(action.host()));
     }
 
-    private static String tell(Action action) {
+    private static String render(ComparedAction action) {
         return switch (action.kind()) {
             case FENCE -> "fenced";
             case UNFENCE -> "unfenced";

@@ -13,7 +13,7 @@ import java.util.Optional;
 /// What a scheduler would do, in a form that does not depend on who wrote the graph.
 ///
 /// @param explanation only Systole has one
-public record Plan(List<Action> actions, Optional<Explanation> explanation) {
+public record Plan(List<ComparedAction> actions, Optional<Explanation> explanation) {
     /// That of a cluster at rest.
     public static final Plan NOTHING = new Plan(List.of(), Optional.empty());
 
@@ -21,8 +21,8 @@ public record Plan(List<Action> actions, Optional<Explanation> explanation) {
         actions =
                 actions.stream()
                         .sorted(
-                                Comparator.comparing(Action::subject)
-                                        .thenComparing(Action::kind)
+                                Comparator.comparing(ComparedAction::subject)
+                                        .thenComparing(ComparedAction::kind)
                                         .thenComparing(action -> action.host().value())
                                         .thenComparing(action ->
                                                 action.target().map(NodeName::value).orElse("")))
@@ -50,20 +50,20 @@ public record Plan(List<Action> actions, Optional<Explanation> explanation) {
                 Optional.empty());
     }
 
-    private static Optional<Action> action(Step step) {
+    private static Optional<ComparedAction> action(Step step) {
         return step.target()
                 .flatMap(host ->
-                        Action.of(
+                        ComparedAction.of(
                                 step.operation(),
                                 step.resource().map(Step.ResourceName::id),
                                 new NodeName(host.name()),
                                 step::meta));
     }
 
-    private static Optional<Action> action(Element step) {
+    private static Optional<ComparedAction> action(Element step) {
         return step.attribute("on_node")
                 .flatMap(host ->
-                        Action.of(
+                        ComparedAction.of(
                                 TaskName.of(step.attribute("operation", "")),
                                 step.child("primitive").map(Element::id),
                                 new NodeName(host),

@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 /// What happens otherwise if one plan takes the place of another. The order of the steps is not compared.
 ///
 /// @param differences by the names of their subjects
-public record PlanComparison(List<Difference> differences) {
+public record PlanComparison(List<PlanDifference> differences) {
     public PlanComparison {
         differences = List.copyOf(differences);
     }
@@ -32,7 +32,7 @@ public record PlanComparison(List<Difference> differences) {
         return new PlanComparison(
                 subjects.stream()
                         .map(subject ->
-                                new Difference(
+                                new PlanDifference(
                                         subject,
                                         first.getOrDefault(subject, List.of()),
                                         second.getOrDefault(subject, List.of()),
@@ -44,12 +44,14 @@ public record PlanComparison(List<Difference> differences) {
     }
 
     public boolean disturbs() {
-        return differences.stream().anyMatch(Difference::disturbs);
+        return differences.stream().anyMatch(PlanDifference::disturbs);
     }
 
-    private static Map<String, List<Action>> bySubject(Plan plan) {
+    private static Map<String, List<ComparedAction>> bySubject(Plan plan) {
         return plan.actions().stream()
-                .collect(Collectors.groupingBy(Action::subject, TreeMap::new, Collectors.toList()));
+                .collect(
+                        Collectors.groupingBy(
+                                ComparedAction::subject, TreeMap::new, Collectors.toList()));
     }
 
     private static List<String> fencingReasons(Explanation explanation, String host) {

@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// Tells from each document of a series what has happened since the one before. Events and histories are both made of it.
+/// Derives from each document of a series what has happened since the one before. Events and histories are both made of it.
 final class ClusterChanges {
     /// @param operations begun or ended, the oldest first. Not the stops that only clear up after a migration
     /// @param removedCopies the stops of what a probe had found on the target of a failed migration
@@ -22,7 +22,7 @@ final class ClusterChanges {
     private final NewOperations operations = new NewOperations();
     private final FalseAlarms alarms = new FalseAlarms();
     private final MigrationEnds ends = new MigrationEnds();
-    private final Membership membership = new Membership(ends);
+    private final MembershipChanges membership = new MembershipChanges(ends);
     private final CheckChanges checks;
     private Element last;
 

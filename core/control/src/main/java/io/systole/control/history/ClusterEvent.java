@@ -84,7 +84,7 @@ public sealed interface ClusterEvent {
         }
     }
 
-    /// Its check has passed, it starts anew, or an operator has dismissed the failure.
+    /// Its check has passed, it starts again, or an operator has dismissed the failure.
     record ReportEnded(String resource) implements OfResource {}
 
     default String message() {

@@ -1,7 +1,7 @@
 package io.systole.control.history;
 
 import io.systole.cib.document.Element;
-import io.systole.cib.patch.Version;
+import io.systole.cib.patch.CibVersion;
 import io.systole.control.Bookkeeping;
 import io.systole.control.CibDocument;
 import io.systole.control.ConfigurationDifference;
@@ -16,12 +16,12 @@ import java.util.function.Function;
 /// The changes of the configuration.
 ///
 /// @param changes   the oldest first. The first one is the oldest configuration that is known
-/// @param documents tells the document after a change; with its configuration, if with nothing else
+/// @param documents returns the document after a change; with its configuration, if with nothing else
 public record ConfigurationHistory(List<Change> changes, Function<Change, Element> documents) {
     /// A changed configuration.
     ///
     /// @param number  the version of the document without the changes of its status: `0.42`
-    /// @param at      when this host was told of it
+    /// @param at      when this host was notified of it
     /// @param by      who changed it, if that is known: `root on xen1 (cibadmin)`
     /// @param changes what changed, a line for each setting; none for the oldest
     /// @param edits   the same without Systole's own bookkeeping
@@ -54,12 +54,12 @@ public record ConfigurationHistory(List<Change> changes, Function<Change, Elemen
         past.between(from, until, pass::accept);
         present.ifPresent(it -> {
             pass.accept(new Entry(until, new CibUpdate(it, Optional.empty())));
-            pass.tellAuthor(it);
+            pass.noteAuthor(it);
         });
         return pass.history();
     }
 
-    /// The configuration of that number, also if the number tells the changes of the status.
+    /// The configuration of that number, also if the number shows the changes of the status.
     public Optional<Change> find(String number) {
         return changes.reversed().stream()
                 .filter(change ->
@@ -92,13 +92,13 @@ public record ConfigurationHistory(List<Change> changes, Function<Change, Elemen
             Element document = entry.update().document();
             boolean isChange =
                     changes.isEmpty() || !CibDocument.isSame(documents.getLast(), document);
-            // A document after a patch still tells who made the change before.
-            if (!isChange || entry.update().patch().isPresent()) tellAuthor(document);
+            // A document after a patch still shows who made the change before.
+            if (!isChange || entry.update().patch().isPresent()) noteAuthor(document);
             if (isChange) add(entry.at(), document);
         }
 
         private void add(Instant at, Element document) {
-            Version version = Version.of(document);
+            CibVersion version = CibVersion.of(document);
             changes.add(
                     new Change(
                             version.adminEpoch() + "." + version.epoch(),
@@ -116,7 +116,7 @@ public record ConfigurationHistory(List<Change> changes, Function<Change, Elemen
         }
 
         /// Of the latest change, unless it is known.
-        private void tellAuthor(Element document) {
+        private void noteAuthor(Element document) {
             if (changes.isEmpty() || changes.getLast().by().isPresent()) return;
             Optional<String> author =
                     document.attribute("update-user")

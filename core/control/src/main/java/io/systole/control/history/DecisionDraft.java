@@ -43,7 +43,7 @@ final class DecisionDraft {
                 && departure.failure().isEmpty();
     }
 
-    /// Ends an operation whose result will never be told.
+    /// Ends an operation whose result will never be reported.
     void cutOff(PastOperation pending, HostEvent loss) {
         add(pending.cutOff(loss.host() + " went down", loss.at()), Optional.empty());
     }
@@ -55,7 +55,7 @@ final class DecisionDraft {
                         Movements.of(
                                 resource,
                                 ofIt.values().stream().map(it -> it.with(reports)).toList())));
-        // Of a clone, other instances go on.
+        // Of a clone, other instances keep running.
         if (!downs.isEmpty())
             downs.keySet().retainAll(CibReader.understand(decision.before()).resources().single());
         movements.replaceAll(movement ->

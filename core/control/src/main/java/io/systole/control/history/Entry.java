@@ -4,6 +4,6 @@ import java.time.Instant;
 
 /// The document after a change.
 ///
-/// @param at     when this host was told of it
+/// @param at     when this host was notified of it
 /// @param update without a patch, changes may have been missed before it
 public record Entry(Instant at, CibUpdate update) {}

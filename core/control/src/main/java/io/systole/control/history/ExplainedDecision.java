@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 /// A decision of the past with its reasons.
 ///
 /// @param number        the version of the document in which it shows first
-/// @param at            when a host was told of it
+/// @param at            when a host was notified of it
 /// @param policy        by which it was decided
 /// @param configuration what had changed since the decision before, line by line
 public record ExplainedDecision(

@@ -31,7 +31,7 @@ public final class HistoryPass implements Consumer<Entry> {
     private final Map<String, DecisionDraft> migrations = new HashMap<>();
 
     private final Map<NodeName, Map<String, Pending>> pending = new HashMap<>();
-    private final Map<NodeName, Instant> lastHeard = new HashMap<>();
+    private final Map<NodeName, Instant> lastSeen = new HashMap<>();
 
     /// They may come after the results that they are about.
     private final Map<String, MigrationReport> reports = new HashMap<>();
@@ -79,10 +79,10 @@ public final class HistoryPass implements Consumer<Entry> {
     private HostEvent backdated(HostEvent event) {
         if (event.what() != HostEvent.Kind.LOST && event.resources().isEmpty()) return event;
         Instant silent = event.at().minus(lossDelay);
-        Instant heard = lastHeard.getOrDefault(event.host(), silent);
+        Instant seen = lastSeen.getOrDefault(event.host(), silent);
         return new HostEvent(
                 event.number(),
-                heard.isAfter(silent) ? heard : silent,
+                seen.isAfter(silent) ? seen : silent,
                 event.host(),
                 event.what(),
                 event.resources(),
@@ -92,7 +92,7 @@ public final class HistoryPass implements Consumer<Entry> {
     private void follow(HostEvent event) {
         hosts.add(event);
         downtimes.follow(event);
-        lastHeard.put(event.host(), event.at());
+        lastSeen.put(event.host(), event.at());
         var unfinished = pending.remove(event.host());
         if (unfinished != null
                 && (event.what() == HostEvent.Kind.LOST || event.what() == HostEvent.Kind.FENCED))
@@ -100,7 +100,7 @@ public final class HistoryPass implements Consumer<Entry> {
     }
 
     private void follow(PastOperation operation, Entry before, Entry entry) {
-        lastHeard.put(operation.host(), entry.at());
+        lastSeen.put(operation.host(), entry.at());
         var onHost = pending.computeIfAbsent(operation.host(), _ -> new HashMap<>());
         onHost.remove(operation.resource());
         Optional<Downtimes.Down> down = downtimes.follow(operation);

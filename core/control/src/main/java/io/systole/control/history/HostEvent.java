@@ -12,7 +12,7 @@ import java.util.Optional;
 
 /// A host has gone, or has come.
 ///
-/// @param number the version of the document in which it shows first; none if only the fencer tells of it
+/// @param number the version of the document in which it shows first; none if only the fencer reports it
 /// @param resources what went down with the host, without clones
 /// @param by the host that did the fencing, if that is known
 public record HostEvent(
@@ -33,7 +33,7 @@ public record HostEvent(
         JOINED
     }
 
-    /// How far apart the fencer and the document may tell of the same fencing.
+    /// How far apart the fencer and the document may report the same fencing.
     private static final Duration SAME_FENCING = Duration.ofSeconds(30);
 
     public HostEvent {
@@ -59,7 +59,7 @@ public record HostEvent(
                     events.stream()
                             .filter(event -> event.mayBe(fencing))
                             .min(Comparator.comparing(event -> event.distance(fencing)));
-            var told =
+            var reported =
                     new HostEvent(
                             same.flatMap(HostEvent::number),
                             same.map(HostEvent::at).orElse(fencing.at()),
@@ -67,8 +67,9 @@ public record HostEvent(
                             kind,
                             same.map(HostEvent::resources).orElse(List.of()),
                             fencing.by());
-            if (same.isPresent()) all.replaceAll(event -> event.equals(same.get()) ? told : event);
-            else all.add(told);
+            if (same.isPresent())
+                all.replaceAll(event -> event.equals(same.get()) ? reported : event);
+            else all.add(reported);
         }
         all.sort(Comparator.comparing(HostEvent::at));
         return List.copyOf(all);

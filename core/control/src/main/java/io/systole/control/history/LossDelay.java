@@ -6,7 +6,7 @@ import io.systole.model.LenientParser;
 import java.time.Duration;
 import java.util.Optional;
 
-/// How long Corosync takes to give up a silent host. A host was lost that much earlier than the document tells. The journal notes it in
+/// How long Corosync takes to give up a silent host. A host was lost that much earlier than the document shows. The journal notes it in
 /// its copies of the document, as Pacemaker does not.
 public final class LossDelay {
     private static final String ATTRIBUTE = "systole-loss-delay-ms";

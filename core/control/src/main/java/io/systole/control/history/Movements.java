@@ -10,7 +10,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 
-/// Tells from the operations of a resource in one decision what became of it.
+/// Derives from the operations of a resource in one decision what became of it.
 final class Movements {
     private final String resource;
     private final Collection<PastOperation> operations;
@@ -60,7 +60,7 @@ final class Movements {
             arrival.ifPresent(arrivals::remove);
         }
         // The host of a successful departure forgets it soon. Where this one did not listen
-        // meanwhile, the arrival tells.
+        // meanwhile, the arrival decides.
         for (PastOperation arrival : arrivals)
             add(
                     Manner.MIGRATED,
@@ -77,7 +77,7 @@ final class Movements {
             boolean isOnlyOne = starts.size() == 1 && stops.size() == 1;
             Optional<PastOperation> stop =
                     isOnlyOne ? Optional.of(stops.getFirst()) : on(start.host(), stops);
-            // A stop that has failed is told by itself.
+            // A stop that has failed is reported by itself.
             stop = stop.filter(it -> it.failure().isEmpty());
             stop.ifPresent(stops::remove);
             PastOperation first = stop.orElse(start);

@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Map;
 
 /// Finds the operations that no document before has shown. After each election of a coordinator the hosts erase their histories and
-/// write them again, partly under other ids, so comparing two documents would tell old operations as new.
+/// write them again, partly under other ids, so comparing two documents would report old operations as new.
 public final class NewOperations {
     /// Of each kind. A history has only a few entries for the same task.
     private static final int REMEMBERED = 6;

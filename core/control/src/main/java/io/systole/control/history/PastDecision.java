@@ -15,7 +15,7 @@ import java.util.Optional;
 /// A transition of the cluster that has moved something.
 ///
 /// @param number    the version of the document in which it shows first: the same on each host that listened
-/// @param at        when this host was told of it
+/// @param at        when this host was notified of it
 /// @param before    the document that it was decided on
 /// @param previous  the document before the decision before, or the first one that was looked at
 public record PastDecision(
@@ -34,7 +34,7 @@ public record PastDecision(
                 .or(() -> isNew ? ofRequest : Optional.empty());
     }
 
-    /// What the documents themselves tell of the cause of a movement. The scheduler can't, as it knows no past.
+    /// What the documents themselves show of the cause of a movement. The scheduler can't, as it knows no past.
     Optional<String> occasion(Movement movement) {
         if (movement.isAfterLoss()) return movement.from().map(host -> host + " went down");
         if (TargetRole.isStopped(before, movement.resource())) return Optional.empty();

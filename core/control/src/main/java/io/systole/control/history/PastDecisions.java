@@ -27,7 +27,7 @@ public interface PastDecisions {
     /// The decisions since a moment, with the movements that are meant.
     ExplainedHistory since(Instant from, Predicate<Movement> isMeant);
 
-    /// Several that a host was told of at once have the same number.
+    /// Several that a host was notified of at once have the same number.
     List<ExplainedDecision> find(String number);
 
     /// With what the fencer knows, and only about the resources and hosts that are meant.

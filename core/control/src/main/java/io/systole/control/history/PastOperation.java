@@ -2,7 +2,7 @@ package io.systole.control.history;
 
 import io.systole.cib.status.HistoryEntry;
 import io.systole.cib.status.MigrationReport;
-import io.systole.cib.status.Route;
+import io.systole.cib.status.MigrationRoute;
 import io.systole.model.ExecutionStatus;
 import io.systole.model.ExitCode;
 import io.systole.model.NodeName;
@@ -122,11 +122,11 @@ public record PastOperation(String resource, NodeName host, HistoryEntry entry) 
     }
 
     public NodeName source() {
-        return entry.route().map(Route::source).orElse(UNNAMED);
+        return entry.route().map(MigrationRoute::source).orElse(UNNAMED);
     }
 
     public NodeName target() {
-        return entry.route().map(Route::target).orElse(UNNAMED);
+        return entry.route().map(MigrationRoute::target).orElse(UNNAMED);
     }
 
     /// Counts the operations of a host.

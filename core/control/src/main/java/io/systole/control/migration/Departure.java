@@ -18,7 +18,7 @@ final class Departure {
     /// A migration that is about to end may delay urgent work for so long.
     private static final Duration GRACE = Duration.ofSeconds(2);
 
-    /// At its timeout the agent is killed, after which libvirt may go on copying and Xen may leave the guest suspended.
+    /// At its timeout the agent is killed, after which libvirt may keep copying and Xen may leave the guest suspended.
     private static final Duration BEFORE_TIMEOUT = Duration.ofSeconds(10);
 
     /// libvirt doesn't answer during the final pause, and doesn't know the guest once it has left.

@@ -102,7 +102,7 @@ public sealed interface Query {
                                     .paragraph(
                                             HostStateText.why(cluster.view(), new NodeName(name)))
                                     .toString()
-                            : WhyText.tell(Reasons.why(now, name), display));
+                            : WhyText.render(Reasons.why(now, name), display));
         }
 
         @Override
@@ -127,7 +127,7 @@ public sealed interface Query {
 
         @Override
         public String text(OperatedCluster cluster, Display display, AnsiColors colors) {
-            return WhyText.tell(
+            return WhyText.render(
                     Reasons.whyNot(cluster.snapshot(), resource, new NodeName(host)), display);
         }
 

@@ -60,7 +60,7 @@ public final class StatusTable {
                 .flatMap(resource ->
                         resource.wishes().stream()
                                 .map(wish ->
-                                        wish.tell(resource.group().orElse(resource.id()))
+                                        wish.describe(resource.group().orElse(resource.id()))
                                                 + elsewhere(resource, wish)))
                 .distinct()
                 .forEach(wish -> lines.add(wish + "."));

@@ -23,7 +23,7 @@ public sealed interface Shutdown {
     /// Exactly half of the votes would be left, and `auto_tie_breaker` decides.
     record Tie() implements Shutdown {}
 
-    /// Corosync has not told its votes.
+    /// Corosync has not reported its votes.
     record Unknown() implements Shutdown {}
 
     default boolean isHarmless() {

@@ -34,10 +34,10 @@ public record AvoidResource(String resource, NodeName host, Optional<Instant> un
         return ActiveOnHost.hosts(view.document(), resource).contains(host)
                 ? new Progress.Blocked(
                         "%s, but still runs there. `systole why %s` explains why."
-                                .formatted(wish().tell(resource), resource))
+                                .formatted(wish().describe(resource), resource))
                 : new Progress.Done(
                         "%s. To end it: systole unpin %s"
-                                .formatted(wish().tell(resource), resource));
+                                .formatted(wish().describe(resource), resource));
     }
 
     @Override

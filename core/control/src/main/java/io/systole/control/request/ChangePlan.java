@@ -186,7 +186,7 @@ public record ChangePlan(Snapshot before, Element changed, Schedule schedule, Im
 
     /// A resource leaves the host to which it is pinned, because that is drained.
     public record OverriddenPin(String resource, NodeName host, Optional<String> reason) {
-        public String tell() {
+        public String describe() {
             return "%s is pinned to %s%s, but will leave it."
                     .formatted(resource, host, reason.map(it -> " (" + it + ")").orElse(""));
         }
@@ -268,7 +268,7 @@ public record ChangePlan(Snapshot before, Element changed, Schedule schedule, Im
     public List<String> notes(Request request) {
         var notes = new ArrayList<String>();
         cancelled(before, changed).forEach(it -> notes.add(cancellation(it)));
-        overriddenPins().forEach(it -> notes.add(it.tell()));
+        overriddenPins().forEach(it -> notes.add(it.describe()));
         problems().forEach(it -> notes.add(it.sentence()));
         warningsBeside(request.defects(this)).forEach(it -> notes.add(it.sentence()));
         postCopyWarnings().forEach(notes::add);
@@ -334,7 +334,7 @@ public record ChangePlan(Snapshot before, Element changed, Schedule schedule, Im
         return text.toString();
     }
 
-    /// Why a resource that shall be stopped would go on running.
+    /// Why a resource that shall be stopped would keep running.
     Optional<String> whyNotStopped(String resource) {
         List<String> parts = Names.parts(before.document(), resource);
         boolean isStopped =
@@ -346,7 +346,7 @@ public record ChangePlan(Snapshot before, Element changed, Schedule schedule, Im
                 "The cluster would not stop %s.\n%s"
                         .formatted(
                                 resource,
-                                WhyText.tell(
+                                WhyText.render(
                                                 new Answers(
                                                         Advisor.of(schedule).why(resource),
                                                         List.of(),
@@ -382,7 +382,9 @@ public record ChangePlan(Snapshot before, Element changed, Schedule schedule, Im
     private static Optional<String> whyNotThere(Snapshot cluster, String resource, NodeName host) {
         return away(cluster, resource, host)
                 .map(answer ->
-                        WhyText.tell(Answers.whyNot(Optional.of(answer), OperatorWords.of(cluster)))
+                        WhyText.render(
+                                        Answers.whyNot(
+                                                Optional.of(answer), OperatorWords.of(cluster)))
                                 .strip());
     }
 

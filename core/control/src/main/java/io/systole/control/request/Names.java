@@ -26,8 +26,8 @@ public final class Names {
     }
 
     /// A correction if there is one, else the other sentence.
-    public static String guess(String wrong, List<String> known, String otherwise) {
-        String guess = new SpellingSuggestion(known).advice(wrong);
+    public static String guess(String misspelled, List<String> known, String otherwise) {
+        String guess = new SpellingSuggestion(known).advice(misspelled);
         return guess.isEmpty() ? otherwise : guess;
     }
 

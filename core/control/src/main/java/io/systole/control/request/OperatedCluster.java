@@ -72,7 +72,7 @@ public final class OperatedCluster {
             events.add(new Event(time.instant(), event.message(), Optional.of(event)));
     }
 
-    public synchronized void tell(String sentence) {
+    public synchronized void announce(String sentence) {
         events.add(new Event(time.instant(), sentence, Optional.empty()));
     }
 

@@ -40,10 +40,10 @@ public record PinResource(String resource, NodeName host, Optional<Instant> unti
         return ActiveOnHost.hosts(view.document(), resource).contains(host)
                 ? new Progress.Done(
                         "%s, and runs there. To end it: systole unpin %s"
-                                .formatted(wish().tell(resource), resource))
+                                .formatted(wish().describe(resource), resource))
                 : new Progress.Blocked(
                         "%s, but does not run there. `systole why-not %s %s` shows the reason."
-                                .formatted(wish().tell(resource), resource, host));
+                                .formatted(wish().describe(resource), resource, host));
     }
 
     private boolean runs(ClusterView view) {

@@ -7,7 +7,7 @@ import io.systole.model.NodeName;
 import java.util.List;
 import java.util.Optional;
 
-/// What would follow from a supposition, with a timetable: the plan as the API tells it.
+/// What would follow from a supposition, with a timetable: the plan as the API reports it.
 ///
 /// @param takes     estimated seconds until all is done
 /// @param refusals  why dependencies or separations can't be changed as supposed, as sentences
@@ -39,7 +39,7 @@ public record PlanReport(
 
     /// @param starts estimated seconds from the beginning
     /// @param takes  estimated seconds
-    /// @param fails  as supposed: it runs on where it is, unless an outage follows. A later step tells of the next attempt
+    /// @param fails  as supposed: it runs on where it is, unless an outage follows. A later step reports the next attempt
     /// @param reason sentences, each the reason of the one before
     public record PlannedStep(
             String vm,

@@ -23,7 +23,7 @@ import java.util.Set;
 
 /// What a transition moves and interrupts, with times from the beginning of the whole plan.
 record PlannedTransition(List<PlannedStep> steps, List<PlannedOutage> outages, Duration ends) {
-    /// @param resources those that are told of
+    /// @param resources those that are reported
     /// @param failing   resources whose live migration fails, which ends the transition
     static PlannedTransition of(
             Schedule schedule,

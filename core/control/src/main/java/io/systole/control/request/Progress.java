@@ -21,8 +21,8 @@ public sealed interface Progress {
     /// Present while it is unclear where a part of the resource runs.
     static Optional<Progress> ofDoubt(ClusterView view, String resource) {
         for (Doubt doubt : view.doubts(resource)) {
-            if (doubt.endsByItself()) return Optional.of(new UnderWay(doubt.tell()));
-            if (view.isSettled(resource)) return Optional.of(new Blocked(doubt.tell()));
+            if (doubt.endsByItself()) return Optional.of(new UnderWay(doubt.describe()));
+            if (view.isSettled(resource)) return Optional.of(new Blocked(doubt.describe()));
         }
         return Optional.empty();
     }

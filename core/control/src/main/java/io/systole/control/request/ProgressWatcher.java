@@ -20,7 +20,7 @@ import java.util.function.Function;
 
 /// Waits until a goal is reached. Meanwhile it reports events, and makes the changes that are due after a request.
 public final class ProgressWatcher {
-    /// After so long without news it tells what is waited for.
+    /// After so long without news it reports what is waited for.
     private static final Duration LONGEST_SILENCE = Duration.ofSeconds(20);
 
     private final OperatedCluster cluster;
@@ -28,7 +28,7 @@ public final class ProgressWatcher {
     private final RequestScope scope = new RequestScope();
     private final Map<String, FailedCheck> failedChecks = new LinkedHashMap<>();
     private final Set<String> restarted = new HashSet<>();
-    private int told;
+    private int reported;
     private Instant lastNews;
     private String awaited = "";
     private List<DomainTrouble> troubles = List.of();
@@ -38,7 +38,7 @@ public final class ProgressWatcher {
         this.cluster = cluster;
         this.news = news;
         this.lastNews = cluster.now();
-        this.told = cluster.eventsAfter(0).size();
+        this.reported = cluster.eventsAfter(0).size();
     }
 
     public RequestScope scope() {
@@ -50,7 +50,7 @@ public final class ProgressWatcher {
     public Progress until(Function<ClusterView, Progress> goal, Instant latest)
             throws InterruptedException {
         String lastNote = "";
-        String toldNote = "";
+        String reportedNote = "";
         lastNews = cluster.now();
         while (true) {
             boolean isChanged = cluster.followUp();
@@ -60,14 +60,14 @@ public final class ProgressWatcher {
                             ? goal.apply(view)
                             : Progress.notJoined();
             if (progress instanceof Progress.UnderWay(var note)) {
-                if (!note.isEmpty() && !note.equals(toldNote)) {
-                    cluster.tell(note);
-                    toldNote = note;
+                if (!note.isEmpty() && !note.equals(reportedNote)) {
+                    cluster.announce(note);
+                    reportedNote = note;
                 }
                 lastNote = note;
             }
-            tellTroubles();
-            tellNews();
+            reportTroubles();
+            reportNews();
             boolean isOver = !isChanged && !(progress instanceof Progress.UnderWay);
             if (isOver) return progress;
             if (cluster.now().isAfter(latest)) return new Progress.UnderWay(lastNote);
@@ -118,15 +118,15 @@ public final class ProgressWatcher {
                 && failedChecks.get(vm).occasion() != FailedCheck.Occasion.START) restarted.add(vm);
     }
 
-    private void tellTroubles() {
+    private void reportTroubles() {
         List<DomainTrouble> known = troubles;
         troubles = cluster.cluster().domainTroubles();
-        for (DomainTrouble it : troubles) if (!known.contains(it)) cluster.tell(it.sentence());
+        for (DomainTrouble it : troubles) if (!known.contains(it)) cluster.announce(it.sentence());
     }
 
-    private void tellNews() {
-        var events = cluster.eventsAfter(told);
-        told += events.size();
+    private void reportNews() {
+        var events = cluster.eventsAfter(reported);
+        reported += events.size();
         for (Event event : events)
             if (event.source().map(scope::follow).orElse(true)) {
                 lastNews = cluster.now();
@@ -139,7 +139,7 @@ public final class ProgressWatcher {
         if (cluster.now().isBefore(lastNews.plus(LONGEST_SILENCE))) return;
         lastNews = cluster.now();
         String now = WaitingText.of(cluster.view()).orElse(awaited);
-        if (!now.equals(awaited)) cluster.tell(now);
+        if (!now.equals(awaited)) cluster.announce(now);
         awaited = now;
     }
 }

@@ -100,7 +100,7 @@ public record RemoveVm(String vm, boolean isStopping) implements VmRequest {
                         .filter(it -> it.id().equals(vm))
                         .flatMap(it -> it.doubt().stream())
                         .findFirst();
-        if (doubt.isPresent()) return Optional.of(doubt.get().tell());
+        if (doubt.isPresent()) return Optional.of(doubt.get().describe());
         if (isStopping) return plan.whyNotStopped(vm);
         return plan.schedule().explanation().summary().changes().stream()
                 .filter(it -> it.resource().equals(vm) && it.verb() == ResourceChange.Verb.STOP)

@@ -325,7 +325,8 @@ public sealed interface Request
                         for (Doubt doubt : view.doubts(resource))
                             if (!doubt.endsByItself())
                                 return new Progress.Blocked(
-                                        "%s is back in service. %s".formatted(host, doubt.tell()));
+                                        "%s is back in service. %s"
+                                                .formatted(host, doubt.describe()));
             boolean isOver =
                     hosts.stream()
                             .allMatch(host ->
@@ -418,7 +419,7 @@ public sealed interface Request
             // A pin keeps the request from being made.
             if (!Migration.isUnderWay(plan.changed(), resource))
                 return Optional.of(
-                        WhyText.tell(Reasons.whyNot(plan.before(), resource, target)).strip());
+                        WhyText.render(Reasons.whyNot(plan.before(), resource, target)).strip());
             // The causes are those with the request in place; the remedies start from the cluster
             // as it is.
             var advice =
@@ -429,7 +430,8 @@ public sealed interface Request
                             .whyNot(parts.getFirst(), target)
                             .map(it -> new Advised<>(it, advice));
             return Optional.of(
-                    WhyText.tell(Answers.whyNot(whyNot, OperatorWords.of(plan.before()))).strip());
+                    WhyText.render(Answers.whyNot(whyNot, OperatorWords.of(plan.before())))
+                            .strip());
         }
 
         @Override

@@ -30,7 +30,7 @@ final class RequestedStop {
     static ImpactReport of(Snapshot changed, String resource, ImpactReport impact) {
         var stop = new RequestedStop(changed, resource);
         return new ImpactReport(
-                impact.impacts().stream().map(stop::told).toList(),
+                impact.impacts().stream().map(stop::asRequested).toList(),
                 impact.stays(),
                 impact.doubts());
     }
@@ -41,7 +41,7 @@ final class RequestedStop {
         return down.with(Restart.end(down.document(), resource));
     }
 
-    private ResourceImpact told(ResourceImpact impact) {
+    private ResourceImpact asRequested(ResourceImpact impact) {
         if (!(impact instanceof Outage outage) || !isPart(outage.root().resource())) return impact;
         boolean isItself = isPart(outage.resource());
         return new Outage(

@@ -39,7 +39,7 @@ public record Rest(boolean atRest, Optional<String> waitingFor, List<ClusterProb
             throws InterruptedException {
         ClusterView view = cluster.view();
         Optional<String> activity = activity(view);
-        Optional<String> told = Optional.empty();
+        Optional<String> reported = Optional.empty();
         Instant since = cluster.now();
         while (true) {
             boolean lasts = cluster.now().isAfter(since.plus(CONFIRMATION));
@@ -57,9 +57,9 @@ public record Rest(boolean atRest, Optional<String> waitingFor, List<ClusterProb
             }
             if (awaited.isPresent() && !cluster.now().isBefore(latest))
                 return new Rest(false, awaited, List.of());
-            if (lasts && !awaited.equals(told)) {
+            if (lasts && !awaited.equals(reported)) {
                 awaited.ifPresent(news);
-                told = awaited;
+                reported = awaited;
             }
             cluster.pause();
             ClusterView next = cluster.view();
@@ -85,7 +85,7 @@ public record Rest(boolean atRest, Optional<String> waitingFor, List<ClusterProb
             return Optional.of("Waiting for systoled on the DC to complete a request.");
         for (AlarmState alarm : view.snapshot().observe().alarms())
             if (alarm instanceof AlarmState.Open open)
-                return Optional.of("Waiting: " + open.tell() + ".");
+                return Optional.of("Waiting: " + open.describe() + ".");
         List<PrimitiveState> states = view.snapshot().observe().primitives();
         for (PrimitiveState it : states)
             if (it.doubt()

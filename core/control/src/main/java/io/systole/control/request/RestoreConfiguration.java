@@ -9,7 +9,7 @@ import java.util.Optional;
 
 /// Goes back to an earlier configuration.
 ///
-/// @param number of that configuration, as `systole config history` tells it
+/// @param number of that configuration, as `systole config history` reports it
 /// @param seen   the document for which the operator has seen what would change
 public record RestoreConfiguration(String number, Element earlier, Element seen)
         implements Request {

@@ -110,7 +110,8 @@ public record RunPlan(List<Turn> turns, boolean isForced) {
         turns.stream().flatMap(it -> it.drain().postCopyWarnings()).distinct().forEach(lines::add);
         var missed = turns.stream().flatMap(it -> it.drain().missedChecks().stream()).toList();
         MissedCheck.warnings(missed).forEach(it -> lines.add(it.sentence()));
-        for (Turn turn : turns) turn.drain().overriddenPins().forEach(it -> lines.add(it.tell()));
+        for (Turn turn : turns)
+            turn.drain().overriddenPins().forEach(it -> lines.add(it.describe()));
         return lines;
     }
 

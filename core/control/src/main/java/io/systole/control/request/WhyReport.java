@@ -13,7 +13,7 @@ import io.systole.simulator.remedy.Advice;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// The answer to "why?" or "why not there?", as the API tells it.
+/// The answer to "why?" or "why not there?", as the API reports it.
 ///
 /// @param thing   the host or resource that was asked about
 /// @param because sentences, each the reason of the one before
@@ -79,7 +79,7 @@ public record WhyReport(
                 .map(it ->
                         new WhyReport(
                                 it.answer().resource(),
-                                it.answer().tell(),
+                                it.answer().describe(),
                                 answers.words().sentences(it.answer().obstacles()),
                                 it.advice().sentences(),
                                 List.of()))

@@ -11,7 +11,7 @@ public record Alternative(Verdict verdict, Optional<Assumption> assumption) {
 
     public enum Verdict {
         GOES_ON,
-        /// It goes on, because a move waits for consent.
+        /// It keeps running, because a move waits for consent.
         HELD,
         SAME,
         UNKNOWN

@@ -6,7 +6,7 @@ import java.util.List;
 
 /// Why a resource was interrupted, and whether it had to be.
 ///
-/// @param input   the file that tells it
+/// @param input   the file that shows it
 /// @param because the scheduler's reasons, without secrets
 public record Diagnosis(
         Kind kind, Origin origin, Alternative continuity, String input, List<Cause.Line> because) {

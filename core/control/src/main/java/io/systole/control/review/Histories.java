@@ -36,10 +36,10 @@ final class Histories {
                 document.children("status").flatMap(it -> it.children("node_state")).toList()) {
             var host = new NodeName(state.attribute("uname", state.id()));
             // Older versions don't record whether a remote node is connected.
-            boolean isUntold =
+            boolean isUnrecorded =
                     state.attribute("remote_node").isPresent()
                             && state.attribute("in_ccm").isEmpty();
-            if (isUntold || CibDocument.isMember(document, host)) members.add(host);
+            if (isUnrecorded || CibDocument.isMember(document, host)) members.add(host);
         }
     }
 

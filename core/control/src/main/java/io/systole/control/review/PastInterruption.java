@@ -8,7 +8,7 @@ import java.util.Optional;
 /// A time in which a resource did not run: from the beginning of its stop to the end of its start.
 ///
 /// @param host        on which it had run
-/// @param onlyPlanned the histories that would tell whether the plan was carried out are erased, or come after the last input
+/// @param onlyPlanned the histories that would show whether the plan was carried out are erased, or come after the last input
 /// @param end         none if no input shows it running again
 public record PastInterruption(
         String resource,
@@ -21,7 +21,7 @@ public record PastInterruption(
 
     public record End(Instant at, NodeName host) {}
 
-    /// How the real length stands to the one that is told.
+    /// How the real length relates to the reported one.
     public enum Accuracy {
         EXACT,
         /// The stop or the start is no longer recorded. A start on the same host overwrites the stop.

@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/// Follows one resource from input to input. The histories tell what happened; the plan before is asked why, and where they are
+/// Follows one resource from input to input. The histories show what happened; the plan before is asked why, and where they are
 /// silent.
 final class ResourceTrail {
     /// From one input to the next.

@@ -3,7 +3,7 @@ package io.systole.control.review;
 import java.time.Instant;
 import java.util.List;
 
-/// What a series of saved inputs tells.
+/// What a series of saved inputs shows.
 ///
 /// @param resources     all that ran at some time, without clones and fence devices
 /// @param interruptions the oldest first

@@ -39,7 +39,7 @@ public final class ReviewPass {
         follow(input, isAfterGap);
     }
 
-    /// @param later a document from after the last input, which tells what became of its plan
+    /// @param later a document from after the last input, which reports what became of its plan
     public Review end(Optional<SavedInput> later) {
         later.ifPresent(it -> follow(it, false));
         var all = new ArrayList<>(ended);

@@ -2,8 +2,8 @@ package io.systole.control.secret;
 
 import io.systole.cib.document.Edit;
 import io.systole.cib.document.Element;
+import io.systole.cib.secret.ConfiguredValues;
 import io.systole.cib.secret.Secrets;
-import io.systole.cib.secret.Settings;
 import io.systole.cib.xml.CibReader;
 import io.systole.scheduler.ReplacedDigests;
 import java.time.Instant;
@@ -38,7 +38,8 @@ public final class MaskedDocument {
     public static Element of(Element document, Instant now) {
         var secrets = Secrets.of(document);
         Element masked =
-                Settings.changed(document, (place, value) -> secrets.masked(place.name(), value));
+                ConfiguredValues.changed(
+                        document, (place, value) -> secrets.masked(place.name(), value));
         if (masked == document) return document;
         var digests =
                 ReplacedDigests.between(
@@ -74,9 +75,9 @@ public final class MaskedDocument {
     /// @param number of that configuration: a mask names it where the secret is another one at present
     public static Element configuration(Element document, String number, Element present) {
         var secrets = Secrets.of(document, present);
-        var now = Settings.of(present);
+        var now = ConfiguredValues.of(present);
         String former = "%s(%s)".formatted(Secrets.MASK, number);
-        return Settings.changed(
+        return ConfiguredValues.changed(
                         document,
                         (place, value) ->
                                 secrets.masked(
@@ -92,15 +93,15 @@ public final class MaskedDocument {
     /// @param past finds a document by the number of its configuration
     public static Unmasked unmasked(
             Element given, Element present, Function<String, Optional<Element>> past) {
-        var now = Settings.of(present);
-        var former = new HashMap<String, Map<Settings.Place, String>>();
+        var now = ConfiguredValues.of(present);
+        var former = new HashMap<String, Map<ConfiguredValues.Place, String>>();
         var unknown = new ArrayList<String>();
         Element whole =
-                Settings.changed(
+                ConfiguredValues.changed(
                         given,
                         (place, value) -> {
                             Matcher mask = MASK.matcher(value);
-                            if (!mask.find() || isOrnament(value)) return value;
+                            if (!mask.find() || isDecoration(value)) return value;
                             var source =
                                     mask.group(1) == null
                                             ? now
@@ -108,7 +109,7 @@ public final class MaskedDocument {
                                                     mask.group(1),
                                                     number ->
                                                             past.apply(number)
-                                                                    .map(Settings::of)
+                                                                    .map(ConfiguredValues::of)
                                                                     .orElse(Map.of()));
                             String truth = source.get(place);
                             if (truth != null
@@ -125,7 +126,7 @@ public final class MaskedDocument {
     }
 
     /// Stars where no secret would be, as in a description.
-    private static boolean isOrnament(String value) {
+    private static boolean isDecoration(String value) {
         return !MASK.matcher(value).matches() && Secrets.withMaskedParts(value, "").equals(value);
     }
 }

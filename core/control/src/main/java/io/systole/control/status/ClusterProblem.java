@@ -51,7 +51,9 @@ public record ClusterProblem(Kind kind, String name, String sentence) {
                 .flatMap(state ->
                         state
                                 .doubt()
-                                .map(it -> new ClusterProblem(Kind.IN_DOUBT, state.id(), it.tell()))
+                                .map(it ->
+                                        new ClusterProblem(
+                                                Kind.IN_DOUBT, state.id(), it.describe()))
                                 .or(() ->
                                         state.blockedMigration()
                                                 .map(it ->

@@ -1,7 +1,7 @@
 package io.systole.control.status;
 
 import io.systole.cib.document.Element;
-import io.systole.cib.patch.Version;
+import io.systole.cib.patch.CibVersion;
 import io.systole.cib.status.FailedCheck;
 import io.systole.control.CibDocument;
 import io.systole.control.ClusterView;
@@ -23,7 +23,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// The state of a cluster, as `systole status` and the API tell it.
+/// The state of a cluster, as `systole status` and the API report it.
 ///
 /// @param index   the version of the document
 /// @param at      by the cluster's clock
@@ -63,7 +63,7 @@ public record ClusterStatus(
         List<PlacedResource> resources =
                 new PlacedResources(view, observed, lost, migrations).all();
         return new ClusterStatus(
-                Version.of(document).toString(),
+                CibVersion.of(document).toString(),
                 snapshot.now(),
                 CibDocument.option(document, "cluster-name").orElse(""),
                 CibDocument.coordinator(document),

@@ -92,15 +92,15 @@ final class HostLosses {
                     "whether the quorum would hold, because Corosync has not reported its votes");
         else if (online.stream().anyMatch(host -> votes.without(List.of(host)).isTie()))
             unknown.add("whether the quorum would hold, because auto_tie_breaker decides");
-        List<String> listless = FenceDevices.withoutHostList(snapshot.document());
+        List<String> withoutHostList = FenceDevices.withoutHostList(snapshot.document());
         if (fencing.stream()
                 .anyMatch(it ->
                         it.trouble().isEmpty()
                                 && it.proof().isEmpty()
-                                && listless.containsAll(it.devices())))
+                                && withoutHostList.containsAll(it.devices())))
             unknown.add(
                     "which hosts %s can reach (`systole fence status` checks)"
-                            .formatted(String.join(", ", listless)));
+                            .formatted(String.join(", ", withoutHostList)));
         return unknown;
     }
 

@@ -17,7 +17,7 @@ import java.util.OptionalLong;
 ///
 /// @param mayShutDown nothing runs there, and the quorum is known to hold without it
 /// @param quorumNote  why an empty host must stay on, or what to mind while it is off
-/// @param memory for resources, in MB, if the configuration tells it
+/// @param memory for resources, in MB, if the configuration shows it
 /// @param drain  if it is drained, or its resources are still on their way back
 public record HostStatus(
         NodeName name,

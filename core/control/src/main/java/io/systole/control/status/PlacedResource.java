@@ -1,6 +1,6 @@
 package io.systole.control.status;
 
-import io.systole.cib.status.Route;
+import io.systole.cib.status.MigrationRoute;
 import io.systole.control.MigrationProgress;
 import io.systole.control.Wish;
 import io.systole.model.NodeName;
@@ -15,12 +15,12 @@ import java.util.OptionalLong;
 /// @param host   where it is, if that is one host
 /// @param hosts  where it is; copies of a clone are on several
 /// @param home   the host that it left for a drain, and to which it goes back
-/// @param memory in MB, if the configuration tells it
+/// @param memory in MB, if the configuration shows it
 /// @param since  since when it is on its host, as far as the cluster remembers
 /// @param group  the group or clone that it is part of
 /// @param wishes the host to which it is pinned, and those that it avoids
-/// @param note   what its state does not tell, without a subject
-/// @param changedSinceStart it went on when its parameters were changed, and has not been started since
+/// @param note   what its state does not show, without a subject
+/// @param changedSinceStart it kept running when its parameters were changed, and has not been started since
 public record PlacedResource(
         String id,
         Kind kind,
@@ -79,7 +79,7 @@ public record PlacedResource(
             OptionalLong round,
             OptionalLong throttle) {
         static Optional<Migration> of(
-                Optional<Route> route, Instant began, Optional<Duration> limit) {
+                Optional<MigrationRoute> route, Instant began, Optional<Duration> limit) {
             return route.map(it ->
                     new Migration(
                             it.source(),

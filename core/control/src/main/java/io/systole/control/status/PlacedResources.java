@@ -153,7 +153,7 @@ final class PlacedResources {
     }
 
     private Optional<String> preference(String id) {
-        return view.forgone().stream()
+        return view.skippedMoves().stream()
                 .filter(it -> it.resource().equals(id))
                 .findFirst()
                 .map(it ->
@@ -199,7 +199,7 @@ final class PlacedResources {
                     status.nodes().isEmpty() ? "the hosts are being probed" : "its host is lost");
         if (status.migration().isInDoubt() && status.pending().isEmpty())
             return Optional.of("the hosts are being probed for it");
-        if (alarms.containsKey(status.id())) return Optional.of(alarms.get(status.id()).tell());
+        if (alarms.containsKey(status.id())) return Optional.of(alarms.get(status.id()).describe());
         if (!status.managed()) return Optional.of("the cluster may not act on it");
         boolean shallLeave = status.nodes().stream().anyMatch(host -> Drain.isOn(document, host));
         var failures = status.failedMigrations();
@@ -252,7 +252,7 @@ final class PlacedResources {
                         Optional.empty(),
                         wishes.getOrDefault(clone, List.of()),
                         Optional.ofNullable(alarms.get(primitive.id()))
-                                .map(AlarmState.Open::tell)
+                                .map(AlarmState.Open::describe)
                                 .or(() -> changeNote(copies)),
                         changeNote(copies).isPresent()));
     }

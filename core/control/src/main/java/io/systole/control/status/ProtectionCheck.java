@@ -184,7 +184,7 @@ final class ProtectionCheck {
         for (AlarmState alarm : observed.alarms())
             if (alarm instanceof AlarmState.Open open)
                 return Optional.of(
-                        atRisk(open.tell(), "`systole status --watch` shows the answer."));
+                        atRisk(open.describe(), "`systole status --watch` shows the answer."));
         // A drain restarts elsewhere what can't migrate.
         if (!view.isSettled() && !drained().isEmpty()) return Optional.empty();
         List<String> down =

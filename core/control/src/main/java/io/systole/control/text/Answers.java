@@ -9,7 +9,7 @@ import io.systole.simulator.remedy.Advised;
 import java.util.List;
 import java.util.Optional;
 
-/// What is told beyond the report, because it was asked for or is worth telling unasked.
+/// What is shown beyond the report, because it was asked for or is worth showing unasked.
 ///
 /// @param whys    answers to "why?"
 /// @param whyNots answers to "why not there?"

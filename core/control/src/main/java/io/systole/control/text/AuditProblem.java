@@ -5,7 +5,7 @@ import static java.util.stream.Collectors.joining;
 import io.systole.model.InstanceName;
 import io.systole.model.NameList;
 import io.systole.simulator.audit.AuditFinding;
-import io.systole.simulator.audit.HostEvent;
+import io.systole.simulator.audit.HostScenario;
 import io.systole.simulator.remedy.Remedy;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -24,7 +24,7 @@ public record AuditProblem(List<AuditFinding> findings) {
             Object cause =
                     it.remedies().stream()
                             .findFirst()
-                            .<Object>map(tried -> tried.remedy().deed())
+                            .<Object>map(tried -> tried.remedy().action())
                             .orElse(List.of(it.root(), it.resources()));
             // A new policy is the fix of many causes.
             boolean isOwn =
@@ -42,7 +42,7 @@ public record AuditProblem(List<AuditFinding> findings) {
     /// `If xen1 is drained or fails, web restarts.`
     public String what() {
         var events = new LinkedHashMap<String, List<String>>();
-        for (HostEvent event : HostEvent.values()) {
+        for (HostScenario event : HostScenario.values()) {
             var hosts =
                     findings.stream()
                             .filter(it -> it.event() == event)
@@ -75,7 +75,7 @@ public record AuditProblem(List<AuditFinding> findings) {
                     condition
                             + subject
                             + (isOne ? " restarts" : " restart")
-                            + (findings.stream().allMatch(it -> it.event() == HostEvent.LOST)
+                            + (findings.stream().allMatch(it -> it.event() == HostScenario.LOST)
                                     ? " on healthy hosts."
                                     : ".");
             case STAY ->
@@ -87,7 +87,7 @@ public record AuditProblem(List<AuditFinding> findings) {
         };
     }
 
-    private static String verb(HostEvent event) {
+    private static String verb(HostScenario event) {
         return switch (event) {
             case DRAINED -> "is drained";
             case LOST -> "fails";

@@ -124,7 +124,7 @@ public final class HostStateText {
                             blocked.awaitsMigration() ? "is not empty yet" : "must stay on",
                             blocked.remaining().stream()
                                     .flatMap(it -> it.doubt().stream())
-                                    .map(Doubt::tell)
+                                    .map(Doubt::describe)
                                     .collect(Collectors.joining(" ")));
         var reasons = new ArrayList<String>();
         for (HostState.Remaining remaining : blocked.remaining())

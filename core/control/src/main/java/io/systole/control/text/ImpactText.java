@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 public final class ImpactText {
     private ImpactText() {}
 
-    public static String tell(ImpactReport impact, Display display) {
+    public static String render(ImpactReport impact, Display display) {
         return withTrouble(new WrappedText(display).paragraph(count(impact)), impact, display);
     }
 
@@ -53,7 +53,7 @@ public final class ImpactText {
         for (HeldResource stay : impact.stays()) {
             if (impact.doubts().stream().anyMatch(it -> it.resource().equals(stay.resource())))
                 continue;
-            text.paragraph("  ", stay.tell());
+            text.paragraph("  ", stay.describe());
             // Resources that are held for one cause have the same fix.
             if (stay.remedies().stream().limit(1).anyMatch(it -> shown.add(it.action())))
                 add(text, "to move it", stay.remedies(), display);

@@ -61,7 +61,7 @@ public final class MaintenanceText {
                         .collect(Collectors.joining("; ", "A maintenance run is open (", ").")));
     }
 
-    /// What to do about a run that may not go on by itself.
+    /// What to do about a run that may not continue by itself.
     public static Optional<String> next(Snapshot cluster) {
         Element document = cluster.document();
         if (unhealthy(document).isPresent()) return unhealthy(document);

@@ -22,11 +22,11 @@ public final class WhyText {
 
     private WhyText() {}
 
-    public static String tell(Answers answers) {
-        return tell(answers, Display.PORTABLE);
+    public static String render(Answers answers) {
+        return render(answers, Display.PORTABLE);
     }
 
-    public static String tell(Answers answers, Display display) {
+    public static String render(Answers answers, Display display) {
         var words = answers.words();
         var paragraphs = new LinkedHashSet<String>();
         for (Advised<Why> advised : answers.whys()) {
@@ -45,7 +45,7 @@ public final class WhyText {
         }
         for (Advised<WhyNot> advised : answers.whyNots()) {
             WhyNot whyNot = advised.answer();
-            var text = new WrappedText(display).paragraph(whyNot.tell());
+            var text = new WrappedText(display).paragraph(whyNot.describe());
             whyNot.what().ifPresent(it -> text.paragraph("  ", it));
             add(text, words.lines(whyNot.obstacles()));
             add(text, advised.advice());
@@ -98,13 +98,14 @@ public final class WhyText {
         text.paragraph("  ", "How the nodes compare:");
         for (NodeRating standing : choice.standings())
             text.labelled(
-                    ("    %-" + width + "s  ").formatted(standing.node()), tell(standing, words));
+                    ("    %-" + width + "s  ").formatted(standing.node()), render(standing, words));
     }
 
-    private static String tell(NodeRating standing, OperatorWords words) {
+    private static String render(NodeRating standing, OperatorWords words) {
         var text = new StringBuilder("score ").append(standing.score());
         if (standing.chosen()) text.append(", chosen");
-        String weights = standing.weights().stream().map(ScorePart::tell).collect(joining(", "));
+        String weights =
+                standing.weights().stream().map(ScorePart::describe).collect(joining(", "));
         if (!weights.isEmpty()) text.append(" (").append(weights).append(')');
 
         // A ban that is listed among the weights needs no sentence, and makes any comparison

@@ -27,7 +27,7 @@ public sealed interface Removal {
 
     record NoQuorum(NodeName runsOn) implements Removal {}
 
-    /// @param all what the hosts have told
+    /// @param all what the hosts have reported
     static Removal of(Sighting copy, List<Sighting> all, XenResources cluster) {
         List<Sighting> related =
                 all.stream()

@@ -6,16 +6,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/// Selects what a host has to tell: its copies, its suspended guests, and its guests of which some host has a copy.
+/// Selects what a host has to report: its copies, its suspended guests, and its guests of which some host has a copy.
 public final class Sightings {
     private Sightings() {}
 
-    /// @param heard     what all hosts had told before the domains were listed
+    /// @param received     what all hosts had reported before the domains were listed
     /// @param resources by the names of their guests; other domains are not ours
     /// @param run       differs from host to host and from boot to boot, as the ids of domains do not
     public static List<Sighting> of(
             NodeName host,
-            List<Sighting> heard,
+            List<Sighting> received,
             List<Domain> domains,
             Map<String, String> resources,
             String run) {
@@ -24,7 +24,9 @@ public final class Sightings {
             String resource = resources.get(domain.guest());
             if (resource == null) continue;
             List<String> marks =
-                    (domain.isCopy() ? Stream.of(mark(domain, run)) : marksOfCopies(domain, heard))
+                    (domain.isCopy()
+                                    ? Stream.of(mark(domain, run))
+                                    : marksOfCopies(domain, received))
                             .toList();
             if (domain.isInTransit() || (!domain.isCopy() && !marks.isEmpty()))
                 sightings.add(new Sighting(host, resource, domain, marks));
@@ -37,7 +39,9 @@ public final class Sightings {
         return run + (copy.isIncoming() ? "-in-" : "-away-") + copy.id();
     }
 
-    private static Stream<String> marksOfCopies(Domain guest, List<Sighting> heard) {
-        return heard.stream().filter(it -> it.isCopyOf(guest)).flatMap(it -> it.marks().stream());
+    private static Stream<String> marksOfCopies(Domain guest, List<Sighting> received) {
+        return received.stream()
+                .filter(it -> it.isCopyOf(guest))
+                .flatMap(it -> it.marks().stream());
     }
 }

@@ -47,7 +47,7 @@ public final class XenResources {
                 .anyMatch(it -> it.attribute("type", "").equals(AGENT));
     }
 
-    /// The entries of the histories that tell of failed migrations, each by a text of its own. Costs little.
+    /// The entries of the histories that show failed migrations, each by a text of its own. Costs little.
     public static List<String> failedMigrations(Element document) {
         return OperationHistories.of(document).migrations().stream()
                 .filter(RecordedMigration::hasFailed)

@@ -33,7 +33,7 @@ class PlanComparisonTest {
         assertTrue(comparison.disturbs());
         assertEquals(
                 "  web would be stopped on a and started on b, instead of migrated from a to b.",
-                ComparisonText.tell(comparison, "old", "new").lines().toList().getLast());
+                ComparisonText.render(comparison, "old", "new").lines().toList().getLast());
     }
 
     @Test
@@ -42,7 +42,7 @@ class PlanComparisonTest {
                 PlanComparison.of(plan(step("stop", "db", "a")), plan(step("start", "web", "a")));
         assertEquals(
                 List.of("db", "web"),
-                comparison.differences().stream().map(Difference::subject).toList());
+                comparison.differences().stream().map(PlanDifference::subject).toList());
         assertFalse(comparison.disturbs());
     }
 

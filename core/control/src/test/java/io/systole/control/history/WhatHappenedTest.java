@@ -65,12 +65,12 @@ class WhatHappenedTest {
                                 Math.min(code, 0),
                                 Math.abs(code),
                                 NOON.getEpochSecond() + second));
-        tell();
+        report();
     }
 
     private void becomes(String state) {
         xen1 = state;
-        tell();
+        report();
     }
 
     private String host(int id, String state) {
@@ -83,7 +83,7 @@ class WhatHappenedTest {
                 .formatted(id, state, own, AGENT);
     }
 
-    private void tell() {
+    private void report() {
         String text =
                 "<cib num_updates='%d' have-quorum='1'><configuration><nodes><node id='1' uname='xen1'/><node id='2' uname='xen2'/></nodes><resources><primitive id='vm' %s/></resources></configuration><status>%s%s</status></cib>"
                         .formatted(entries.size(), AGENT, host(1, xen1), host(2, ONLINE));
@@ -149,9 +149,9 @@ class WhatHappenedTest {
     }
 
     @Test
-    void theFencerTellsWhoHasFencedAndWhatFailed() {
+    void theFencerReportsWhoHasFencedAndWhatFailed() {
         loseXen1DuringAMigration();
-        var told =
+        var reported =
                 HostEvent.withFencings(
                         hosts(),
                         List.of(
@@ -169,8 +169,8 @@ class WhatHappenedTest {
                                         false)));
         assertEquals(
                 List.of(Kind.LOST, Kind.FENCING_FAILED, Kind.FENCED),
-                told.stream().map(HostEvent::what).toList());
-        assertEquals(Optional.of(XEN2), told.getLast().by());
+                reported.stream().map(HostEvent::what).toList());
+        assertEquals(Optional.of(XEN2), reported.getLast().by());
     }
 
     @Test
@@ -198,10 +198,10 @@ class WhatHappenedTest {
         result(1, "stop", 0);
         var known = new TreeMap<>(operations);
         operations.clear();
-        tell();
+        report();
         known.forEach((place, entry) ->
                 operations.put(place, entry.replace("vm_migrate_from_0", "vm_last_0")));
-        tell();
+        report();
         assertEquals(List.of("vm has arrived on xen2."), events());
         assertEquals(1, movements().size());
     }
@@ -212,9 +212,9 @@ class WhatHappenedTest {
         String failure = operations.remove("1migrate_to");
         entries.clear();
         second = 500;
-        tell();
+        report();
         operations.put("1migrate_to", Objects.requireNonNull(failure));
-        tell();
+        report();
         assertEquals(List.of(), events());
     }
 

@@ -13,7 +13,7 @@ import java.util.TreeMap;
 
 /// A failure of a recurring monitor that is not confirmed. The resource counts as healthy.
 ///
-/// The host is asked by starting the monitors of the resource anew: a probe would check less, and the history keeps the
+/// The host is asked by starting the monitors of the resource again: a probe would check less, and the history keeps the
 /// failure of only one monitor. What the next plan must know is a note in their step numbers.
 ///
 /// @param since    when the stage was reached

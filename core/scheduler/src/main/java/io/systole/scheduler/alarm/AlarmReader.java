@@ -74,7 +74,7 @@ public final class AlarmReader {
             List<HistoryEntry> entries) {
         if (!inventory.policy().has(Behavior.RETRY_FAILED_MONITOR)) return Optional.empty();
         for (HistoryEntry entry : entries) {
-            if (!WatchedHistory.tellsOfAlarm(entry)) continue;
+            if (!WatchedHistory.indicatesAlarm(entry)) continue;
             var history = WatchedHistory.of(entries);
             if (history.results().isEmpty() || retries(resource) == 0) break;
             return new AlarmReader(inventory, resource, node, name, history).read();

@@ -34,7 +34,7 @@ record WatchedHistory(List<HistoryEntry> results, List<HistoryEntry> failures) {
         return new WatchedHistory(results, failures);
     }
 
-    static boolean tellsOfAlarm(HistoryEntry entry) {
+    static boolean indicatesAlarm(HistoryEntry entry) {
         return watches(entry) && (hasFailed(entry) || noteOf(entry).isPresent());
     }
 

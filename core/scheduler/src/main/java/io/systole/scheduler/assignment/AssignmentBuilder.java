@@ -13,7 +13,6 @@ import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.inventory.Requires;
 import io.systole.scheduler.inventory.Resource;
 import io.systole.scheduler.placement.Assignment;
-import io.systole.scheduler.placement.ForgoneMove;
 import io.systole.scheduler.placement.Hold;
 import io.systole.scheduler.placement.NodeOrder;
 import io.systole.scheduler.placement.NodeScores;
@@ -22,6 +21,7 @@ import io.systole.scheduler.placement.ResourcePlacement;
 import io.systole.scheduler.placement.ScoreContribution.Cause;
 import io.systole.scheduler.placement.ScoreLine;
 import io.systole.scheduler.placement.ScoreTables;
+import io.systole.scheduler.placement.SkippedMove;
 import io.systole.scheduler.placement.Utilization;
 import io.systole.scheduler.placement.UtilizationLine;
 import io.systole.scheduler.promotion.PromotionBuilder;
@@ -35,7 +35,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// The assignment while it is being made: resources are placed, taken away again, and placed anew.
+/// The assignment while it is being made: resources are placed, taken away again, and placed again.
 ///
 /// All arrays are by resource index.
 final class AssignmentBuilder implements PromotionBuilder {
@@ -59,7 +59,7 @@ final class AssignmentBuilder implements PromotionBuilder {
     private final List<List<Resource>> children = new ArrayList<>();
     private final List<ScoreLine> scoreLines = new ArrayList<>();
     private final List<UtilizationLine> utilizationLines = new ArrayList<>();
-    private final Map<Primitive, ForgoneMove> forgone = new LinkedHashMap<>();
+    private final Map<Primitive, SkippedMove> skippedMoves = new LinkedHashMap<>();
 
     AssignmentBuilder(
             Inventory inventory, Situation situation, Constraints constraints, ScoreTables first) {
@@ -292,8 +292,8 @@ final class AssignmentBuilder implements PromotionBuilder {
         scoreLines.add(line);
     }
 
-    void note(Primitive staying, ForgoneMove move) {
-        forgone.putIfAbsent(staying, move);
+    void note(Primitive staying, SkippedMove move) {
+        skippedMoves.putIfAbsent(staying, move);
     }
 
     void note(UtilizationLine line) {
@@ -382,7 +382,7 @@ final class AssignmentBuilder implements PromotionBuilder {
                 first,
                 scoreLines,
                 utilizationLines,
-                forgone,
+                skippedMoves,
                 preferencesComplete);
     }
 

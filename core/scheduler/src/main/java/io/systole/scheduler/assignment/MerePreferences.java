@@ -9,9 +9,9 @@ import io.systole.scheduler.inventory.ClusterOptions.PlacementStrategy;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.inventory.Resource;
-import io.systole.scheduler.placement.ForgoneMove;
 import io.systole.scheduler.placement.NodeScores;
 import io.systole.scheduler.placement.ScoreContribution.Cause;
+import io.systole.scheduler.placement.SkippedMove;
 import io.systole.scheduler.placement.Utilization;
 import io.systole.scheduler.situation.Situation;
 import java.util.ArrayDeque;
@@ -63,17 +63,17 @@ final class MerePreferences {
                         .or(() -> drivenAway(party, best));
         if (spared.isEmpty()) return best;
         Predicate<Node> isCalledTo =
-                node -> isUrged(party, home, node) || pull(scores, node) > pull(scores, home);
+                node -> isForced(party, home, node) || pull(scores, node) > pull(scores, home);
         if (isCalledTo.test(best)) return best;
         for (Node node : builder.order().sorted(scores, Optional.of(home)))
             if (builder.isOpen(node, scores)
                     && scores.of(node).compareTo(scores.of(home)) > 0
                     && isCalledTo.test(node)) return node;
-        note(party, home, new ForgoneMove(primitive, best, spared.get()));
+        note(party, home, new SkippedMove(primitive, best, spared.get()));
         return home;
     }
 
-    /// Whether the promoted instance keeps its role against one with more points, for the sake of a service that runs with it.
+    /// Whether the promoted instance keeps its role against one with more points, for a service that runs with it.
     boolean keepsRole(Resource promoted, Resource rival) {
         Node home = builder.location(promoted).orElseThrow();
         Node target = builder.location(rival).orElseThrow();
@@ -92,13 +92,13 @@ final class MerePreferences {
         party.addAll(promoted.primitives());
         if (spared.isEmpty()
                 || context.inventory.nodes().stream()
-                        .anyMatch(node -> builder.isUsable(node) && isUrged(party, home, node)))
+                        .anyMatch(node -> builder.isUsable(node) && isForced(party, home, node)))
             return false;
-        note(party, home, new ForgoneMove(spared.get(), target, spared.get()));
+        note(party, home, new SkippedMove(spared.get(), target, spared.get()));
         return true;
     }
 
-    private void note(Set<Primitive> party, Node home, ForgoneMove move) {
+    private void note(Set<Primitive> party, Node home, SkippedMove move) {
         for (Primitive member : party) if (mayRunOn(member, home)) builder.note(member, move);
     }
 
@@ -149,7 +149,7 @@ final class MerePreferences {
     }
 
     /// Whether a request, or the state of the nodes, speaks for the target.
-    private boolean isUrged(Set<Primitive> party, Node home, Node target) {
+    private boolean isForced(Set<Primitive> party, Node home, Node target) {
         var wishes =
                 party.stream()
                         .flatMap(it -> it.lineage().stream())

@@ -57,7 +57,7 @@ final class Rebalancing {
     }
 
     /// Whether the new balance lasts: the nodes must differ by more than the resource weighs. Otherwise the move would just
-    /// reverse the difference, and the resource could move back and forth for ever.
+    /// reverse the difference, and the resource could move back and forth forever.
     private boolean lasts(Primitive resource, Node from, Node to) {
         var need = Utilization.read(resource.utilization());
         if (inventory.options().placement() != PlacementStrategy.BALANCED || need.isEmpty())

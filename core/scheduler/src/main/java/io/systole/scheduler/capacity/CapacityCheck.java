@@ -72,7 +72,7 @@ public record CapacityCheck(List<Node> tooSmall, Optional<Node> recommended) {
             List<Node> nodes, Function<Node, Utilization> free) {
         return nodes.stream()
                 .reduce((best, node) ->
-                        free.apply(node).compareRoominess(free.apply(best)) < 0 ? node : best);
+                        free.apply(node).compareFreeCapacity(free.apply(best)) < 0 ? node : best);
     }
 
     /// Returns nothing if several nodes are equally capable.
@@ -81,7 +81,9 @@ public record CapacityCheck(List<Node> tooSmall, Optional<Node> recommended) {
         boolean tied = false;
         for (Node node : nodes) {
             int order =
-                    best.isEmpty() ? -1 : free.apply(node).compareRoominess(free.apply(best.get()));
+                    best.isEmpty()
+                            ? -1
+                            : free.apply(node).compareFreeCapacity(free.apply(best.get()));
             if (order < 0) best = Optional.of(node);
             tied = order == 0 || (tied && order > 0);
         }

@@ -14,7 +14,7 @@ import java.util.Optional;
 
 /// Checks three promises, for every order in which the steps of a graph may run and every step that may fail:
 ///
-/// 1. Nothing is stopped or demoted beneath a resource that goes on and needs it.
+/// 1. Nothing is stopped or demoted beneath a resource that keeps running and needs it.
 /// 2. Nothing starts or arrives before what it needs is ready.
 /// 3. Nothing is active twice.
 public final class PlanCheck {
@@ -115,7 +115,7 @@ public final class PlanCheck {
                 .anyMatch(it -> it.id() == down.id() || order.precedes(Optional.of(down), it));
     }
 
-    /// A recovery and a shutdown can't wait for ever: only for the users on their node that the cluster may stop.
+    /// A recovery and a shutdown can't wait forever: only for the users on their node that the cluster may stop.
     private boolean isMissed(Copy copy, Step down, Copy user, Requirement need, List<Copy> used) {
         Optional<Step> end = user.down(need.whenPromoted());
         if (order.precedes(end, down)) return false;

@@ -24,7 +24,7 @@ public sealed interface Difference {
     record RestartNeeded(Primitive resource, TaskName task, Interval interval)
             implements Difference {}
 
-    /// It would have to be restarted, but goes on if its node finds it running with the new parameters.
+    /// It would have to be restarted, but keeps running if its node finds it running with the new parameters.
     ///
     /// @param question counts from 1
     record CheckNeeded(Primitive resource, Node node, int question) implements Difference {}

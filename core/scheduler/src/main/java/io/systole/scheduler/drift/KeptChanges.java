@@ -45,7 +45,8 @@ public final class KeptChanges {
                 found.addAll(renewed(resource, node, entry, compare.apply(entry)));
         }
         if (!found.isEmpty() && found.stream().anyMatch(KeptChanges::isRestart))
-            // The recurring monitors go on with the old parameters until the answer is there.
+            // The recurring monitors keep running with the old parameters until the answer is
+            // there.
             return mayKeep(resource) ? List.of(ask(resource, node, 1)) : found;
         if (asked < 0) {
             if (hasOnlyFailedConfirmation(resource, history))

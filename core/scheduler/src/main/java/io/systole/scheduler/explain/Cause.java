@@ -57,16 +57,16 @@ public record Cause(Reason reason, List<Cause> because) {
             Map<String, Line> lines) {
         var merged = new LinkedHashMap<String, List<Cause>>();
         for (Cause cause : causes)
-            for (Cause told : cause.isOnlyPoints() ? cause.because : List.of(cause)) {
-                List<NodeName> banned = told.bannedAlike(causes);
+            for (Cause part : cause.isOnlyPoints() ? cause.because : List.of(cause)) {
+                List<NodeName> banned = part.bannedAlike(causes);
                 // One constraint that bans several nodes is explained once, for the first of them.
-                if (told.reason instanceof Reason.Banned ban && banned.size() > 1)
+                if (part.reason instanceof Reason.Banned ban && banned.size() > 1)
                     merged.putIfAbsent(
                             ReasonText.banned(ban, NameList.or(banned)),
-                            new ArrayList<>(told.because));
+                            new ArrayList<>(part.because));
                 else
-                    merged.computeIfAbsent(words.apply(told.reason), _ -> new ArrayList<>())
-                            .addAll(told.because);
+                    merged.computeIfAbsent(words.apply(part.reason), _ -> new ArrayList<>())
+                            .addAll(part.because);
             }
         merged.forEach((sentence, beneath) -> {
             boolean isNew = lines.putIfAbsent(sentence, new Line(depth, sentence)) == null;
@@ -87,7 +87,7 @@ public record Cause(Reason reason, List<Cause> because) {
                 .toList();
     }
 
-    /// The score that a request or a failed migration makes tells less than these do themselves.
+    /// The score that a request or a failed migration makes says less than these do themselves.
     private boolean isOnlyPoints() {
         boolean isScore =
                 reason instanceof Reason.Banned

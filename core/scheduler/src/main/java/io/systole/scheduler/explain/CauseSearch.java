@@ -38,7 +38,7 @@ final class CauseSearch {
     private static final int DEEPEST = 60;
 
     private enum Topic {
-        FATE,
+        OUTCOME,
         PLACE,
         ROLE,
         HOLD
@@ -91,7 +91,7 @@ final class CauseSearch {
 
     /// Why it comes to its outcome.
     List<Cause> of(Primitive primitive) {
-        var found = new ArrayList<>(fate(primitive));
+        var found = new ArrayList<>(outcomeCauses(primitive));
         Outcome outcome = decided.outcome(primitive);
         if (found.isEmpty() && outcome.is(Verb.START) && !outcome.isStuck())
             found.add(new Reason.ShallRun(outcome.name()).end());
@@ -108,7 +108,7 @@ final class CauseSearch {
                         .anyMatch(it -> it.isOpen() && it.resource() == primitive);
         if ((outcome.change().isEmpty() && !isAskedFor)
                 || outcome.isStuck()
-                || !outcome.well()
+                || !outcome.healthy()
                 || decided.busy.contains(primitive)) return List.of();
         var found = new ArrayList<Cause>();
         String name = outcome.name();
@@ -149,9 +149,12 @@ final class CauseSearch {
         var condition = assignment.of(node);
         var connection =
                 node.connection().filter(_ -> !condition.isClean() || condition.shuttingDown());
-        List<Cause> failures = connection.map(own::trouble).orElse(List.of());
+        List<Cause> failures = connection.map(own::problems).orElse(List.of());
         return own.unfit(
-                node, failures.isEmpty() ? connection.map(this::fate).orElse(List.of()) : failures);
+                node,
+                failures.isEmpty()
+                        ? connection.map(this::outcomeCauses).orElse(List.of())
+                        : failures);
     }
 
     /// Empty unless it is held.
@@ -182,31 +185,33 @@ final class CauseSearch {
                     .flatMap(it -> decided.higherPriority(winner, it, node).stream())
                     .map(Reason::end)
                     .toList();
-        Primitive sake = hold.relatedResource().orElse(hold.resource());
+        Primitive related = hold.relatedResource().orElse(hold.resource());
         if (hold instanceof Hold it && it.reason() == HoldReason.Plain.DRAIN_STAY)
-            return OwnCauses.setting(sake, "on-drain");
+            return OwnCauses.setting(related, "on-drain");
         if (hold instanceof Hold it
                 && (it.reason() == HoldReason.Plain.CANCELLED
                         || it.reason() instanceof HoldReason.NoFitHost)) return List.of();
         boolean spares = hold instanceof Hold it && it.reason() instanceof HoldReason.Spares;
-        if (sake != hold.resource() && !spares) return fate(sake);
+        if (related != hold.resource() && !spares) return outcomeCauses(related);
         return decided.without(hold).stream()
                 .map(earlier ->
-                        new Reason.Spared(earlier.outcome(sake))
-                                .from(new CauseSearch(earlier, deepest - open.size()).fate(sake)))
+                        new Reason.Spared(earlier.outcome(related))
+                                .from(
+                                        new CauseSearch(earlier, deepest - open.size())
+                                                .outcomeCauses(related)))
                 .toList();
     }
 
-    private List<Cause> fate(Primitive primitive) {
-        return ask(Topic.FATE, primitive, Optional.empty(), () -> findFate(primitive));
+    private List<Cause> outcomeCauses(Primitive primitive) {
+        return ask(Topic.OUTCOME, primitive, Optional.empty(), () -> findOutcomeCauses(primitive));
     }
 
-    private List<Cause> findFate(Primitive primitive) {
+    private List<Cause> findOutcomeCauses(Primitive primitive) {
         Outcome outcome = decided.outcome(primitive);
         var found = new ArrayList<>(own.of(primitive));
         boolean isSettled = !found.isEmpty() || decided.isLeftAlone(primitive);
         if (Doubts.blockedMigration(situation, primitive).isEmpty())
-            found.addAll(own.trouble(primitive));
+            found.addAll(own.problems(primitive));
         if (outcome.disturbed())
             for (Primitive inside : primitive.launched())
                 if (situation.of(inside).failed()) found.addAll(own.failures(inside));
@@ -243,7 +248,7 @@ final class CauseSearch {
     private List<Cause> ofActions(Primitive primitive, Outcome outcome, List<Cause> found) {
         if (decided.analysis.isRedefined(primitive) || outcome.is(Verb.RELOAD))
             found.add(new Reason.DefinitionChanged(outcome.name()).end());
-        if (!outcome.well()) found.addAll(own.quorum());
+        if (!outcome.healthy()) found.addAll(own.quorum());
         var culprits =
                 decided.plan.of(primitive).stream()
                         .flatMap(it -> decided.plan.culprit(it).stream());
@@ -258,11 +263,11 @@ final class CauseSearch {
             boolean isUnexplained =
                     found.isEmpty()
                             || outcome.isStuck()
-                            || (!outcome.well() && assignment.node(primitive).isPresent());
-            // Placement has told what leaves it without a node.
+                            || (!outcome.healthy() && assignment.node(primitive).isPresent());
+            // Placement has receives what leaves it without a node.
             for (Cause other : others(primitive, isUnexplained))
                 if (isUnexplained
-                        || outcome.well()
+                        || outcome.healthy()
                         || !(other.reason() instanceof Reason.Follows it
                                 && (it.tie() == Reason.Tie.WITH || it.tie() == Reason.Tie.AFTER)))
                     found.add(other);
@@ -293,7 +298,7 @@ final class CauseSearch {
             home.ifPresent(node -> found.addAll(unfit(node)));
         if (!home.equals(place)) home.ifPresent(nodes::add);
         else if (outcome.change().isEmpty())
-            decided.forgone(primitive).ifPresent(it -> found.add(it.end()));
+            decided.skippedMove(primitive).ifPresent(it -> found.add(it.end()));
         if (place.isEmpty()) {
             // Where other instances run, this one is not missed.
             var free = new ArrayList<>(decided.nodesFor(primitive));
@@ -368,7 +373,7 @@ final class CauseSearch {
                 && clone != partner
                 && !clone.copies().interleave())
             why.add(new Reason.NotInterleaved(clone.configuredId(), partner.configuredId()).end());
-        why.addAll(fate(other));
+        why.addAll(outcomeCauses(other));
         return List.of(new Cause(follows(primitive, other), why));
     }
 
@@ -376,7 +381,7 @@ final class CauseSearch {
         Outcome outcome = decided.outcome(primitive);
         if (outcome.change().isPresent()) return true;
         if (outcome.before().isEmpty()) return !primitive.isRemoved();
-        return !outcome.well()
+        return !outcome.healthy()
                 || outcome.role() == Role.UNPROMOTED
                 || decided.isLeftAlone(primitive)
                 || assignment.holds().of(primitive).isPresent();

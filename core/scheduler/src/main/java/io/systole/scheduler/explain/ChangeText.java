@@ -8,7 +8,7 @@ import io.systole.scheduler.explain.ResourceChange.Verb;
 final class ChangeText {
     private ChangeText() {}
 
-    static String tell(Outcome it) {
+    static String render(Outcome it) {
         if (it.change().isEmpty() && it.before().isEmpty() && !it.name().equals(it.resource()))
             return "An instance of " + it.clause() + ".";
         if (it.change().isEmpty())
@@ -25,16 +25,16 @@ final class ChangeText {
         if (it.change().isEmpty()) {
             if (it.after().isEmpty())
                 return it.before().isEmpty() ? "stays stopped" : "goes down with its node";
-            return (it.well() ? "stays on " : "is left as it is on ")
+            return (it.healthy() ? "stays on " : "is left as it is on ")
                     + ReasonText.list(it.after())
                     + (it.role() == Role.UNPROMOTED ? ", and is not promoted" : "");
         }
         Phrase phrase = phrase(it.change().get());
         String plain = phrase.verb() + phrase.rest();
-        if (it.mood() == Outcome.Mood.NEVER_BEGINS)
+        if (it.status() == Outcome.Status.NEVER_BEGINS)
             return "should " + plain + ", but that can never start";
         if (it.isStuck()) return "should " + plain + ", but that is impossible";
-        if (it.mood() == Outcome.Mood.WOULD_HAPPEN) return "would " + plain;
+        if (it.status() == Outcome.Status.WOULD_HAPPEN) return "would " + plain;
         return (phrase.verb().equals("be") ? "is" : phrase.verb() + "s") + phrase.rest();
     }
 

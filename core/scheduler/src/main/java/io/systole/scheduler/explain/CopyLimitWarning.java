@@ -5,7 +5,7 @@ import io.systole.scheduler.placement.Assignment;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Where a plan falls short of what the document asks for, by a bound of ours that the field does not know.
+/// Where a plan falls short of the configuration because of a limit that Systole has and Pacemaker doesn't.
 public sealed interface CopyLimitWarning {
     String sentence();
 
@@ -18,8 +18,8 @@ public sealed interface CopyLimitWarning {
         }
     }
 
-    /// Not everybody heard all of those colocated with it.
-    record Unheard() implements CopyLimitWarning {
+    /// The preferences of some colocated resources were not applied.
+    record PreferencesOmitted() implements CopyLimitWarning {
         @Override
         public String sentence() {
             return "So many resources are colocated with each other that not all of their preferences could be"
@@ -31,7 +31,7 @@ public sealed interface CopyLimitWarning {
         var shortfalls = new ArrayList<CopyLimitWarning>();
         for (var clipped : inventory.copyLimits())
             shortfalls.add(new FewerCopies(clipped.resource(), clipped.asked(), clipped.made()));
-        if (!assignment.allColocationsCounted()) shortfalls.add(new Unheard());
+        if (!assignment.allColocationsCounted()) shortfalls.add(new PreferencesOmitted());
         return List.copyOf(shortfalls);
     }
 }

@@ -45,14 +45,14 @@ final class DecidedPlan {
     private final List<ImpactAnalysis> rounds;
     private final Map<ImpactAnalysis, DecidedPlan> earlier = new HashMap<>();
     private final Map<String, String> masked = new HashMap<>();
-    private final Outcome.Mood mood;
+    private final Outcome.Status status;
 
     /// @param rounds all plans that were made for this decision, the first one first
     DecidedPlan(
             ImpactAnalysis analysis,
             List<ImpactAnalysis> rounds,
             Set<PlannedAction> neverBegun,
-            Outcome.Mood mood) {
+            Outcome.Status status) {
         this.analysis = analysis;
         this.situation = analysis.situation();
         this.inventory = situation.inventory();
@@ -61,7 +61,7 @@ final class DecidedPlan {
         this.index = analysis.constraints();
         this.waits = new EndlessWaits(plan, neverBegun, index);
         this.rounds = rounds;
-        this.mood = mood;
+        this.status = status;
         for (ResourceChange change :
                 new Summarizer(situation, assignment, plan).summarize().changes())
             changes.putIfAbsent(change.resource(), change);
@@ -83,7 +83,7 @@ final class DecidedPlan {
     }
 
     private DecidedPlan givenUp(ImpactAnalysis round) {
-        return new DecidedPlan(round, rounds, round.stuckActions(), Outcome.Mood.WOULD_HAPPEN);
+        return new DecidedPlan(round, rounds, round.stuckActions(), Outcome.Status.WOULD_HAPPEN);
     }
 
     /// An agent may quote its parameters when it fails.
@@ -101,8 +101,8 @@ final class DecidedPlan {
     }
 
     /// Why it stays, if the scores alone would move it.
-    Optional<Reason.MerePreference> forgone(Primitive primitive) {
-        return Optional.ofNullable(assignment.forgone().get(primitive))
+    Optional<Reason.MerePreference> skippedMove(Primitive primitive) {
+        return Optional.ofNullable(assignment.skippedMoves().get(primitive))
                 .map(it ->
                         new Reason.MerePreference(
                                 it.leader().top().id(),
@@ -171,7 +171,7 @@ final class DecidedPlan {
                 arrives || goesOn,
                 analysis.interrupts(primitive) || done.contains(Task.DEMOTE),
                 Optional.ofNullable(changes.get(primitive.id())),
-                waits.concern(primitive) ? Outcome.Mood.NEVER_BEGINS : mood);
+                waits.concern(primitive) ? Outcome.Status.NEVER_BEGINS : status);
     }
 
     static List<NodeName> names(Collection<Node> nodes) {

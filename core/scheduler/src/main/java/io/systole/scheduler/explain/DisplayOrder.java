@@ -10,9 +10,9 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/// In which order the instances of a clone are told.
+/// In which order the instances of a clone are listed.
 ///
-/// The classical scheduler sorts them once more by their numbers when it looks for them; where it never looks, the
+/// Pacemaker's scheduler sorts them once more by their numbers when it looks for them; where it never looks, the
 /// order in which they were placed stays.
 final class DisplayOrder {
     private DisplayOrder() {}

@@ -31,7 +31,7 @@ record EndlessWaits(ActionPlan plan, Set<PlannedAction> neverBegun, ConstraintIn
         return neverBegun.contains(action);
     }
 
-    /// Who waits for whom, from the resource on; empty if it waits for nothing in vain.
+    /// Who waits for whom, from the resource on; empty if it waits for nothing impossible.
     List<Cause> causes(Primitive resource) {
         var way = first(resource).map(this::way).orElse(List.of());
         if (way.size() == 1) way = List.of(resource, resource);

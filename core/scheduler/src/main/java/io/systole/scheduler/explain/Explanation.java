@@ -83,12 +83,12 @@ public final class Explanation {
     }
 
     /// What has changed in the configuration of what runs without being acted on, for only secrets differ, and these may
-    /// be masked in the document. In the classical words.
+    /// be masked in the document. In the words of `crm_simulate`.
     public List<String> maskedChanges() {
-        return drift.secretChanges().stream().distinct().map(Explanation::tell).toList();
+        return drift.secretChanges().stream().distinct().map(Explanation::describe).toList();
     }
 
-    private static String tell(SecretChange change) {
+    private static String describe(SecretChange change) {
         var entry = change.entry();
         return "Only 'private' parameters to %s-interval %s for %s on %s changed: %s"
                 .formatted(
@@ -142,7 +142,7 @@ public final class Explanation {
     private DecidedPlan decided() {
         DecidedPlan known = decided;
         if (known == null) {
-            known = new DecidedPlan(analysis, rounds, neverBegun.get(), Outcome.Mood.HAPPENS);
+            known = new DecidedPlan(analysis, rounds, neverBegun.get(), Outcome.Status.HAPPENS);
             decided = known;
         }
         return known;
@@ -166,7 +166,7 @@ public final class Explanation {
         else if ((drift.needsCheck(primitive) || situation.of(primitive).change().isKept())
                 && !decided().outcome(primitive).disturbed())
             causes.add(new Reason.ChangeKept(name, !drift.needsCheck(primitive)).end());
-        causes.addAll(new Pitfalls(decided()).of(primitive));
+        causes.addAll(new ApparentObstacles(decided()).of(primitive));
         for (Alarm alarm : situation.alarms())
             if (alarm.resource() == primitive
                     && AlarmState.of(alarm) instanceof AlarmState.Open open)
@@ -219,7 +219,7 @@ public final class Explanation {
     /// The names of the resources that have a promoted instance after the plan.
     public List<String> promoted() {
         return outcomes().stream()
-                .filter(it -> it.well() && it.role() == Role.PROMOTED)
+                .filter(it -> it.healthy() && it.role() == Role.PROMOTED)
                 .map(Outcome::name)
                 .distinct()
                 .toList();
@@ -251,7 +251,7 @@ public final class Explanation {
                                 && bundle.replicas().stream()
                                         .map(replica -> decided().outcome(replica.container()))
                                         .anyMatch(container ->
-                                                container.well() && !container.disturbed()))
+                                                container.healthy() && !container.disturbed()))
                 .isPresent();
     }
 
@@ -262,11 +262,11 @@ public final class Explanation {
                 primitive ->
                         known.computeIfAbsent(
                                 primitive, it -> Cause.inBrief(new CauseSearch(decided()).of(it))),
-                this::tell);
+                this::describe);
     }
 
     /// Only the hold with which others begin is followed to its causes.
-    private String tell(Hold hold) {
+    private String describe(Hold hold) {
         var causes = new CauseSearch(decided()).kept(hold.resource()).getFirst().because();
         return hold.reason() instanceof HoldReason.Spares && !causes.isEmpty()
                 ? Cause.inBrief(causes)
@@ -294,10 +294,10 @@ public final class Explanation {
 
     /// Every score placement looked at, in the order in which it did.
     public List<String> scores() {
-        return assignment.scoreLines().stream().map(Explanation::tell).toList();
+        return assignment.scoreLines().stream().map(Explanation::describe).toList();
     }
 
-    private static String tell(ScoreLine line) {
+    private static String describe(ScoreLine line) {
         return switch (line) {
             case ScoreLine.Allocation(var stage, var resource, var node, var score) ->
                     "pcmk__%s_assign: %s allocation score on %s: %s"
@@ -314,10 +314,10 @@ public final class Explanation {
 
     /// What nodes offered, what was taken of it, and what remains.
     public List<String> utilization() {
-        return assignment.utilizationLines().stream().map(Explanation::tell).toList();
+        return assignment.utilizationLines().stream().map(Explanation::describe).toList();
     }
 
-    private static String tell(UtilizationLine line) {
+    private static String describe(UtilizationLine line) {
         return switch (line) {
             case UtilizationLine.Original(var node, var capacity) ->
                     "Original: " + node.name() + " capacity:" + amounts(capacity);

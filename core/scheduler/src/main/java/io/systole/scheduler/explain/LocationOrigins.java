@@ -114,7 +114,7 @@ final class LocationOrigins {
         Function<Instant, RuleContext> at =
                 time -> RuleContext.at(time, changes::add).onNode(node.attributes());
         RuleEvaluator.passes(rule, at.apply(now));
-        // Rules about hours and weekdays don't tell when they change.
+        // Rules about hours and weekdays don't say when they change.
         if (changes.isEmpty() && isAboutTime(rule))
             for (int hours = 1; hours <= 7 * 24; hours++)
                 changes.add(now.truncatedTo(ChronoUnit.HOURS).plus(hours, ChronoUnit.HOURS));

@@ -93,7 +93,7 @@ final class NodeObstacles {
     List<Cause> bans(Resource resource, Node node) {
         var scores = assignment.scores(resource);
         if (!assignment.initialNodes(resource).contains(node))
-            return List.of(notThoughtOf(resource, node));
+            return List.of(notConsidered(resource, node));
         Score score = scores.of(node);
         if (!score.isNegative()) return List.of();
         return ScorePart.of(scores, node).stream()
@@ -145,7 +145,7 @@ final class NodeObstacles {
                 : exclusive;
     }
 
-    private Cause notThoughtOf(Resource resource, Node node) {
+    private Cause notConsidered(Resource resource, Node node) {
         if (node.isInsideBundle() || decided.inventory.options().symmetric())
             return new Reason.NoNodeForIt(resource.plainName(), node.name(), node.isInsideBundle())
                     .end();
@@ -352,11 +352,11 @@ final class NodeObstacles {
                             .from(why));
         }
         if (barred || scores.of(node).isMinusInfinity()) return Optional.empty();
-        var forgone =
-                decided.forgone(primitive)
+        var skipped =
+                decided.skippedMove(primitive)
                         .filter(it -> !here.equals(there) || it.node().equals(node.name()));
-        if (forgone.isPresent())
-            return forgone.map(it ->
+        if (skipped.isPresent())
+            return skipped.map(it ->
                     new Reason.MerePreference(
                                     it.resource(),
                                     node.name(),
@@ -366,10 +366,10 @@ final class NodeObstacles {
         if (!here.equals(there))
             return Optional.of(new Reason.PlacedEarlier(name, other.name()).end());
         var by = tieBreak(primitive, other);
-        boolean isGlued =
+        boolean isTied =
                 by == Reason.TieBreak.STAYS
                         && Score.of(primitive.options().stickiness()).isInfinity();
-        List<Cause> why = isGlued ? OwnCauses.setting(primitive, "resource-stickiness") : List.of();
+        List<Cause> why = isTied ? OwnCauses.setting(primitive, "resource-stickiness") : List.of();
         return Optional.of(new Reason.Tied(name, node.name(), other.name(), there, by).from(why));
     }
 

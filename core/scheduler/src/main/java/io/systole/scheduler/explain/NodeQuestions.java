@@ -65,13 +65,13 @@ record NodeQuestions(DecidedPlan decided) {
         var found = new ArrayList<Cause>();
         if (!ends) {
             found.addAll(obstacles(primitive, node, new CauseSearch(decided)));
-            found.addAll(new Pitfalls(decided).of(primitive));
+            found.addAll(new ApparentObstacles(decided).of(primitive));
         }
         return new WhyNot(
                 name,
                 node.name(),
                 verdict,
-                outcome.change().map(_ -> ChangeText.tell(outcome)),
+                outcome.change().map(_ -> ChangeText.render(outcome)),
                 found);
     }
 

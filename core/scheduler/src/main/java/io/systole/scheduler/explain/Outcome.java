@@ -12,7 +12,7 @@ import java.util.Optional;
 /// @param before the nodes on which it is active
 /// @param after the same when the plan has been carried out
 /// @param role which it has then
-/// @param well it runs then, and has no failure that is still to be recovered
+/// @param healthy it runs then, and has no failure that is still to be recovered
 /// @param disturbed it is stopped or demoted on the way
 public record Outcome(
         String resource,
@@ -21,11 +21,11 @@ public record Outcome(
         List<NodeName> before,
         List<NodeName> after,
         Role role,
-        boolean well,
+        boolean healthy,
         boolean disturbed,
         Optional<ResourceChange> change,
-        Mood mood) {
-    public enum Mood {
+        Status status) {
+    public enum Status {
         HAPPENS,
         /// It is planned, but waits for what will not happen.
         NEVER_BEGINS,
@@ -44,6 +44,6 @@ public record Outcome(
 
     /// Whether something should happen to it, and can't.
     public boolean isStuck() {
-        return mood == Mood.NEVER_BEGINS || change.filter(ResourceChange::blocked).isPresent();
+        return status == Status.NEVER_BEGINS || change.filter(ResourceChange::blocked).isPresent();
     }
 }

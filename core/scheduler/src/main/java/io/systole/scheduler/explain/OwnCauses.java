@@ -87,9 +87,9 @@ final class OwnCauses {
     }
 
     private List<Cause> blockade(Primitive primitive) {
-        var found = new ArrayList<>(trouble(primitive));
+        var found = new ArrayList<>(problems(primitive));
         if (found.isEmpty())
-            primitive.topIncludingBundle().forEachPrimitive(other -> found.addAll(trouble(other)));
+            primitive.topIncludingBundle().forEachPrimitive(other -> found.addAll(problems(other)));
         boolean stopFailed =
                 found.stream()
                         .anyMatch(it ->
@@ -173,7 +173,7 @@ final class OwnCauses {
     }
 
     /// What has to be recovered.
-    List<Cause> trouble(Primitive primitive) {
+    List<Cause> problems(Primitive primitive) {
         var activity = situation.of(primitive);
         var found = new ArrayList<Cause>();
         if (activity.failed())
@@ -285,7 +285,7 @@ final class OwnCauses {
         var why = new ArrayList<>(known);
         if (condition.online() && (condition.unclean() || condition.standbyOnFail()))
             for (Primitive there : situation.runningOn(node)) {
-                why.addAll(trouble(there));
+                why.addAll(problems(there));
                 why.addAll(tickets(there));
             }
         if (condition.standbyOnFail() && why.isEmpty())

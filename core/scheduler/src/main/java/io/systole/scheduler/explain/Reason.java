@@ -141,7 +141,7 @@ public sealed interface Reason {
 
     record DefinitionChanged(String resource) implements Reason {}
 
-    /// It goes on although its parameters were changed (`on-change=keep`).
+    /// It keeps running although its parameters were changed (`on-change=keep`).
     ///
     /// @param confirmed whether its host has found it running with the new ones
     record ChangeKept(String resource, boolean confirmed) implements Reason {}
@@ -199,7 +199,7 @@ public sealed interface Reason {
             String resource, NodeName node, String partner, List<ScorePart> contributions)
             implements Reason {}
 
-    /// The scores alone don't tell: it was placed while others, since changed, were in force.
+    /// The scores alone don't explain it: it was placed while others, since changed, were in force.
     record PlacedEarlier(String resource, NodeName otherNode) implements Reason {}
 
     /// It has its place there, but can't go there, or stay.

@@ -44,10 +44,10 @@ final class ReasonText {
             case Reason.PartnerElsewhere it -> elsewhere(it);
             case Reason.PartnerThere(var name, var node, var partner, var bond) ->
                     "%s must not run where %s does (%s), which is on %s"
-                            .formatted(name, partner, bond.tell(), node);
+                            .formatted(name, partner, bond.describe(), node);
             case Reason.PartnerBarred(var name, var node, var partner, var bond) ->
                     "%s must run with %s (%s), and can't run on %s"
-                            .formatted(partner, name, bond.tell(), node);
+                            .formatted(partner, name, bond.describe(), node);
             case Reason.AllInstancesPlaced(var name, var most) ->
                     "all instances of %s are assigned to other nodes: the limit is %d (clone-max, or replicas)"
                             .formatted(name, most);
@@ -88,7 +88,7 @@ final class ReasonText {
             case Reason.BlockedByMigration(var name, var node, var other) ->
                     name + " is blocked: " + new BlockedMigration(node, other).because();
             case Reason.AskedAgain(var name, var node, var detail) ->
-                    new AlarmState.Open(name, node, detail).tell();
+                    new AlarmState.Open(name, node, detail).describe();
             case Reason.Unhealthy it -> it.resource() + " is unhealthy: " + it.detail();
             case Reason.InDoubt(var name) ->
                     "%s is still being probed after a failed migration, an election or a join"
@@ -157,14 +157,16 @@ final class ReasonText {
                                             : " ("
                                                     + list(
                                                             parts.stream()
-                                                                    .map(ScorePart::tell)
+                                                                    .map(ScorePart::describe)
                                                                     .toList())
                                                     + ")",
                                     spared);
             case Reason.InVain(var name, var node, var parts) ->
                     "%s prefers %s (%s), but does not run there"
                             .formatted(
-                                    name, node, list(parts.stream().map(ScorePart::tell).toList()));
+                                    name,
+                                    node,
+                                    list(parts.stream().map(ScorePart::describe).toList()));
             case Reason.RoomTaken(var node, var partner) -> partner + " gets the room on " + node;
             case Reason.HigherPriority(var name, var node, var partner, var own, var other) ->
                     "%s (priority %d) gives way to %s (priority %d) on %s"
@@ -173,7 +175,7 @@ final class ReasonText {
                     "the location '%s' has no effect: no node is called %s".formatted(id, node);
             case Reason.AnyRole(var name, var partner, var bond) ->
                     "%s may run with any instance of %s: %s lacks with-rsc-role=Promoted"
-                            .formatted(name, partner, bond.tell());
+                            .formatted(name, partner, bond.describe());
             case Reason.OnlyOrdered(var name, var partner, var node) ->
                     "%s is ordered after %s, which is on %s: only a colocation keeps them together"
                             .formatted(name, partner, node);
@@ -185,7 +187,7 @@ final class ReasonText {
             case Reason.PromotionLocation(var name, var node, var by) ->
                     name
                             + (by.points().isNegative() ? " must not" : " should")
-                            + " be promoted on %s: %s".formatted(node, by.tell());
+                            + " be promoted on %s: %s".formatted(node, by.describe());
             case Reason.PromotionScore(var name, var node, var attribute, var score) ->
                     "the agent of %s has set %s on %s (the node attribute %s)"
                             .formatted(
@@ -199,7 +201,7 @@ final class ReasonText {
                             .formatted(name, other, better, node, score, most);
             case Reason.PromotedOnce(var name, var partner, var bond) ->
                     "a live migration of %s needs %s promoted on both hosts (%s), and only one instance may be promoted (promoted-max=1)"
-                            .formatted(name, partner, bond.tell());
+                            .formatted(name, partner, bond.describe());
             case Reason.Setting(var owner, var name, var value) ->
                     name
                             + "="
@@ -243,7 +245,7 @@ final class ReasonText {
         if (by.kind() == ScorePart.Kind.HISTORY) return fact + " until it is cleaned up";
         return fact
                 + ": "
-                + by.tell()
+                + by.describe()
                 + (by.points().isMinusInfinity() ? "" : " (any negative total bans a node)");
     }
 
@@ -291,7 +293,7 @@ final class ReasonText {
         String partner = role.isEmpty() ? it.partner() : "the " + role + it.partner();
         String where = it.partnerNodes().isEmpty() ? "nowhere" : "on " + list(it.partnerNodes());
         return "%s must run with %s (%s), which is %s"
-                .formatted(it.resource(), partner, it.bond().tell(), role + where);
+                .formatted(it.resource(), partner, it.bond().describe(), role + where);
     }
 
     private static String tie(Reason.Tie tie) {
@@ -314,7 +316,7 @@ final class ReasonText {
     }
 
     private static String sum(NodeName node, List<ScorePart> parts) {
-        return node + " has " + parts.stream().map(ScorePart::tell).collect(joining(", "));
+        return node + " has " + parts.stream().map(ScorePart::describe).collect(joining(", "));
     }
 
     private static String tieBreak(Reason.TieBreak by) {
@@ -347,7 +349,7 @@ final class ReasonText {
     }
 
     private static String bracket(Optional<ResourceLink> bond) {
-        return bond.map(it -> " (" + it.tell() + ")").orElse("");
+        return bond.map(it -> " (" + it.describe() + ")").orElse("");
     }
 
     static String list(List<?> names) {

@@ -18,7 +18,7 @@ public record ResourceLink(Kind kind, String id) {
     }
 
     /// `constraint 'web-with-db'`.
-    public String tell() {
+    public String describe() {
         return switch (kind) {
             case CONSTRAINT -> "constraint '" + id + "'";
             case GROUP -> "group '" + id + "'";

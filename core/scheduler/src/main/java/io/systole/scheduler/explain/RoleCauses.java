@@ -15,7 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// The part of a [CauseSearch] that tells why an instance is promoted on its node, or isn't.
+/// The part of a [CauseSearch] that explains why an instance is promoted on its node, or isn't.
 final class RoleCauses {
     private final CauseSearch search;
     private final DecidedPlan decided;
@@ -38,15 +38,15 @@ final class RoleCauses {
             return List.of(
                     new Reason.Setting(Optional.of(clone.configuredId()), "promoted-max", "0")
                             .end());
-        var forgone =
+        var skipped =
                 clone.primitives().stream()
-                        .flatMap(it -> decided.forgone(it).stream())
+                        .flatMap(it -> decided.skippedMove(it).stream())
                         .filter(it -> it.node().equals(node.name()))
                         .findFirst();
-        if (forgone.isPresent()) return List.of(forgone.get().end());
+        if (skipped.isPresent()) return List.of(skipped.get().end());
         var found = new ArrayList<>(own.quorum());
         found.addAll(search.unfit(node));
-        found.addAll(own.trouble(instance));
+        found.addAll(own.problems(instance));
         decided.index
                 .all()
                 .missingPromotionTicket(clone)
@@ -105,12 +105,12 @@ final class RoleCauses {
     private List<Cause> scores(Primitive instance, Node node) {
         var found = new ArrayList<Cause>();
         Resource whole = instance.parent().orElse(null) instanceof Group group ? group : instance;
-        var told =
+        var reported =
                 whole.primitives().stream()
                         .map(it -> score(decided, it, node))
                         .filter(it -> it.score().isPresent())
                         .toList();
-        for (var score : told.isEmpty() ? List.of(score(decided, instance, node)) : told)
+        for (var score : reported.isEmpty() ? List.of(score(decided, instance, node)) : reported)
             found.add(score.end());
         for (Location location : decided.index.locations(instance))
             for (Location.Wish wish : location.wishes()) {

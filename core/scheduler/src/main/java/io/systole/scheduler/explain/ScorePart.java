@@ -43,7 +43,7 @@ public record ScorePart(Kind kind, String by, Score points) {
     }
 
     /// `location 'loc1' +100`, `stickiness +1`.
-    public String tell() {
+    public String describe() {
         return name() + " " + (points.points() > 0 ? "+" : "") + points;
     }
 

@@ -21,7 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// Finds the one verb that tells what the plan does to a resource.
+/// Finds the one verb that describes what the plan does to a resource.
 final class Summarizer {
     private final Situation situation;
     private final Assignment assignment;
@@ -58,21 +58,21 @@ final class Summarizer {
 
     private void visit(Resource resource) {
         switch (resource) {
-            case Primitive primitive -> tell(primitive);
+            case Primitive primitive -> summarizePrimitive(primitive);
             case Group group -> group.children().forEach(this::visit);
             case Clone clone -> DisplayOrder.of(clone, situation, assignment).forEach(this::visit);
             case Bundle bundle -> {
                 for (var replica : bundle.replicas()) {
-                    replica.address().ifPresent(this::tell);
-                    tell(replica.container());
-                    replica.connection().ifPresent(this::tell);
+                    replica.address().ifPresent(this::summarizePrimitive);
+                    summarizePrimitive(replica.container());
+                    replica.connection().ifPresent(this::summarizePrimitive);
                     replica.instance().ifPresent(this::visit);
                 }
             }
         }
     }
 
-    private void tell(Primitive resource) {
+    private void summarizePrimitive(Primitive resource) {
         var current = whereItIs(resource);
         if (resource.isRemoved() && current.isEmpty()) return;
         var assigned =
@@ -80,7 +80,7 @@ final class Summarizer {
                         ? Optional.<Node>empty()
                         : assignment.node(resource);
         if (!assignment.isManaged(resource) || (current.isEmpty() && assigned.isEmpty())) return;
-        new OfOne(resource, current, assigned).tell();
+        new OfOne(resource, current, assigned).summarize();
     }
 
     /// A half-done migration that isn't resumed no longer says where the resource is.
@@ -142,12 +142,12 @@ final class Summarizer {
                     : there;
         }
 
-        void tell() {
-            if (role == nextRole) tellSameRole();
-            else tellNewRole();
+        void summarize() {
+            if (role == nextRole) summarizeSameRole();
+            else summarizeNewRole();
         }
 
-        private void tellSameRole() {
+        private void summarizeSameRole() {
             if (assigned.isEmpty()) return;
             var arrive = plan.oldest(resource, Task.MIGRATE_FROM, assigned);
             boolean failed = situation.of(resource).failed();
@@ -182,13 +182,13 @@ final class Summarizer {
                     : start;
         }
 
-        private void tellNewRole() {
+        private void summarizeNewRole() {
             boolean mustStop =
                     nextRole == Role.STOPPED
                             || (start.isPresent() && !plan.isRunnable(start.get()));
             var activity = situation.of(resource);
             if (stop.isPresent() && mustStop) {
-                activity.active().forEach(this::tellStop);
+                activity.active().forEach(this::summarizeStop);
             } else if (stop.isPresent() && activity.failed() && activity.stopToRecover()) {
                 add(Verb.RECOVER, current, assigned, stop, start.or(() -> stop));
             } else if (moves) {
@@ -206,7 +206,7 @@ final class Summarizer {
             }
         }
 
-        private void tellStop(Node node) {
+        private void summarizeStop(Node node) {
             var there = plan.oldest(resource, Task.STOP, Optional.of(node));
             var source = there.filter(Summarizer::hasReason).or(() -> start).or(() -> there);
             add(Verb.STOP, Optional.of(node), Optional.empty(), there, source);

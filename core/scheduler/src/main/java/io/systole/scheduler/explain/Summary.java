@@ -14,13 +14,14 @@ public record Summary(List<NodeChange> nodes, List<ResourceChange> changes) {
     }
 
     /// A line each, in columns.
-    public List<String> tell() {
+    public List<String> lines() {
         var lines = new ArrayList<String>(nodes.size() + changes.size());
-        for (NodeChange change : nodes) change.tell().ifPresent(lines::add);
+        for (NodeChange change : nodes) change.describe().ifPresent(lines::add);
         int nameWidth = LEAST_WIDTH;
         int detailsWidth = LEAST_WIDTH;
         for (ResourceChange change : changes) {
-            // The classical columns: a name too long for its column makes it two wider than itself.
+            // The columns of `crm_simulate`: a name too long for its column makes it two wider than
+            // itself.
             if (change.resource().length() > nameWidth) nameWidth = change.resource().length() + 2;
             detailsWidth = Math.max(detailsWidth, change.details().length());
         }

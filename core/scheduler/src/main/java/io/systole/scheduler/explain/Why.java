@@ -15,7 +15,7 @@ public record Why(Outcome outcome, List<Cause> causes) {
 
     /// One sentence.
     public String what() {
-        return ChangeText.tell(outcome);
+        return ChangeText.render(outcome);
     }
 
     /// Sentences, each followed by its own reasons.

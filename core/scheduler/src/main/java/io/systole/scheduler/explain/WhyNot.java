@@ -37,7 +37,7 @@ public record WhyNot(
     }
 
     /// The verdict as a sentence.
-    public String tell() {
+    public String describe() {
         return switch (verdict) {
             case STAYS -> resource + " runs on " + node + ", and stays there.";
             case COMES -> resource + " will run on " + node + ".";

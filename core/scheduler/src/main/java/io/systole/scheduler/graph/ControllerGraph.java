@@ -14,7 +14,7 @@ import java.util.TreeMap;
 
 /// Adapts a transition graph to Pacemaker's own controller.
 ///
-/// The graph gets the controller's version, and a number by which the controller tells its results from those of other
+/// The graph gets the controller's version, and a number by which the controller distinguishes its results from those of other
 /// transitions. Under `continuity` the numbers of the steps contain what the next plan has to know.
 public final class ControllerGraph {
     /// Otherwise the controller asks again only after a quarter of an hour, but a plan may be the first of several.

@@ -51,7 +51,7 @@ final class StepWriter {
                 kind == Kind.PSEUDO ? Optional.empty() : action.primitive().map(this::resourceName),
                 attributes.of(action, addressed),
                 addressed ? downed(action, arrives) : List.of(),
-                action.is(Task.TELL_MAINTENANCE) ? maintenance() : new LinkedHashMap<>());
+                action.is(Task.MAINTENANCE_NODES) ? maintenance() : new LinkedHashMap<>());
     }
 
     private SequencedMap<String, Boolean> maintenance() {

@@ -38,7 +38,7 @@ record DeadlockResolver(
                 case Deadlock.Impossible(var members) -> {
                     for (Primitive member : members)
                         if (isFree(member) && mayStay(member))
-                            wanted.add(running.hold(member, HoldReason.Plain.WAITS_IN_VAIN));
+                            wanted.add(running.hold(member, HoldReason.Plain.BLOCKED_MOVE));
                 }
                 case Deadlock.Conflict _ -> {}
             }

@@ -110,7 +110,7 @@ final class EvacuationBeforeRecovery {
             if (node == home || !nodes.isOpen(vm, node)) continue;
             if (!used.stream().allMatch(clone -> staysHealthyOn(node, clone, home))) continue;
             nodes.reserve(vm, node);
-            return Optional.of(new DirectedMove(vm, node, new DirectedMove.Evades(instance, home)));
+            return Optional.of(new DirectedMove(vm, node, new DirectedMove.Avoids(instance, home)));
         }
         return Optional.empty();
     }

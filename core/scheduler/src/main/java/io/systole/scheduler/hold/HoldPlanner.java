@@ -59,7 +59,7 @@ public final class HoldPlanner {
         return NodeShutdowns.withoutReleased(found.addedTo(review.holds()));
     }
 
-    /// The present holds, without those that would keep a node from shutting down for ever.
+    /// The present holds, without those that would keep a node from shutting down forever.
     public Holds releaseForShutdown(ImpactAnalysis analysis) {
         return new NodeShutdowns(situation).releaseStuck(analysis.assignment().holds(), analysis);
     }

@@ -33,7 +33,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/// Holds what a plan would take away from a resource that goes on.
+/// Holds what a plan would take away from a resource that keeps running.
 ///
 /// Asks only whether the plan leaves the resource where it is, and never why: it may wait for another attempt to migrate,
 /// be looked for, held, blocked or unmanaged.
@@ -148,7 +148,7 @@ final class NeededResources {
         if (used.isLocal()) return used.instances().stream();
         boolean noneLasts = instances.stream().allMatch(it -> goesDown(it, need.promoted()));
         return instances.reversed().stream()
-                .filter(review.running()::isWell)
+                .filter(review.running()::isHealthy)
                 .sorted(comparing(this::isOnLeavingNode))
                 .limit(noneLasts ? 1 : 0);
     }
@@ -161,7 +161,8 @@ final class NeededResources {
             boolean promoted = first.task().equals(Task.PROMOTE);
             var up = partsUp(first.resource(), promoted);
             if (up.stream().anyMatch(it -> goesDown(it, promoted))) {
-                if (up.stream().allMatch(review.running()::isWell)) leaving.add(first.resource());
+                if (up.stream().allMatch(review.running()::isHealthy))
+                    leaving.add(first.resource());
             } else if (!up.isEmpty() && !lacksMember(first.resource(), up)) lacking--;
         }
         long moving =
@@ -222,7 +223,7 @@ final class NeededResources {
 
     /// If holding it on its node was not enough, the next hold also exempts it from orderings.
     private void hold(Primitive needed, Primitive user, Node node) {
-        if (!review.running().isWell(needed) || review.running().mustStop(needed)) return;
+        if (!review.running().isHealthy(needed) || review.running().mustStop(needed)) return;
         if (runsOnFailed(needed, new HashSet<>())) return;
         boolean isHeld = review.holds().holdOf(needed).isPresent();
 

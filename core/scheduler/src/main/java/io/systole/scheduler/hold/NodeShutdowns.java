@@ -18,7 +18,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/// Nodes that shut down: nothing may keep them from it for ever.
+/// Nodes that shut down: nothing may keep them from it forever.
 ///
 /// Whatever ends by itself is waited for: unfinished migrations and starts, the pause after a failed migration, and
 /// answers about where a resource runs.

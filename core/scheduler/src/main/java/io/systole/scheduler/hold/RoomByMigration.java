@@ -74,8 +74,8 @@ record RoomByMigration(PlanReview review, AvailableNodes nodes) implements HoldR
             if (!suffices) continue;
             var third = nodeFor(other, target);
             if (third.isEmpty()
-                    || (!review.running().isWell(resource) && isBound(other, target, third.get())))
-                continue;
+                    || (!review.running().isHealthy(resource)
+                            && isBound(other, target, third.get()))) continue;
             nodes.relocate(other, third.get());
             nodes.relocate(resource, target);
             return List.of(

@@ -17,13 +17,15 @@ import java.util.Set;
 
 /// What the rules of this package ask of a running resource: whether and where it can be held, and what it is colocated with.
 record RunningResources(Situation situation, Constraints constraints) {
-    /// It is well, and meant to run.
+    /// It is healthy, and meant to run.
     boolean canBeHeld(Primitive resource) {
-        return isWell(resource) && resource.targetRole() != Role.STOPPED && !resource.isRemoved();
+        return isHealthy(resource)
+                && resource.targetRole() != Role.STOPPED
+                && !resource.isRemoved();
     }
 
     /// It has not failed, runs on one node or migrates to another, and is managed.
-    boolean isWell(Primitive resource) {
+    boolean isHealthy(Primitive resource) {
         Activity activity = situation.of(resource);
         boolean isSomewhere = activity.active().size() == 1 || activity.halfDone().isPresent();
         if (!isSomewhere || activity.failed() || isInContainer(resource)) return false;

@@ -28,7 +28,7 @@ record StandingHolds(Situation situation, RunningResources running) {
             if (!(resource instanceof Primitive primitive)) continue;
             var activity = situation.of(primitive);
             MigrationState migration = activity.migration();
-            if (isToBeTidiedUp(primitive) && !mayWaitInACircle(primitive)) {
+            if (needsCleanUp(primitive) && !mayWaitInACircle(primitive)) {
                 HoldReason reason =
                         migration instanceof MigrationState.Arrived
                                 ? new HoldReason.Migration(migration)
@@ -81,10 +81,10 @@ record StandingHolds(Situation situation, RunningResources running) {
         return situation.of(resource).migrations().leftovers().stream()
                 .filter(source -> source.index() > node.index())
                 .flatMap(source -> situation.runningOn(source).stream())
-                .anyMatch(this::isToBeTidiedUp);
+                .anyMatch(this::needsCleanUp);
     }
 
-    private boolean isToBeTidiedUp(Primitive resource) {
+    private boolean needsCleanUp(Primitive resource) {
         var activity = situation.of(resource);
         return resource.isMigratable()
                 && !activity.migrations().leftovers().isEmpty()

@@ -66,7 +66,7 @@ public final class ChangeChecks {
         return check;
     }
 
-    /// Marks the actions of resources that go on after a change, unless this plan starts them.
+    /// Marks the actions of resources that keep running after a change, unless this plan starts them.
     public static void mark(List<Action> chosen, Situation situation, Drift drift) {
         var started = new HashSet<Primitive>();
         for (Action action : chosen)

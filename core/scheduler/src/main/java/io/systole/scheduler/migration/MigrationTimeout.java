@@ -6,14 +6,14 @@ import io.systole.model.Policy;
 import io.systole.model.Task;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.inventory.Resource;
-import io.systole.scheduler.migrationhistory.MigrationLimit;
+import io.systole.scheduler.migrationhistory.TransferTimeout;
 import io.systole.scheduler.plan.Action;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/// How long the operations of a live migration may take. [MigrationLimit] has the formula for `migrate_to` and `migrate_from`.
+/// How long the operations of a live migration may take. [TransferTimeout] has the formula for `migrate_to` and `migrate_from`.
 ///
 /// The stop that cleans up after a migration gets at least a minute, too. If it fails, the node is fenced although the VM
 /// runs elsewhere, and while a node is being drained a stop can take longer than usual.
@@ -25,7 +25,7 @@ public final class MigrationTimeout {
     /// @param failures how many live migrations have failed in a row, to any target
     static void setOn(Action action, Policy policy, Primitive resource, int failures) {
         Duration configured = Duration.ofMillis(configured(action));
-        Duration limit = MigrationLimit.of(policy, resource, configured, failures);
+        Duration limit = TransferTimeout.of(policy, resource, configured, failures);
         if (!limit.equals(configured)) set(action, limit.toMillis());
     }
 

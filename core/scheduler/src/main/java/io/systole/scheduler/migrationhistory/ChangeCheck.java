@@ -81,7 +81,7 @@ public final class ChangeCheck {
                 && NodeReport.ofExitCode(last) != ProbeAnswer.RUNS;
     }
 
-    /// Whether the resource was sought in vain after a migration, with parameters that may name something else.
+    /// Whether the resource was not found after a migration, with parameters that may name something else.
     ///
     /// @param entries of one node, oldest first
     public static boolean mayHaveMissed(List<HistoryEntry> entries) {

@@ -49,7 +49,7 @@ public record Doubt(
     }
 
     /// The resource, the fact and the next step, as sentences.
-    public String tell() {
+    public String describe() {
         return "%s is in doubt: %s. %s".formatted(resource, because(), advice());
     }
 

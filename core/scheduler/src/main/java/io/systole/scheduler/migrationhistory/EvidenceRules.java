@@ -29,7 +29,7 @@ import java.util.stream.Stream;
 /// | no `migrate_from` was run, the target denies the guest, and no other host has it | the same may be the case | `AwaitingArrival` |
 /// | `migrate_to` was killed, and neither host denies the guest | libvirt may still be copying | `StillCopying` |
 /// | the migration has failed, and the source is gone without an answer | the copy on the target may be incomplete | it is stopped |
-/// | a post-copy migration has failed after it may have begun, and the guest is on the source | it may be paused for ever, without its memory | it is restarted |
+/// | a post-copy migration has failed after it may have begun, and the guest is on the source | it may be paused forever, without its memory | it is restarted |
 final class EvidenceRules {
     /// The agent has refused its parameters or missed a file, before it looked at anything.
     private static final Set<Integer> REFUSALS =
@@ -40,7 +40,7 @@ final class EvidenceRules {
                     ExitCode.NOT_CONFIGURED);
 
     /// Without options that make it outlive its agent, a migration has ended so long after the agent.
-    private static final Duration LONGEST_AFTERMATH = Duration.ofSeconds(20);
+    private static final Duration MAX_SETTLING_TIME = Duration.ofSeconds(20);
 
     private static final long SHORTEST_PAUSE_SECONDS = 5;
     private static final long LONGEST_PAUSE_SECONDS = 60;
@@ -146,7 +146,7 @@ final class EvidenceRules {
         if (!wasKilled || !source.mayHaveIt() || !target.mayHaveIt()) return Optional.empty();
         long answered = Math.min(source.report().answeredAt(), target.report().answeredAt());
         long age = answered - attempt.entry().end();
-        if (!transfer.outlivesAgent() && age >= LONGEST_AFTERMATH.toSeconds())
+        if (!transfer.outlivesAgent() && age >= MAX_SETTLING_TIME.toSeconds())
             return Optional.empty();
         long pause = Math.clamp(age / 10, SHORTEST_PAUSE_SECONDS, LONGEST_PAUSE_SECONDS);
         boolean isDue = inventory.now().getEpochSecond() - pause >= answered;

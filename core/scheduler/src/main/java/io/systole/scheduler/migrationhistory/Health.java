@@ -5,7 +5,7 @@ import java.util.Optional;
 
 /// What the checks of a VM's service have found.
 ///
-/// @param failure     present until a check passes, the VM is started anew, or an operator dismisses it
+/// @param failure     present until a check passes, the VM is started again, or an operator dismisses it
 /// @param isNoteStale the meta-attribute does not say that yet. Until it does, the histories must stay
 public record Health(Optional<FailedCheck> failure, boolean isNoteStale) {
 

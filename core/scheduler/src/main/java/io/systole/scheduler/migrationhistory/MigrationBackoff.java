@@ -134,7 +134,7 @@ public record MigrationBackoff(OperationHistories status, InventoryBuilder inven
         return last;
     }
 
-    /// A resource that was started anew begins with a clean record.
+    /// A resource that was started again begins with a clean record.
     private Optional<HistoryEntry> lastStart(String name) {
         return status.nodes().stream()
                 .flatMap(host -> status.entries(host, name).stream())

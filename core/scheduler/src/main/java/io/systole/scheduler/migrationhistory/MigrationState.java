@@ -1,6 +1,6 @@
 package io.systole.scheduler.migrationhistory;
 
-import io.systole.cib.status.Route;
+import io.systole.cib.status.MigrationRoute;
 import io.systole.model.NameList;
 import io.systole.model.NodeName;
 import io.systole.scheduler.inventory.Node;
@@ -23,7 +23,7 @@ public sealed interface MigrationState {
 
     /// `migrate_from` is pending on a target that has no other history, for example without probes. Pacemaker's rules don't
     /// take that for a half-done migration, so it requires no node.
-    record ArrivingUnprobed(Route ends, Instant since) implements MigrationState {}
+    record ArrivingUnprobed(MigrationRoute ends, Instant since) implements MigrationState {}
 
     /// It runs on the host, and has yet to be stopped where something of it may be left.
     ///
@@ -137,12 +137,14 @@ public sealed interface MigrationState {
     }
 
     /// The ends of a migration that is under way.
-    default Optional<Route> route() {
+    default Optional<MigrationRoute> route() {
         return switch (this) {
-            case Copying it -> Optional.of(new Route(it.source().name(), it.target().name()));
+            case Copying it ->
+                    Optional.of(new MigrationRoute(it.source().name(), it.target().name()));
             case AwaitingArrival it ->
-                    Optional.of(new Route(it.source().name(), it.target().name()));
-            case StillCopying it -> Optional.of(new Route(it.source().name(), it.target().name()));
+                    Optional.of(new MigrationRoute(it.source().name(), it.target().name()));
+            case StillCopying it ->
+                    Optional.of(new MigrationRoute(it.source().name(), it.target().name()));
             case ArrivingUnprobed it -> Optional.of(it.ends());
             case Uncertain it -> it.arrival().map(ArrivingUnprobed::ends);
             case None _, Arrived _, PossiblyCopying _, Unseen _, Stray _, GivenUp _ ->

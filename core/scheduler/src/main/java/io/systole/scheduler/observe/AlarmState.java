@@ -20,7 +20,7 @@ public sealed interface AlarmState {
     ///
     /// @param words the agent's, or else those for its exit code
     record Open(String resource, NodeName node, String words) implements AlarmState {
-        public String tell() {
+        public String describe() {
             return "the monitor of %s has failed (%s); it is repeated on %s before anything is stopped"
                     .formatted(resource, words, node);
         }

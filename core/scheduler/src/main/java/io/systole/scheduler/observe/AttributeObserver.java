@@ -20,7 +20,7 @@ final class AttributeObserver {
         this.situation = situation;
     }
 
-    List<NodeAttributes> look() {
+    List<VisibleAttributes> look() {
         return situation.inventory().nodes().stream()
                 .filter(node -> situation.of(node).online())
                 .map(this::look)
@@ -28,19 +28,19 @@ final class AttributeObserver {
                 .toList();
     }
 
-    private NodeAttributes look(Node node) {
+    private VisibleAttributes look(Node node) {
         var lines =
                 new TreeMap<>(node.attributes())
                         .entrySet().stream()
                                 .filter(attribute ->
                                         HIDDEN.stream().noneMatch(attribute.getKey()::startsWith))
                                 .map(attribute ->
-                                        new NodeAttributes.Line(
+                                        new VisibleAttributes.Line(
                                                 attribute.getKey(),
                                                 attribute.getValue(),
                                                 connectivity(node, attribute)))
                                 .toList();
-        return new NodeAttributes(node.name(), lines);
+        return new VisibleAttributes(node.name(), lines);
     }
 
     private String connectivity(Node node, Map.Entry<String, String> attribute) {

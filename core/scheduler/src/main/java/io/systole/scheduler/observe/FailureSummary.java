@@ -21,7 +21,7 @@ public record FailureSummary(List<OnNode> counts, List<Operation> operations) {
 
     /// @param threshold the fail count at which the resource must leave the node
     public record Count(String resource, Score threshold, Score failures, Optional<String> last) {
-        public String tell() {
+        public String describe() {
             return resource
                     + ": migration-threshold="
                     + threshold
@@ -38,7 +38,7 @@ public record FailureSummary(List<OnNode> counts, List<Operation> operations) {
             details = List.copyOf(details);
         }
 
-        public String tell() {
+        public String describe() {
             return key
                     + " on "
                     + node
@@ -47,12 +47,12 @@ public record FailureSummary(List<OnNode> counts, List<Operation> operations) {
                     + "' ("
                     + exitCode
                     + "): "
-                    + details.stream().map(Detail::tell).collect(Collectors.joining(", "));
+                    + details.stream().map(Detail::describe).collect(Collectors.joining(", "));
         }
     }
 
     public record Detail(String name, String value, boolean quoted) {
-        String tell() {
+        String describe() {
             return quoted ? name + "='" + value + "'" : name + "=" + value;
         }
     }

@@ -78,7 +78,7 @@ public record NodeStatus(NodeName name, Kind kind, State state, Optional<Health>
     }
 
     /// `Node xen1: standby (health is RED)`
-    public String tell() {
+    public String describe() {
         return kind
                 + " "
                 + name

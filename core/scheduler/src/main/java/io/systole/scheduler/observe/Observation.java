@@ -49,23 +49,23 @@ public final class Observation {
     }
 
     /// Includes operations in progress.
-    public ClusterStatus status() {
+    public ObservedCluster status() {
         return status(Pending.SHOWN);
     }
 
     /// Without operations in progress, for a state that was only simulated.
-    public ClusterStatus settledStatus() {
+    public ObservedCluster settledStatus() {
         return status(Pending.HIDDEN);
     }
 
-    private synchronized ClusterStatus status(Pending pending) {
+    private synchronized ObservedCluster status(Pending pending) {
         var inventory = situation.inventory();
         var nodes = new NodeObserver(situation);
         var resources = new ResourceObserver(situation, pending);
         var statuses = new ArrayList<ResourceStatus>();
         for (Resource resource : inventory.topLevel())
             resources.lookAtTopLevel(resource).ifPresent(statuses::add);
-        return new ClusterStatus(
+        return new ObservedCluster(
                 inventory.options().maintenanceMode(),
                 new InstanceCounter().of(inventory.topLevel()),
                 inventory.nodes().stream().map(nodes::look).toList(),
@@ -77,9 +77,9 @@ public final class Observation {
         private int disabled;
         private int blocked;
 
-        ClusterStatus.Count of(List<Resource> resources) {
+        ObservedCluster.Count of(List<Resource> resources) {
             resources.forEach(this::count);
-            return new ClusterStatus.Count(instances, disabled, blocked);
+            return new ObservedCluster.Count(instances, disabled, blocked);
         }
 
         private void count(Resource resource) {
@@ -222,7 +222,7 @@ public final class Observation {
     }
 
     /// Attributes of the nodes that are online.
-    public List<NodeAttributes> attributes() {
+    public List<VisibleAttributes> attributes() {
         return new AttributeObserver(situation).look();
     }
 

@@ -12,9 +12,9 @@ import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.migrationhistory.AvoidedTarget;
 import io.systole.scheduler.migrationhistory.BlockedMigration;
 import io.systole.scheduler.migrationhistory.Doubt;
-import io.systole.scheduler.migrationhistory.MigrationLimit;
 import io.systole.scheduler.migrationhistory.MigrationOptions;
 import io.systole.scheduler.migrationhistory.MigrationState;
+import io.systole.scheduler.migrationhistory.TransferTimeout;
 import io.systole.scheduler.situation.Activity;
 import io.systole.scheduler.situation.Doubts;
 import io.systole.scheduler.situation.FailedOperation;
@@ -36,8 +36,8 @@ import java.util.Optional;
 /// @param migration   how far its latest live migration has come
 /// @param migrationLimit the timeout of its pending `migrate_to`
 /// @param doubt       what an operator must know if it is unclear where or whether it runs
-/// @param probed      each host that is online has told whether it runs there
-/// @param keptAfterChange it went on when its parameters changed, and has not been started since
+/// @param probed      each host that is online has reported whether it runs there
+/// @param keptAfterChange it kept running when its parameters changed, and has not been started since
 /// @param missedAfterChange its host can't find it with its changed parameters
 public record PrimitiveState(
         String id,
@@ -141,7 +141,7 @@ public record PrimitiveState(
                         Interval.ONCE,
                         Optional.of(it.source()));
         return Optional.of(
-                MigrationLimit.of(
+                TransferTimeout.of(
                         inventory.policy(),
                         primitive,
                         options.timeout(),

@@ -13,7 +13,7 @@ public sealed interface ResourceStatus {
     String name();
 
     /// The line that describes it; for a collective the heading.
-    String tell();
+    String describe();
 
     /// A primitive.
     ///
@@ -48,7 +48,7 @@ public sealed interface ResourceStatus {
         }
 
         @Override
-        public String tell() {
+        public String describe() {
             var line =
                     new StringBuilder(80).append(name).append("\t(").append(agent).append("):\t");
             if (removed) line.append(" ORPHANED");
@@ -69,7 +69,7 @@ public sealed interface ResourceStatus {
         }
 
         @Override
-        public String tell() {
+        public String describe() {
             return "Resource Group: " + name + inBrackets(flags);
         }
     }
@@ -91,7 +91,7 @@ public sealed interface ResourceStatus {
         }
 
         @Override
-        public String tell() {
+        public String describe() {
             return "Clone Set: " + name + " [" + child + "]" + inBrackets(flags);
         }
     }
@@ -106,7 +106,7 @@ public sealed interface ResourceStatus {
         }
 
         @Override
-        public String tell() {
+        public String describe() {
             return (several ? "Container bundle set: " : "Container bundle: ")
                     + name
                     + " ["
@@ -122,7 +122,7 @@ public sealed interface ResourceStatus {
             where = List.copyOf(where);
         }
 
-        public String tell() {
+        public String describe() {
             return state + ": " + list(where);
         }
     }

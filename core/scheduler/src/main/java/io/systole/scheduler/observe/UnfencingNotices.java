@@ -26,11 +26,12 @@ final class UnfencingNotices {
         var digests = new UnfencingDigests(situation);
         return nodes.stream()
                 .flatMap(node ->
-                        digests.of(node).changes().stream().flatMap(change -> tell(change, node)))
+                        digests.of(node).changes().stream()
+                                .flatMap(change -> describe(change, node)))
                 .toList();
     }
 
-    private static Stream<String> tell(UnfencingDigests.Change change, Node node) {
+    private static Stream<String> describe(UnfencingDigests.Change change, Node node) {
         String device = change.device().id();
         if (change.onlySecrets())
             return Stream.of(

@@ -90,7 +90,7 @@ public final class ConfigurationChanges {
             case Difference.ClearFailures(var resource, var node, var _, var afterFencingOf) ->
                     RecoveryActions.clearFailures(planning, resource, node, afterFencingOf);
             case Difference.Unfence(var device, var node, var reason) ->
-                    planning.fencingRequests().unfenceAnew(device, node, reason);
+                    planning.fencingRequests().unfenceAgain(device, node, reason);
         }
     }
 

@@ -126,9 +126,10 @@ public final class ActionSelection {
             if (!node.isPacemakerRemote()
                     || condition.maintenance() == condition.contact().recordedMaintenance())
                 continue;
-            Action told = draft.clusterAction(Task.TELL_MAINTENANCE.toString(), Optional.empty());
-            told.setPseudo(true);
-            told.show();
+            Action maintenance =
+                    draft.clusterAction(Task.MAINTENANCE_NODES.toString(), Optional.empty());
+            maintenance.setPseudo(true);
+            maintenance.show();
             return;
         }
     }

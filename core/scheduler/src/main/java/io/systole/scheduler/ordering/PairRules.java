@@ -34,7 +34,7 @@ final class PairRules {
             }
             case PULLS_PROMOTED -> pullsPromoted(first, then);
             case GATE -> {
-                if (then.isRunnable() && !seen.runnable() && !ridesOut(then, first)) {
+                if (then.isRunnable() && !seen.runnable() && !survives(then, first)) {
                     block(then, first);
                     if (then.isMigratable()) forbidLiveMove(then, first);
                 }
@@ -113,12 +113,12 @@ final class PairRules {
     /// migration is completed.
     private void require(Action action, Action because) {
         boolean touches = action.is(Task.STOP) || action.is(Task.START);
-        if (touches && ridesOut(action, because)) return;
+        if (touches && survives(action, because)) return;
         action.require();
         suggestReason(action, ActionReason.Effect.REQUIRED, because);
     }
 
-    private boolean ridesOut(Action action, Action because) {
+    private boolean survives(Action action, Action because) {
         return !action.isOfSameResourceAs(because)
                 && action.resource().filter(assignment.holds()::keepsRunning).isPresent();
     }
@@ -129,7 +129,7 @@ final class PairRules {
     }
 
     private void forbidLiveMove(Action action, Action because) {
-        if (ridesOut(action, because)) return;
+        if (survives(action, because)) return;
         action.setMigratable(false);
         suggestReason(action, ActionReason.Effect.NOT_LIVE, because);
     }

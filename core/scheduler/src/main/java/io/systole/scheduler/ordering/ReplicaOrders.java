@@ -17,10 +17,10 @@ import java.util.stream.Stream;
 /// What a resource that runs needs of a bundle it depends on: the replica on its node, and, if it migrates, the one that is on
 /// the target already. Without a replica on its node it needs any.
 ///
-/// If that replica goes on, neither the failure of another nor its return is a reason to restart the resource. Pacemaker
+/// If that replica keeps running, neither the failure of another nor its return is a reason to restart the resource. Pacemaker
 /// restarts it, because it treats the bundle as one resource.
 record ReplicaOrders(Situation situation, Assignment assignment) {
-    /// The operations on the one replica that the dependant relies on, which goes on where the dependant will be. None if there is
+    /// The operations on the one replica that the dependant relies on, which keeps running where the dependant will be. None if there is
     /// no such replica: then it depends on the whole bundle.
     List<Event> reliedOn(Event bundle, Event dependant) {
         if (!(bundle.resource() instanceof Bundle supplier)) return List.of();

@@ -24,18 +24,18 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/// Whose doing it is that a resource is interrupted, or can't act. Consent is judged and answers are told along the same links.
+/// Which resource causes another to be interrupted or blocked. Consent is judged and answers are explained along the same links.
 final class Culprits {
     private final Situation situation;
     private final Assignment assignment;
     private final ActionPlan plan;
     private final PlanEffects effects;
     private final ConstraintIndex index;
-    private final OwnTrouble own;
+    private final DirectCauses own;
     private final ServingInstances serving;
     private final Map<Primitive, Cause> traced = new HashMap<>();
 
-    Culprits(PlanEffects effects, ConstraintIndex index, OwnTrouble own) {
+    Culprits(PlanEffects effects, ConstraintIndex index, DirectCauses own) {
         this.situation = effects.situation;
         this.assignment = effects.assignment;
         this.plan = effects.plan;
@@ -52,7 +52,7 @@ final class Culprits {
 
     /// The next link of its interruption first, then those that the reasons of its actions name.
     ///
-    /// @param widely then also those that it waits for in vain, or is ordered after
+    /// @param widely then also those that it can never get, or is ordered after
     Stream<Primitive> suspects(Primitive resource, boolean widely) {
         var found = new ArrayList<Primitive>();
         Cause cause = traced.get(resource);
@@ -149,8 +149,8 @@ final class Culprits {
         for (Primitive other : used.instances()) {
             if (other == instance) continue;
             boolean lasts = effects.interruption(other).isEmpty();
-            boolean mayStay = !isUsed && runsWell(other) && own.of(other).isEmpty();
-            if (used.isLocal() ? lasts || mayStay : lasts && runsWell(other)) return true;
+            boolean mayStay = !isUsed && isHealthy(other) && own.of(other).isEmpty();
+            if (used.isLocal() ? lasts || mayStay : lasts && isHealthy(other)) return true;
         }
         return false;
     }
@@ -163,7 +163,7 @@ final class Culprits {
                         situation.of(partner).active(), situation.of(resource).active());
     }
 
-    private boolean runsWell(Primitive resource) {
+    private boolean isHealthy(Primitive resource) {
         var activity = situation.of(resource);
         return activity.isActive() && !activity.failed() && !activity.blocked();
     }

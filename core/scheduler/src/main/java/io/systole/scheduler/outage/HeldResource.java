@@ -20,7 +20,7 @@ public record HeldResource(
         return String.join("; or ", Fix.sentences(remedies));
     }
 
-    public String tell() {
+    public String describe() {
         return resource + " stays on " + node + ": " + because + ".";
     }
 }

@@ -32,7 +32,7 @@ public final class ImpactAnalysis {
     private final PlanEffects effects;
     private final List<Interruption> interruptions = new ArrayList<>();
     private final ConstraintIndex constraintIndex;
-    private final OwnTrouble own;
+    private final DirectCauses own;
     private final Culprits culprits;
     private final Set<Primitive> leaving;
     private final Assignment assignment;
@@ -48,7 +48,7 @@ public final class ImpactAnalysis {
         this.situation = situation;
         this.effects = new PlanEffects(situation, assignment, plan);
         this.constraintIndex = new ConstraintIndex(situation.inventory(), constraints);
-        this.own = new OwnTrouble(effects, drift, constraintIndex);
+        this.own = new DirectCauses(effects, drift, constraintIndex);
         this.culprits = new Culprits(effects, constraintIndex, own);
         var consent = new Consent(constraintIndex, effects, situation);
         this.assignment = assignment;
@@ -86,7 +86,8 @@ public final class ImpactAnalysis {
         return effects.interruption(resource).isEmpty() && effects.live(resource).isEmpty();
     }
 
-    private ResourceImpact tell(Interruption interruption, Function<Primitive, String> because) {
+    private ResourceImpact impactOf(
+            Interruption interruption, Function<Primitive, String> because) {
         Primitive resource = interruption.resource();
         var from = interruption.from().name();
         if (leaving.contains(resource))
@@ -208,7 +209,7 @@ public final class ImpactAnalysis {
     /// @param because the causes of what happens to a resource
     public ImpactReport impact(Function<Primitive, String> because, Function<Hold, String> held) {
         var impacts = new ArrayList<ResourceImpact>();
-        for (Interruption it : interruptions) impacts.add(tell(it, because));
+        for (Interruption it : interruptions) impacts.add(impactOf(it, because));
         for (Resource resource : situation.inventory().all())
             if (resource instanceof Primitive it
                     && effects.live(it).orElse(null) instanceof MoveKind.Live(var from, var to, _))

@@ -26,7 +26,7 @@ public final class Assignment {
     private final ScoreTables initialScores;
     private final List<ScoreLine> scoreLines;
     private final List<UtilizationLine> utilizationLines;
-    private final Map<Primitive, ForgoneMove> forgone;
+    private final Map<Primitive, SkippedMove> skippedMoves;
     private final boolean allColocationsCounted;
 
     /// @param placements by resource index
@@ -42,9 +42,9 @@ public final class Assignment {
             ScoreTables initialScores,
             List<ScoreLine> scoreLines,
             List<UtilizationLine> utilizationLines,
-            Map<Primitive, ForgoneMove> forgone,
+            Map<Primitive, SkippedMove> skippedMoves,
             boolean allColocationsCounted) {
-        this.forgone = Collections.unmodifiableMap(forgone);
+        this.skippedMoves = Collections.unmodifiableMap(skippedMoves);
         this.placements = List.copyOf(placements);
         this.conditions = List.copyOf(conditions);
         this.topLevel = List.copyOf(topLevel);
@@ -92,13 +92,13 @@ public final class Assignment {
                 initialScores,
                 scoreLines,
                 utilizationLines,
-                forgone,
+                skippedMoves,
                 allColocationsCounted);
     }
 
     /// The moves that are not made, by each resource that would have taken part.
-    public Map<Primitive, ForgoneMove> forgone() {
-        return forgone;
+    public Map<Primitive, SkippedMove> skippedMoves() {
+        return skippedMoves;
     }
 
     /// Whether all colocations were taken into account. If many resources are colocated with each other, that can take

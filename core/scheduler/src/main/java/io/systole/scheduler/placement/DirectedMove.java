@@ -9,7 +9,7 @@ public record DirectedMove(Primitive resource, Node node, Purpose purpose) imple
     public sealed interface Purpose {}
 
     /// It leaves before the instance that it uses is stopped.
-    public record Evades(Primitive instance, Node home) implements Purpose {}
+    public record Avoids(Primitive instance, Node home) implements Purpose {}
 
     public record MakesRoom(Primitive other, Node home) implements Purpose {}
 
@@ -34,7 +34,7 @@ public record DirectedMove(Primitive resource, Node node, Purpose purpose) imple
     @Override
     public String because() {
         return switch (purpose) {
-            case Evades(var instance, var home) ->
+            case Avoids(var instance, var home) ->
                     "%s is stopped on %s, and another instance is healthy on %s"
                             .formatted(instance.plainName(), home, node);
             case MakesRoom(var other, var home) -> "it makes room on " + home + " for " + other;
@@ -48,7 +48,7 @@ public record DirectedMove(Primitive resource, Node node, Purpose purpose) imple
     @Override
     public Optional<Primitive> relatedResource() {
         return switch (purpose) {
-            case Evades it -> Optional.of(it.instance());
+            case Avoids it -> Optional.of(it.instance());
             case MakesRoom it -> Optional.of(it.other());
             case TakesRoom _, AwaitsTarget _, Spares _ -> Optional.empty();
         };

@@ -59,7 +59,7 @@ public record Hold(Primitive resource, Node node, Strength strength, HoldReason 
                     "its host has not found it with its changed parameters";
             case HoldReason.Plain.DEADLOCK ->
                     "it and others would wait for one another indefinitely";
-            case HoldReason.Plain.WAITS_IN_VAIN -> "its move would wait for what can't happen";
+            case HoldReason.Plain.BLOCKED_MOVE -> "its move would wait for what can't happen";
             case HoldReason.Plain.RETRY -> "migrating it has just failed, and will be retried";
             case HoldReason.Plain.ROOM_TAKEN -> "others would take its room there";
         };

@@ -36,7 +36,7 @@ public sealed interface HoldReason {
         CANCELLED,
         CHANGE_IN_DOUBT,
         DEADLOCK,
-        WAITS_IN_VAIN,
+        BLOCKED_MOVE,
         RETRY,
         ROOM_TAKEN
     }

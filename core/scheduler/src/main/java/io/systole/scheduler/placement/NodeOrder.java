@@ -65,7 +65,7 @@ public final class NodeOrder {
         return switch (strategy) {
             case MINIMAL -> 0;
             case BALANCED -> {
-                int byRoom = load.free(a).compareRoominess(load.free(b));
+                int byRoom = load.free(a).compareFreeCapacity(load.free(b));
                 yield byRoom != 0 ? byRoom : compareResources(a, b);
             }
             case DEFAULT, UTILIZATION -> compareResources(a, b);

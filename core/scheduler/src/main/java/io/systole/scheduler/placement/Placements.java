@@ -9,7 +9,7 @@ import io.systole.scheduler.situation.NodeCondition;
 import java.util.List;
 import java.util.Optional;
 
-/// The placement of resources as far as it is decided. The answers change while placement goes on.
+/// The placement of resources as far as it is decided. The answers change while placement is in progress.
 public interface Placements {
     /// Not processed yet. A resource that was processed may still have no node.
     boolean isUnassigned(Resource resource);

@@ -113,7 +113,7 @@ public final class Utilization {
 
     /// Negative if this is more. Compares the number of attributes with more capacity with the number of those with
     /// less.
-    public int compareRoominess(Utilization other) {
+    public int compareFreeCapacity(Utilization other) {
         int balance = 0;
         if (Arrays.equals(names, other.names)) {
             for (int i = 0; i < names.length; i++)

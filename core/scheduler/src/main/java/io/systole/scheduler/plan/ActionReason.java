@@ -6,7 +6,7 @@ import java.util.Optional;
 
 /// Why an action is required, or impossible. It is stored by the stage that decides so.
 public sealed interface ActionReason {
-    /// As Pacemaker tells it after "due to".
+    /// As Pacemaker reports it after "due to".
     String words();
 
     /// A reason that involves no other resource.

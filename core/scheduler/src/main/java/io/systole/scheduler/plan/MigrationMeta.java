@@ -10,7 +10,7 @@ public final class MigrationMeta {
     /// probes.
     public static final String FAILURES = "migration-failures";
 
-    /// The probe looks for an arrival of which no history tells.
+    /// The probe looks for an arrival that no history shows.
     public static final String REPEATED_PROBE = "repeated-probe";
 
     private MigrationMeta() {}

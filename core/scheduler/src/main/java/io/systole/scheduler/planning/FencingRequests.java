@@ -156,7 +156,7 @@ public final class FencingRequests {
 
     /// The device has changed, so unfencing must be repeated: on this node or, if that is impossible, wherever the
     /// device may run.
-    public void unfenceAnew(Primitive device, Node node, String reason) {
+    public void unfenceAgain(Primitive device, Node node, String reason) {
         if (!unfences) return;
         var nodes = canBeUnfenced(node) ? List.of(node) : assignment.allowedNodes(device);
         for (Node candidate : nodes) {

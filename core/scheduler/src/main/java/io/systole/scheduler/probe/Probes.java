@@ -14,9 +14,9 @@ import io.systole.scheduler.inventory.OperationOptions;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.inventory.Resource;
 import io.systole.scheduler.inventory.ResourceDiscovery;
-import io.systole.scheduler.migrationhistory.MigrationLimit;
 import io.systole.scheduler.migrationhistory.MigrationOptions;
 import io.systole.scheduler.migrationhistory.MigrationState;
+import io.systole.scheduler.migrationhistory.TransferTimeout;
 import io.systole.scheduler.placement.Assignment;
 import io.systole.scheduler.placement.DiscoveryLimits;
 import io.systole.scheduler.plan.Action;
@@ -106,7 +106,7 @@ public final class Probes {
     /// The probe waits on its node for a migration that may be running, and the DC counts that time towards its timeout.
     private void queueBehindMigration(Action probe, Primitive vm, Node node) {
         Duration migration =
-                MigrationLimit.of(
+                TransferTimeout.of(
                         situation.inventory().policy(),
                         vm,
                         timeout(vm, Task.MIGRATE_TO, node),

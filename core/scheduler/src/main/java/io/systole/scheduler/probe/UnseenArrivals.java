@@ -17,7 +17,7 @@ import java.util.Optional;
 
 /// Finds nodes where a VM may run although it seems to run nowhere. Only the `continuity` policy looks for them.
 ///
-/// A host can lose its history while a VM migrates away from it. Then no history tells of the migration, and the target
+/// A host can lose its history while a VM migrates away from it. Then no history shows the migration, and the target
 /// still reports that the VM was stopped there long ago. Such a VM is probed before it is started or recovered: on every node whose
 /// last news of it is older than the history of a host that has only ever monitored it, or on all if a host has no history. If its
 /// migrations can outlive their agent, any history counts. A node where a [HiddenOperation] may be starting it is probed, too.
@@ -99,7 +99,7 @@ final class UnseenArrivals {
     }
 
     /// The latest news from a host that the VM may have left unnoticed. A probe that was repeated for this reason is none: else
-    /// the hosts would be probed in turn for ever.
+    /// the hosts would be probed in turn forever.
     private long newestSign(Primitive resource, List<OperationHistory> known) {
         var active = situation.of(resource).active();
         boolean outlivesAgent =

@@ -57,7 +57,7 @@ public record Activity(
 
     /// What has come of a change of its parameters.
     ///
-    /// @param isKept   it went on, and has not been started since
+    /// @param isKept   it kept running, and has not been started since
     /// @param isMissed its host can't find it with the new ones
     public record Change(boolean isKept, boolean isMissed, Optional<ChangeDoubt> doubt) {}
 

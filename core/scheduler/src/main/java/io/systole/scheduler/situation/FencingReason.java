@@ -4,7 +4,7 @@ import io.systole.scheduler.inventory.Primitive;
 
 /// Why a node must be fenced.
 public sealed interface FencingReason {
-    /// As Pacemaker tells it.
+    /// As Pacemaker reports it.
     String words();
 
     record Failed(Primitive resource) implements FencingReason {

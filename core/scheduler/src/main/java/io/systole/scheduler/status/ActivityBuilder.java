@@ -74,7 +74,7 @@ final class ActivityBuilder {
         if (requestedRole == Role.UNKNOWN || requestedRole.above(wanted)) requestedRole = wanted;
     }
 
-    /// A part of an unmanaged group or clone can be stopped but never started, for its start waits for that of the whole. So it
+    /// A part of an unmanaged group or clone can be stopped but never started, because its start waits for that of the whole. So it
     /// is left alone as well, whatever it says itself, unless it is meant to stop.
     void followUnmanagedParent() {
         if (requestedRole == Role.STOPPED) return;

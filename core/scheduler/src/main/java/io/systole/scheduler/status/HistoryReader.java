@@ -163,7 +163,7 @@ final class HistoryReader {
     }
 
     /// A monitor whose first run fails stays recorded as pending, and only the last failure is kept. Two such monitors of a
-    /// resource that is not recovered would be started in turn for ever.
+    /// resource that is not recovered would be started in turn forever.
     private boolean hasFailedAtOnce(OperationHistory history) {
         return builder.inventoryBuilder.policy().has(Behavior.READ_HIDDEN_FAILURES)
                 && history.sinceStart().stream()

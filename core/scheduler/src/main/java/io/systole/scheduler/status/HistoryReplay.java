@@ -94,7 +94,7 @@ final class HistoryReplay {
         evaluate(entry, result);
     }
 
-    /// It has replaced the start of a healthy resource in the history. Its answer tells only of the new parameters.
+    /// It has replaced the start of a healthy resource in the history. Its answer concerns only the new parameters.
     private void noteChangeCheck(HistoryEntry entry) {
         activity.role =
                 entry.expectedExitCode() == ExitCode.PROMOTED

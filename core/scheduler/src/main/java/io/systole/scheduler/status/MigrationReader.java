@@ -2,8 +2,8 @@ package io.systole.scheduler.status;
 
 import io.systole.cib.status.HistoryEntry;
 import io.systole.cib.status.HistoryOrder;
+import io.systole.cib.status.MigrationRoute;
 import io.systole.cib.status.OperationHistories;
-import io.systole.cib.status.Route;
 import io.systole.model.Behavior;
 import io.systole.model.ExecutionStatus;
 import io.systole.model.ExitCode;
@@ -50,7 +50,7 @@ final class MigrationReader {
                 : resource.id();
     }
 
-    private Optional<Route> routeFromHere(HistoryEntry departure) {
+    private Optional<MigrationRoute> routeFromHere(HistoryEntry departure) {
         return departure.route().filter(it -> node.node.name().isSame(it.source().value()));
     }
 
@@ -129,7 +129,7 @@ final class MigrationReader {
         if (mayBeOnSource) online(source).ifPresent(it -> recorder.add(resource, it, true));
     }
 
-    private Optional<HistoryEntry> arrival(HistoryEntry departure, Route route) {
+    private Optional<HistoryEntry> arrival(HistoryEntry departure, MigrationRoute route) {
         return status.arrival(name(), route)
                 .filter(it -> !comparesAges || HistoryOrder.compareAcrossNodes(it, departure) >= 0);
     }

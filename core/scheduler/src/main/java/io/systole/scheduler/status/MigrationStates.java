@@ -152,7 +152,7 @@ final class MigrationStates {
             open.flatMap(MigrationConclusion::likelyNode)
                     .ifPresent(node -> assumeActive(resource, node));
         if (resource.options().unmanaged()) {
-            // Nothing will finish its migration. Probes tell how far that has come.
+            // Nothing will finish its migration. Probes show how far that has come.
             open.ifPresent(it -> it.toProbe().forEach(activity.knownOn::remove));
             activity.halfDone.ifPresent(
                     it -> List.of(it.source(), it.target()).forEach(activity.knownOn::remove));

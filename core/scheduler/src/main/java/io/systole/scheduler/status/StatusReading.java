@@ -141,7 +141,7 @@ final class StatusReading {
         if (!node.online || node.shuttingDown) node.recordScore = Score.MINUS_INFINITY;
     }
 
-    /// @param all also read nodes that have waited in vain for their hosts
+    /// @param all also read nodes whose hosts were never found to be up
     /// @return whether anything was read
     private boolean readHistories(boolean all) {
         boolean any = false;

@@ -18,22 +18,26 @@ class OrderingsAreExpandedTest {
         for (String id : List.of("a", "b", "c", "d")) cluster.resource(dummy(id));
     }
 
-    private static String tell(Event event) {
+    private static String describe(Event event) {
         return event.resource().id() + "." + event.task();
     }
 
-    private static String tell(Ordering ordering) {
+    private static String describe(Ordering ordering) {
         return switch (ordering) {
             case Pair(_, var first, var then, var force) ->
-                    tell(first) + " > " + tell(then) + " " + force;
+                    describe(first) + " > " + describe(then) + " " + force;
             case AtLeast least ->
                     least.gate()
                             + " "
                             + least.minimum()
                             + " of "
-                            + least.firsts().stream().map(OrderingsAreExpandedTest::tell).toList()
+                            + least.firsts().stream()
+                                    .map(OrderingsAreExpandedTest::describe)
+                                    .toList()
                             + " > "
-                            + least.thens().stream().map(OrderingsAreExpandedTest::tell).toList()
+                            + least.thens().stream()
+                                    .map(OrderingsAreExpandedTest::describe)
+                                    .toList()
                             + " "
                             + least.force();
         };
@@ -41,7 +45,7 @@ class OrderingsAreExpandedTest {
 
     private List<String> orderings(String constraint) {
         return cluster.constraint(constraint).place().constraints().orderings().stream()
-                .map(OrderingsAreExpandedTest::tell)
+                .map(OrderingsAreExpandedTest::describe)
                 .toList();
     }
 

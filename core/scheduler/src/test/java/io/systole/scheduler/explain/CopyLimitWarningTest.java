@@ -29,14 +29,14 @@ class CopyLimitWarningTest {
     }
 
     @Test
-    void aCloneThatAsksForMoreCopiesThanThereAreIsTold() {
+    void aCloneThatAsksForMoreCopiesThanThereAreIsReported() {
         var cluster = new SmallCluster("n1", "n2");
         cluster.resource(cloneOf("many", dummy("one"), "clone-max", "2001"));
         assertEquals(List.of(new CopyLimitWarning.FewerCopies("many", 2001, 2000)), of(cluster));
     }
 
     @Test
-    void aBundleThatAsksForMoreReplicasThanThereAreIsTold() {
+    void aBundleThatAsksForMoreReplicasThanThereAreIsReported() {
         var cluster = new SmallCluster("n1", "n2");
         cluster.resource(
                 "<bundle id='web'><podman image='httpd' replicas='101'/><network control-port='3121'/></bundle>");
@@ -44,7 +44,7 @@ class CopyLimitWarningTest {
     }
 
     @Test
-    void thatNotAllCouldBeHeardIsTold() {
+    void thatNotAllCouldBeHeardIsReported() {
         var cluster = new SmallCluster("n1", "n2");
         for (int i = 0; i < 16; i++) cluster.resource(dummy(name(i)));
         for (int i = 0; i < 16; i++)
@@ -52,6 +52,6 @@ class CopyLimitWarningTest {
                 if (i != k) cluster.together(name(i), name(k), Integer.toString(100 + i * 16 + k));
         for (int i = 0; i < 16; i++)
             cluster.prefer(name(i), "n" + (1 + i % 2), Integer.toString(i));
-        assertEquals(List.of(new CopyLimitWarning.Unheard()), of(cluster));
+        assertEquals(List.of(new CopyLimitWarning.PreferencesOmitted()), of(cluster));
     }
 }

@@ -39,7 +39,7 @@ class ResourceChangeTest {
     }
 
     @Test
-    void rolesAreToldWhereTheyMatter() {
+    void rolesAreReportedWhereTheyMatter() {
         assertEquals("xen1", details("", "xen1", Role.STOPPED, Role.STARTED));
         assertEquals("Stopped -> Promoted xen1", details("", "xen1", Role.STOPPED, Role.PROMOTED));
         assertEquals("xen1", details("xen1", "", Role.STARTED, Role.STOPPED));
@@ -97,6 +97,6 @@ class ResourceChangeTest {
                                                 Optional.empty(),
                                                 "peer is no longer part of the cluster")),
                                 List.of(migrate, stop))
-                        .tell());
+                        .lines());
     }
 }

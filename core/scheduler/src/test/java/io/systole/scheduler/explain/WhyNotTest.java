@@ -44,11 +44,11 @@ class WhyNotTest {
         var answer = ask(cluster.resource(dummy("web")).running("web", "a"), "web", "a");
         assertEquals(Verdict.STAYS, answer.verdict());
         assertEquals(List.of(), answer.obstacles());
-        assertEquals("web runs on a, and stays there.", answer.tell());
+        assertEquals("web runs on a, and stays there.", answer.describe());
     }
 
     @Test
-    void aBanIsToldWithItsConstraint() {
+    void aBanIsReportedWithItsConstraint() {
         var cluster = two();
         cluster.resource(dummy("web")).constraint(location("never", "web", "a", "-INFINITY"));
         var answer = ask(cluster, "web", "a");
@@ -58,7 +58,7 @@ class WhyNotTest {
     }
 
     @Test
-    void aPreferenceIsToldWithThePointsThatDecide() {
+    void aPreferenceIsReportedWithThePointsThatDecide() {
         var cluster = two();
         cluster.resource(dummy("web", "resource-stickiness", "50"))
                 .running("web", "a")
@@ -76,7 +76,7 @@ class WhyNotTest {
     }
 
     @Test
-    void betweenEqualsTheTieBreakIsTold() {
+    void betweenEqualsTheTieBreakIsReported() {
         var cluster = two();
         var answer = ask(cluster.resource(dummy("web")), "web", "b");
         assertEquals(
@@ -128,7 +128,7 @@ class WhyNotTest {
     }
 
     @Test
-    void missingCapacityIsToldInNumbers() {
+    void missingCapacityIsReportedInNumbers() {
         var cluster = two();
         cluster.option("placement-strategy", "utilization")
                 .capacity("a", "cpu", 2)
@@ -140,7 +140,7 @@ class WhyNotTest {
     }
 
     @Test
-    void aFailCountIsToldWithItsThreshold() {
+    void aFailCountIsReportedWithItsThreshold() {
         var cluster = two();
         cluster.attribute("a", "fail-count-web#monitor_10000", "3")
                 .resource(dummy("web", "migration-threshold", "3"));
@@ -208,7 +208,7 @@ class WhyNotTest {
     }
 
     @Test
-    void aChoiceTellsHowEveryNodeStoodTheChosenOneFirst() {
+    void aChoiceReportsHowEveryNodeStoodTheChosenOneFirst() {
         var cluster = two();
         cluster.resource(dummy("web")).constraint(location("loc2", "web", "b", "30"));
         var choice = explain(cluster).choices("web").getFirst();
@@ -217,7 +217,7 @@ class WhyNotTest {
         assertTrue(best.chosen());
         assertEquals(
                 List.of("location 'loc2' +30"),
-                best.weights().stream().map(ScorePart::tell).toList());
+                best.weights().stream().map(ScorePart::describe).toList());
         assertEquals(List.of(), best.obstacles());
         assertEquals(Optional.of("a"), choice.alternative().map(other -> other.node().value()));
     }

@@ -27,7 +27,7 @@ class WhyTest {
 
     private record Told(String what, List<String> because) {}
 
-    private static List<Told> told(List<Why> whys) {
+    private static List<Told> reported(List<Why> whys) {
         return whys.stream().map(it -> new Told(it.what(), it.because())).toList();
     }
 
@@ -36,13 +36,15 @@ class WhyTest {
     }
 
     @Test
-    void aLiveMigrationTellsWhatDrivesItAway() {
+    void aLiveMigrationReportsWhatDrivesItAway() {
         assertEquals(
                 List.of(
                         new Told(
                                 "domU1 migrates live from xen1 to xen2: it keeps running.",
                                 List.of("xen1 is on standby"))),
-                told(explain(estate(MIGRATES).attribute("xen1", "standby", "true")).why("domU1")));
+                reported(
+                        explain(estate(MIGRATES).attribute("xen1", "standby", "true"))
+                                .why("domU1")));
     }
 
     @Test
@@ -52,7 +54,9 @@ class WhyTest {
                         new Told(
                                 "Nothing happens to domU2: it stays on xen2.",
                                 List.of("no other host can run it"))),
-                told(explain(estate(MIGRATES).attribute("xen1", "standby", "true")).why("domU2")));
+                reported(
+                        explain(estate(MIGRATES).attribute("xen1", "standby", "true"))
+                                .why("domU2")));
     }
 
     @Test
@@ -66,8 +70,8 @@ class WhyTest {
                                 "xen1 is on standby",
                                 "domU1 can't migrate live: allow-migrate is not set"));
         var explanation = explain(estate().attribute("xen1", "standby", "true"));
-        assertEquals(List.of(why), told(explanation.why("domU2")));
-        assertEquals(List.of(why), told(explanation.interruptions()));
+        assertEquals(List.of(why), reported(explanation.why("domU2")));
+        assertEquals(List.of(why), reported(explanation.interruptions()));
     }
 
     @Test
@@ -81,7 +85,7 @@ class WhyTest {
                         new Told(
                                 "domU2 stops on xen2.",
                                 List.of("xen2 is on standby", "xen1 is on standby"))),
-                told(explain(cluster).why("domU2")));
+                reported(explain(cluster).why("domU2")));
     }
 
     @Test
@@ -106,7 +110,7 @@ class WhyTest {
                                         "dns waits for mail (constraint 'mail-dns')",
                                         "mail waits for ldap (constraint 'ldap-mail')",
                                         "ldap waits for dns (constraint 'dns-ldap')"))),
-                told(explanation.why("dns")));
+                reported(explanation.why("dns")));
     }
 
     @Test
@@ -125,7 +129,7 @@ class WhyTest {
     }
 
     @Test
-    void theWordsOfAnAgentAreToldWithoutTheSecretsThatTheyQuote() {
+    void theWordsOfAnAgentAreReportedWithoutTheSecretsThatTheyQuote() {
         var cluster =
                 new SmallCluster("xen1")
                         .resource(

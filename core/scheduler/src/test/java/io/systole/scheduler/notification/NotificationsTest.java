@@ -42,7 +42,7 @@ class NotificationsTest {
     }
 
     @Test
-    void aNotificationTellsWhichInstanceStartsWhere() {
+    void aNotificationReportsWhichInstanceStartsWhere() {
         var notification =
                 Steps.named(schedule(disks("true")), "disk:0_pre_notify_start_0 on xen1");
         assertEquals(Optional.of("disk:1"), notification.meta("notify_start_resource"));

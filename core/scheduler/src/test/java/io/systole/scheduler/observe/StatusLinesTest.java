@@ -49,17 +49,19 @@ class StatusLinesTest {
                                 Optional.of(XEN1),
                                 Optional.empty(),
                                 List.of("disabled", "blocked"))
-                        .tell());
+                        .describe());
     }
 
     @Test
     void aFailureIsShownInsteadOfTheRoleUnlessItIsPromoted() {
         assertEquals(
                 "web\t(ocf:pacemaker:Dummy):\t FAILED xen1",
-                single(true, Role.STARTED, Optional.of(XEN1), Optional.empty(), List.of()).tell());
+                single(true, Role.STARTED, Optional.of(XEN1), Optional.empty(), List.of())
+                        .describe());
         assertEquals(
                 "web\t(ocf:pacemaker:Dummy):\t FAILED Promoted xen1",
-                single(true, Role.PROMOTED, Optional.of(XEN1), Optional.empty(), List.of()).tell());
+                single(true, Role.PROMOTED, Optional.of(XEN1), Optional.empty(), List.of())
+                        .describe());
     }
 
     @Test
@@ -72,7 +74,7 @@ class StatusLinesTest {
                                 Optional.empty(),
                                 Optional.of("Not installed"),
                                 List.of())
-                        .tell());
+                        .describe());
     }
 
     @Test
@@ -92,25 +94,25 @@ class StatusLinesTest {
                         List.of(XEN1, XEN2));
         assertEquals(
                 "web\t(ocf:pacemaker:Dummy):\t ORPHANED Migrating (the shop) [ xen1 xen2 ]",
-                twice.tell());
+                twice.describe());
     }
 
     @Test
     void collectivesHaveHeadings() {
         assertEquals(
                 "Resource Group: g (unmanaged)",
-                new ResourceStatus.Group("g", List.of("unmanaged"), List.of()).tell());
+                new ResourceStatus.Group("g", List.of("unmanaged"), List.of()).describe());
         assertEquals(
                 "Clone Set: c [web] (promotable, unique)",
                 new ResourceStatus.Clone(
                                 "c", "web", List.of("promotable", "unique"), List.of(), List.of())
-                        .tell());
+                        .describe());
         assertEquals(
                 "Container bundle set: b [img]",
-                new ResourceStatus.Bundle("b", "img", true, List.of(), List.of()).tell());
+                new ResourceStatus.Bundle("b", "img", true, List.of(), List.of()).describe());
         assertEquals(
                 "Started: [ xen1 xen2 ]",
-                new ResourceStatus.Tally("Started", List.of("xen1", "xen2")).tell());
+                new ResourceStatus.Tally("Started", List.of("xen1", "xen2")).describe());
     }
 
     @Test
@@ -119,6 +121,6 @@ class StatusLinesTest {
         assertFalse(new NodeStatus(XEN1, Kind.CLUSTER, State.STANDBY, Optional.empty()).isPlain());
         var unhealthy = new NodeStatus(XEN1, Kind.REMOTE, State.ONLINE, Optional.of(Health.RED));
         assertFalse(unhealthy.isPlain());
-        assertEquals("RemoteNode xen1: online (health is RED)", unhealthy.tell());
+        assertEquals("RemoteNode xen1: online (health is RED)", unhealthy.describe());
     }
 }

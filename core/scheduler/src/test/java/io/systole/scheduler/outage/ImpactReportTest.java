@@ -83,7 +83,7 @@ class ImpactReportTest {
         assertEquals(
                 List.of(
                         "db stays on xen1: otherwise web would restart on xen2; web is ordered after db (constraint 'db-web'), and db would move from xen1 to xen2 by stop and start; xen1 is on standby; db can't migrate live: allow-migrate is not set."),
-                impact.stays().stream().map(HeldResource::tell).toList());
+                impact.stays().stream().map(HeldResource::describe).toList());
     }
 
     @Test
@@ -132,7 +132,7 @@ class ImpactReportTest {
         assertEquals(
                 List.of(
                         "web stays on xen1: otherwise web would move from xen1 to xen2 by stop and start; the start of web has not finished; xen1 is on standby; web can't migrate live: its start is still in progress."),
-                impact.stays().stream().map(HeldResource::tell).toList());
+                impact.stays().stream().map(HeldResource::describe).toList());
     }
 
     @Test

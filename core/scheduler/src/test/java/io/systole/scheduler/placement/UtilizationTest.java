@@ -38,7 +38,7 @@ class UtilizationTest {
     void theComparisonCountsAttributesNotAmounts() {
         var muchOfOne = Utilization.of(Map.of("cpu", 100, "memory", 1, "disk", 1));
         var moreOfTwo = Utilization.of(Map.of("cpu", 1, "memory", 2, "disk", 2));
-        assertTrue(moreOfTwo.compareRoominess(muchOfOne) < 0);
-        assertTrue(muchOfOne.compareRoominess(moreOfTwo) > 0);
+        assertTrue(moreOfTwo.compareFreeCapacity(muchOfOne) < 0);
+        assertTrue(muchOfOne.compareFreeCapacity(moreOfTwo) > 0);
     }
 }

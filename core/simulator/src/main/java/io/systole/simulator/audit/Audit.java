@@ -34,8 +34,8 @@ import java.util.stream.Stream;
 /// @param policy   the one in force
 /// @param trials   one for each policy, event and host
 /// @param findings under the policy in force, the worst first
-/// @param absent   hosts that were not tried, for they are not in service
-/// @param down     resources of which the trials tell nothing, for they should run and do not
+/// @param absent   hosts that were not tried, because they are not in service
+/// @param down     resources of which the trials show nothing, because they should run and do not
 public record Audit(
         Policy policy,
         List<Trial> trials,
@@ -114,14 +114,14 @@ public record Audit(
                 : other.under(Policy.CONTINUITY);
     }
 
-    public List<Trial> trials(HostEvent event, Policy of) {
+    public List<Trial> trials(HostScenario event, Policy of) {
         return trials.stream()
                 .filter(trial -> trial.event() == event && trial.policy() == of)
                 .toList();
     }
 
     /// What begins with the same resource or group becomes one finding.
-    private record Origin(HostEvent event, String root, Effect effect) {}
+    private record Origin(HostScenario event, String root, Effect effect) {}
 
     /// What one trial does to one resource.
     private record Harm(

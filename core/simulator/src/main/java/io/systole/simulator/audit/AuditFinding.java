@@ -16,7 +16,7 @@ import java.util.List;
 /// @param effect    what becomes of them
 /// @param remedies  what would avoid them, the best first
 public record AuditFinding(
-        HostEvent event,
+        HostScenario event,
         String root,
         String because,
         List<String> causes,
@@ -38,7 +38,7 @@ public record AuditFinding(
 
     static final Comparator<AuditFinding> WORST_FIRST =
             Comparator.comparing(AuditFinding::effect)
-                    .thenComparing(finding -> finding.event() != HostEvent.RETURNED)
+                    .thenComparing(finding -> finding.event() != HostScenario.RETURNED)
                     .thenComparingInt(finding -> finding.resources().size())
                     .thenComparingInt(finding -> finding.hosts().size())
                     .reversed();

@@ -41,7 +41,7 @@ final class EventTrials {
             var known =
                     outcomes.stream()
                             .filter(it ->
-                                    it.disturbed() && !(it.well() && it.before().contains(host)))
+                                    it.disturbed() && !(it.healthy() && it.before().contains(host)))
                             .map(Outcome::resource)
                             .collect(Collectors.toSet());
             return outages.stream().filter(it -> !known.contains(it.resource())).toList();
@@ -67,7 +67,7 @@ final class EventTrials {
         Observation state = anyway(policy).state();
         var up =
                 anyway(policy).outcomes().stream()
-                        .filter(it -> it.well() && !it.before().isEmpty())
+                        .filter(it -> it.healthy() && !it.before().isEmpty())
                         .map(it -> InstanceName.base(it.name()))
                         .collect(Collectors.toSet());
         return state.primitives().stream()
@@ -87,35 +87,35 @@ final class EventTrials {
                 .toList();
     }
 
-    Schedule schedule(NodeName host, HostEvent event, Policy policy) {
-        return event == HostEvent.RETURNED
-                ? returnAfter(schedule(host, HostEvent.DRAINED, policy), host)
+    Schedule schedule(NodeName host, HostScenario event, Policy policy) {
+        return event == HostScenario.RETURNED
+                ? returnAfter(schedule(host, HostScenario.DRAINED, policy), host)
                 : Simulation.schedule(cib, List.of(event.to(host)), policy, present);
     }
 
     private Schedule returnAfter(Schedule drain, NodeName host) {
         return Simulation.schedule(
                 Switchovers.after(drain),
-                List.of(HostEvent.RETURNED.to(host)),
+                List.of(HostScenario.RETURNED.to(host)),
                 drain.input().policy(),
                 present);
     }
 
     /// Each event. The drain is planned only once.
     List<Trial> playAll(NodeName host, Policy policy) {
-        Trial loss = play(host, HostEvent.LOST, policy);
-        Schedule drain = schedule(host, HostEvent.DRAINED, policy);
+        Trial loss = play(host, HostScenario.LOST, policy);
+        Schedule drain = schedule(host, HostScenario.DRAINED, policy);
         return List.of(
-                trial(host, HostEvent.DRAINED, drain),
+                trial(host, HostScenario.DRAINED, drain),
                 loss,
-                trial(host, HostEvent.RETURNED, returnAfter(drain, host)));
+                trial(host, HostScenario.RETURNED, returnAfter(drain, host)));
     }
 
-    Trial play(NodeName host, HostEvent event, Policy policy) {
+    Trial play(NodeName host, HostScenario event, Policy policy) {
         return trial(host, event, schedule(host, event, policy));
     }
 
-    private Trial trial(NodeName host, HostEvent event, Schedule plan) {
+    private Trial trial(NodeName host, HostScenario event, Schedule plan) {
         Baseline before = anyway(plan.input().policy());
         return switch (event) {
             case DRAINED -> {
@@ -147,7 +147,7 @@ final class EventTrials {
 
     private static Trial trial(
             NodeName host,
-            HostEvent event,
+            HostScenario event,
             Schedule plan,
             List<Outage> outages,
             List<HeldResource> stays,

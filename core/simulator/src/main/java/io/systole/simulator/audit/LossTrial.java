@@ -77,7 +77,7 @@ public record LossTrial(List<Outage> outages, List<Trial.Unpromoted> unpromoted)
                 it.resource(),
                 it.canMigrate(),
                 host,
-                it.after().stream().findFirst().filter(_ -> it.well() && !isFenced),
+                it.after().stream().findFirst().filter(_ -> it.healthy() && !isFenced),
                 new Outage.Root(it.resource(), because),
                 InterruptionCause.HOST_LOST,
                 Justification.FORCED,

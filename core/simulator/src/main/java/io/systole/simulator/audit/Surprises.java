@@ -7,8 +7,8 @@ import io.systole.scheduler.outage.ResourceImpact.Outage;
 import java.util.Collection;
 import java.util.List;
 
-/// Tells the outages of an event that an administrator would not expect from those that belong to it.
-record Surprises(NodeName host, HostEvent event, Explanation plan) {
+/// Separates the outages of an event that an administrator would not expect from those that belong to it.
+record Surprises(NodeName host, HostScenario event, Explanation plan) {
     List<Outage> among(Collection<Outage> outages) {
         var candidates = outages.stream().filter(this::isSurprise).toList();
         if (candidates.isEmpty()) return candidates;

@@ -19,7 +19,7 @@ import java.util.List;
 /// @param unpromoted  promotable resources that would be left without a promoted instance
 public record Trial(
         NodeName host,
-        HostEvent event,
+        HostScenario event,
         Policy policy,
         List<Outage> outages,
         List<Outage> surprises,

@@ -53,7 +53,7 @@ public record Advice(
                 warnings.add(
                         "No fix was found. If you %s, this remains: %s"
                                 .formatted(
-                                        it.way().deed(),
+                                        it.way().action(),
                                         Cause.sentences(it.remaining()).stream()
                                                 .limit(MOST_REMAINING)
                                                 .collect(joining("; ")))));
@@ -69,7 +69,7 @@ public record Advice(
     }
 
     static String warning(Way trap) {
-        return "It is not enough to %s: %s".formatted(trap.deed(), trap.effect());
+        return "It is not enough to %s: %s".formatted(trap.action(), trap.effect());
     }
 
     /// A way as a sentence of its own.

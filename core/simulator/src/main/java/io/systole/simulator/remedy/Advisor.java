@@ -23,7 +23,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/// Tells what would change a plan. All advice that Systole gives about plans comes from here, and has been tried on a copy.
+/// Finds what would change a plan. All advice that Systole gives about plans comes from here, and has been tried on a copy.
 ///
 /// A trial costs as much as a decision, so the larger the cluster, the fewer there are. For one thread.
 public final class Advisor {
@@ -60,7 +60,7 @@ public final class Advisor {
         return new Advisor(schedule);
     }
 
-    /// What happens to a resource and its parts, why, and what would mend it if it is amiss.
+    /// What happens to a resource and its parts, why, and what would fix it if something is wrong.
     public List<Advised<Why>> why(String resource) {
         return plan.why(resource).stream().map(this::advised).toList();
     }
@@ -80,10 +80,10 @@ public final class Advisor {
                                         : advise(new Goal.RunsOn(resource, node))));
     }
 
-    /// How the places were chosen; for a single resource with which all is well, also what brings it to the next best node.
+    /// How the places were chosen; for a single resource without a problem, also what brings it to the next best node.
     public List<Advised<NodeChoice>> choices(String resource) {
         var whys = plan.why(resource);
-        boolean isWell =
+        boolean isHealthy =
                 whys.size() == 1
                         && whys.getFirst().outcome().change().isEmpty()
                         && goal(whys.getFirst()).isEmpty();
@@ -92,7 +92,7 @@ public final class Advisor {
                         new Advised<>(
                                 choice,
                                 choice.alternative()
-                                        .filter(_ -> isWell)
+                                        .filter(_ -> isHealthy)
                                         .map(it -> advise(new Goal.RunsOn(resource, it.node())))
                                         .orElse(Advice.NONE)))
                 .toList();
@@ -179,7 +179,7 @@ public final class Advisor {
         return GOALS * budget - trials.plans();
     }
 
-    /// What somebody who asks about this outcome would like instead; empty if all is well, or the harm is done.
+    /// What somebody who asks about this outcome would like instead; empty if there is no problem, or the harm is done.
     public Optional<Goal> goal(Why why) {
         Outcome it = why.outcome();
         String name = it.name();
@@ -194,11 +194,11 @@ public final class Advisor {
         for (NodeName node : it.before())
             if (it.after().contains(node)
                     && (plan.isDrained(node)
-                            || (it.well() && it.isStuck() && !it.is(ResourceChange.Verb.PROMOTE))
+                            || (it.healthy() && it.isStuck() && !it.is(ResourceChange.Verb.PROMOTE))
                             || (it.change().isEmpty()
                                     && reasons.stream().anyMatch(Reason.Kept.class::isInstance))))
                 return Optional.of(new Goal.Leaves(name, node));
-        if (!it.well()) return Optional.of(new Goal.Runs(name, Goal.Runs.count(all) + 1));
+        if (!it.healthy()) return Optional.of(new Goal.Runs(name, Goal.Runs.count(all) + 1));
         if (it.role() == Role.UNPROMOTED
                 && all.stream().noneMatch(other -> other.role() == Role.PROMOTED))
             return Optional.of(new Goal.Promoted(name));

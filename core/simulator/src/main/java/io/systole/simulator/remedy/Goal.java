@@ -17,7 +17,7 @@ public sealed interface Goal {
         static int count(List<Outcome> outcomes) {
             return (int)
                     outcomes.stream()
-                            .filter(Outcome::well)
+                            .filter(Outcome::healthy)
                             .map(it -> List.of(it.name(), it.after()))
                             .distinct()
                             .count();
@@ -67,23 +67,23 @@ public sealed interface Goal {
         return switch (this) {
             case Runs it -> Runs.count(outcomes) >= it.copies();
             case RunsUnfenced _ ->
-                    outcomes.stream().anyMatch(Outcome::well)
+                    outcomes.stream().anyMatch(Outcome::healthy)
                             && Cause.reasons(causes(plan)).stream()
                                     .noneMatch(Reason.WaitsForFencing.class::isInstance);
             case RunsOn(var name, var node) ->
                     plan.whyNot(name, node).filter(it -> it.verdict().isThere()).isPresent()
-                            && outcomes.stream().allMatch(Outcome::well);
+                            && outcomes.stream().allMatch(Outcome::healthy);
             case Promoted _ ->
-                    outcomes.stream().anyMatch(it -> it.well() && it.role() == Role.PROMOTED);
+                    outcomes.stream().anyMatch(it -> it.healthy() && it.role() == Role.PROMOTED);
             case Spared _ ->
                     !outcomes.isEmpty()
-                            && outcomes.stream().allMatch(it -> it.well() && !it.disturbed());
+                            && outcomes.stream().allMatch(it -> it.healthy() && !it.disturbed());
             case Leaves(_, var node) ->
-                    outcomes.stream().anyMatch(Outcome::well)
+                    outcomes.stream().anyMatch(Outcome::healthy)
                             && outcomes.stream().noneMatch(it -> it.after().contains(node));
             case Stopped _ -> outcomes.stream().allMatch(it -> it.after().isEmpty());
             case AsPreferred _ ->
-                    outcomes.stream().allMatch(Outcome::well)
+                    outcomes.stream().allMatch(Outcome::healthy)
                             && Cause.reasons(causes(plan)).stream()
                                     .noneMatch(Reason.MerePreference.class::isInstance);
             case All(var goals) -> goals.stream().allMatch(it -> it.isMet(plan));
@@ -118,7 +118,7 @@ public sealed interface Goal {
                     .flatMap(it -> it.causes(plan).stream())
                     .toList();
         return outcomes(plan).stream()
-                .filter(it -> !(this instanceof Runs && it.well()))
+                .filter(it -> !(this instanceof Runs && it.healthy()))
                 .flatMap(it -> plan.why(it.resource()).stream())
                 .flatMap(it -> it.causes().stream())
                 .toList();

@@ -30,13 +30,13 @@ final class Remedies {
         this.configured = configured;
     }
 
-    private static Stream<Remedy> of(String deed, Harm harm, Commands commands, Change change) {
-        return Stream.of(new Remedy(deed, harm, "", commands, change));
+    private static Stream<Remedy> of(String action, Harm harm, Commands commands, Change change) {
+        return Stream.of(new Remedy(action, harm, "", commands, change));
     }
 
     /// What no command does.
-    static Stream<Remedy> byHand(String deed, Harm harm, Change change) {
-        return of(deed, harm, Commands.NONE, change);
+    static Stream<Remedy> byHand(String action, Harm harm, Change change) {
+        return of(action, harm, Commands.NONE, change);
     }
 
     // ---- Settings.

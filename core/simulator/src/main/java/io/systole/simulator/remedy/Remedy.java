@@ -5,9 +5,9 @@ import java.util.List;
 
 /// One thing that a person may do, and what it changes in the document.
 ///
-/// @param deed in the imperative: `set interleave=true on storage`
+/// @param action in the imperative: `set interleave=true on storage`
 /// @param condition when it is a good idea; empty if always
-public record Remedy(String deed, Harm harm, String condition, Commands commands, Change change) {
+public record Remedy(String action, Harm harm, String condition, Commands commands, Change change) {
     /// The mildest first.
     public enum Harm {
         /// Ends a passing state, or repairs something.
@@ -27,11 +27,11 @@ public record Remedy(String deed, Harm harm, String condition, Commands commands
     }
 
     Remedy provided(String when) {
-        return new Remedy(deed, harm, when, commands, change);
+        return new Remedy(action, harm, when, commands, change);
     }
 
     Remedy as(Harm other) {
-        return new Remedy(deed, other, condition, commands, change);
+        return new Remedy(action, other, condition, commands, change);
     }
 
     /// Whether its very purpose is that a resource does not leave.

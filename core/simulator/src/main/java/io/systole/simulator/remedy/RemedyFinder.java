@@ -136,7 +136,7 @@ final class RemedyFinder {
                                             Harm.CONCESSION));
             case Reason.Follows it -> ofOrder(it);
             case Reason.WaitsInVain it ->
-                    it.bond().stream().flatMap(bond -> untie(bond, it.resource(), it.partner()));
+                    it.bond().stream().flatMap(bond -> separate(bond, it.resource(), it.partner()));
             case Reason.NotInterleaved it ->
                     remedies.meta(it.resource(), "interleave", "true", Harm.NONE);
             case Reason.DefinitionChanged(var name) ->
@@ -148,7 +148,7 @@ final class RemedyFinder {
             case Reason.NotLive it -> when(it.unset(), ofColdMove(it.resource()));
             case Reason.Spared(var other) ->
                     when(
-                            other.well()
+                            other.healthy()
                                     && other.disturbed()
                                     && Cause.reasons(cause.because()).stream()
                                             .noneMatch(it ->
@@ -384,7 +384,7 @@ final class RemedyFinder {
                 .flatMap(it -> delete(it, cause));
     }
 
-    private Stream<Remedy> untie(ResourceLink bond, String resource, String partner) {
+    private Stream<Remedy> separate(ResourceLink bond, String resource, String partner) {
         return provided(
                 "only if %s does not need %s".formatted(resource, partner),
                 Stream.concat(
@@ -403,19 +403,19 @@ final class RemedyFinder {
                                     .orElse(follows.resource());
                     var keep =
                             when(
-                                    policy == Policy.CONTINUITY && other.well(),
+                                    policy == Policy.CONTINUITY && other.healthy(),
                                     remedies.meta(then, "on-move", "keep", Harm.SETTING));
                     return provided(
                             "if %s can run without %s%s"
                                     .formatted(
                                             then,
                                             order.attribute("first", other.name()),
-                                            other.well() ? " for a while" : ""),
+                                            other.healthy() ? " for a while" : ""),
                             Stream.concat(
                                     keep,
                                     remedies.optional(
                                             order.id(),
-                                            other.well() && other.resource().equals(other.name())
+                                            other.healthy() && other.resource().equals(other.name())
                                                     ? Harm.RELAXATION
                                                     : Harm.LAST_RESORT)));
                 });

@@ -100,7 +100,7 @@ final class Trials {
                                         || it.is(ResourceChange.Verb.PROMOTE));
         if (schedule.stays().isEmpty()
                 || !prepares
-                || changes.stream().anyMatch(it -> it.disturbed() && it.well()))
+                || changes.stream().anyMatch(it -> it.disturbed() && it.healthy()))
             return new Attempt(schedule, true, List.of());
         Schedule next = plan(schedule.input().with(Simulation.after(schedule)));
         return next.stays().size() < schedule.stays().size()

@@ -23,7 +23,7 @@ public record Way(
         List<Outcome> result,
         List<Outcome> besides,
         List<HeldResource> held) {
-    private static final int MOST_TOLD = 4;
+    private static final int MAX_SHOWN = 4;
 
     static final Comparator<Way> MILDEST_FIRST =
             Comparator.<Way, Boolean>comparing(way -> !way.held.isEmpty())
@@ -40,16 +40,16 @@ public record Way(
     }
 
     /// What to do, in the imperative. The same change of several resources or orderings is named once.
-    public String deed() {
+    public String action() {
         var alike = new LinkedHashMap<Object, List<Remedy>>();
         for (Remedy remedy : remedies)
             alike.computeIfAbsent(remedy.step(), _ -> new ArrayList<>()).add(remedy);
-        return some(alike.values().stream().map(Way::deed), ", and ");
+        return some(alike.values().stream().map(Way::action), ", and ");
     }
 
-    private static String deed(List<Remedy> alike) {
+    private static String action(List<Remedy> alike) {
         Remedy first = alike.getFirst();
-        if (alike.size() == 1) return first.deed();
+        if (alike.size() == 1) return first.action();
         if (!(first.change() instanceof Change.Meta meta))
             return "make the orderings %s optional"
                     .formatted(
@@ -121,7 +121,7 @@ public record Way(
                                 (it.isRepair() && !(it.change() instanceof Change.Later))
                                         || it.change() instanceof Change.CleanUp);
         return new Fix(
-                deed() + (condition().isEmpty() ? "" : ", " + condition()),
+                action() + (condition().isEmpty() ? "" : ", " + condition()),
                 (isByHand ? "simulated, assuming the repair works: " : "simulated: ") + effect(),
                 steps());
     }
@@ -132,11 +132,11 @@ public record Way(
 
     private static String some(Stream<String> texts, String joint) {
         var all = texts.distinct().toList();
-        return all.size() <= MOST_TOLD
+        return all.size() <= MAX_SHOWN
                 ? String.join(joint, all)
-                : String.join(joint, all.subList(0, MOST_TOLD - 1))
+                : String.join(joint, all.subList(0, MAX_SHOWN - 1))
                         + ", and "
-                        + (all.size() - MOST_TOLD + 1)
+                        + (all.size() - MAX_SHOWN + 1)
                         + " more";
     }
 

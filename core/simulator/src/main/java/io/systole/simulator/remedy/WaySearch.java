@@ -101,7 +101,7 @@ final class WaySearch {
                                 .allMatch(subjects::contains));
     }
 
-    /// A part of each of several known ways tells nothing new.
+    /// A part of each of several known ways adds nothing new.
     private boolean isMixture(Way way) {
         return ways.stream()
                 .flatMap(it -> it.remedies().stream())
@@ -186,14 +186,14 @@ final class WaySearch {
 
     /// With a finite score or an optional ordering for each deletion where that is enough.
     private Way mildest(Way way) {
-        for (Remedy harsh : way.remedies()) {
+        for (Remedy original : way.remedies()) {
             Optional<Way> milder =
                     finder.apply(schedule)
-                            .milder(harsh)
+                            .milder(original)
                             .map(it ->
                                     way(
                                             way.remedies().stream()
-                                                    .map(old -> old.equals(harsh) ? it : old)
+                                                    .map(old -> old.equals(original) ? it : old)
                                                     .toList()))
                             .filter(this::succeeds);
             if (milder.isPresent()) return mildest(shortest(milder.get()));
@@ -238,10 +238,10 @@ final class WaySearch {
         Schedule tried = trials.of(remedies).schedule();
         var result = goal.outcomes(tried.explanation());
         var before = schedule.explanation().outcomes();
-        var anyway = before.stream().map(WaySearch::essence).collect(Collectors.toSet());
+        var anyway = before.stream().map(WaySearch::comparableParts).collect(Collectors.toSet());
         var starting =
                 before.stream()
-                        .filter(it -> it.before().isEmpty() && it.well())
+                        .filter(it -> it.before().isEmpty() && it.healthy())
                         .map(Outcome::resource)
                         .collect(Collectors.toSet());
         var besides =
@@ -250,12 +250,12 @@ final class WaySearch {
                                 tried.explanation().outcomes().stream())
                         .filter(it ->
                                 it.change().isPresent()
-                                        || (!it.well() && starting.contains(it.resource())))
+                                        || (!it.healthy() && starting.contains(it.resource())))
                         .filter(it ->
                                 !it.name().equals(Change.FenceDevice.ID)
                                         && !result.contains(it)
-                                        && !anyway.contains(essence(it)))
-                        .sorted(Comparator.comparing(it -> it.well() && !it.disturbed()))
+                                        && !anyway.contains(comparableParts(it)))
+                        .sorted(Comparator.comparing(it -> it.healthy() && !it.disturbed()))
                         .toList();
         var held =
                 tried.stays().stream()
@@ -266,7 +266,7 @@ final class WaySearch {
         return new Way(remedies, result, besides, held);
     }
 
-    private static List<Object> essence(Outcome it) {
+    private static List<Object> comparableParts(Outcome it) {
         return List.of(it.name(), it.before(), it.after(), it.role(), it.disturbed());
     }
 

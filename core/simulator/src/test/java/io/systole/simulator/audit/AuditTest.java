@@ -58,7 +58,7 @@ class AuditTest {
     void drainingTheHostOfADatabaseRestartsVirtualMachinesOnOtherHosts() throws IOException {
         var audit = Audit.of(example("audit/database"), PRESENT, ONE_BY_ONE);
         AuditFinding worst = audit.findings().getFirst();
-        assertEquals(HostEvent.DRAINED, worst.event());
+        assertEquals(HostScenario.DRAINED, worst.event());
         assertEquals(List.of(new NodeName("alpha")), worst.hosts());
         assertEquals(List.of("shop", "wiki"), worst.resources());
         assertEquals(
@@ -85,11 +85,12 @@ class AuditTest {
         assertTrue(
                 staysDown(
                         "app",
-                        events.schedule(host, HostEvent.LOST, Policy.CONTINUITY)
+                        events.schedule(host, HostScenario.LOST, Policy.CONTINUITY)
                                 .impact()
                                 .outages()));
         assertFalse(
-                staysDown("app", events.play(host, HostEvent.LOST, Policy.CONTINUITY).outages()));
+                staysDown(
+                        "app", events.play(host, HostScenario.LOST, Policy.CONTINUITY).outages()));
     }
 
     /// db and app fill n1. Four other hosts are half full, so each of the two fits only after a migration.
@@ -155,7 +156,7 @@ class AuditTest {
         Cib cib = example(name);
         Set<String> cloned = cloned(cib);
         for (Trial trial : Audit.of(cib, PRESENT, ONE_BY_ONE).trials()) {
-            if (trial.event() == HostEvent.RETURNED) continue;
+            if (trial.event() == HostScenario.RETURNED) continue;
             var reported = names(trial.outages(), trial);
             var stopped = stopped(cib, trial);
             reported.removeAll(cloned);
@@ -180,7 +181,7 @@ class AuditTest {
     private static Set<String> names(List<Outage> outages, Trial trial) {
         var names = new TreeSet<String>();
         for (Outage outage : outages)
-            if (trial.event() == HostEvent.DRAINED || !outage.from().equals(trial.host()))
+            if (trial.event() == HostScenario.DRAINED || !outage.from().equals(trial.host()))
                 names.add(InstanceName.base(outage.resource()));
         return names;
     }

@@ -71,7 +71,8 @@ class GraphXmlTest {
                         Map.of("a", "b"),
                         List.of(),
                         OptionalLong.empty());
-        var told = step(9, Kind.PSEUDO, Task.RUNNING, Map.of(), List.of(), OptionalLong.empty());
+        var reported =
+                step(9, Kind.PSEUDO, Task.RUNNING, Map.of(), List.of(), OptionalLong.empty());
         assertEquals(
                 """
                 <transition_graph cluster-delay="60s">
@@ -100,7 +101,7 @@ class GraphXmlTest {
                 """,
                 write(
                         new Synapse(0, 0, start, List.of()),
-                        new Synapse(1, 1_000_000, told, List.of(4))));
+                        new Synapse(1, 1_000_000, reported, List.of(4))));
     }
 
     @Test

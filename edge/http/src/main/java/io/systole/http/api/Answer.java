@@ -18,7 +18,7 @@ public sealed interface Answer {
 
     /// The request is being carried out.
     ///
-    /// @param location tells how far it is
+    /// @param location where its progress can be read
     record Accepted(String location) implements Answer {}
 
     /// All is done, and there is nothing to say.

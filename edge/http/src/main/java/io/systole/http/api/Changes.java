@@ -61,7 +61,7 @@ final class Changes {
             if (outages == Outages.ACCEPTED) return false;
             Stream<String> harm =
                     interrupted.isEmpty()
-                            ? plan.overriddenPins().stream().map(ChangePlan.OverriddenPin::tell)
+                            ? plan.overriddenPins().stream().map(ChangePlan.OverriddenPin::describe)
                             : plan.outages().stream()
                                     .filter(it -> interrupted.contains(it.resource()))
                                     .map(Changes::sentence);

@@ -3,7 +3,7 @@ package io.systole.http.api;
 import io.systole.cib.Problem;
 import io.systole.cib.check.DocumentChecks;
 import io.systole.cib.document.Element;
-import io.systole.cib.patch.Version;
+import io.systole.cib.patch.CibVersion;
 import io.systole.cib.xml.CibWriter;
 import io.systole.cib.xml.XmlTreeReader;
 import io.systole.control.CibDocument;
@@ -72,7 +72,7 @@ record ConfigurationRoutes(
                 CibWriter.write(shown),
                 Map.of(
                         TAG,
-                        quoted(Version.of(now.document()).toString()),
+                        quoted(CibVersion.of(now.document()).toString()),
                         "Systole-Time",
                         now.now().toString()));
     }
@@ -87,7 +87,7 @@ record ConfigurationRoutes(
 
     /// Without the part that changes with the status.
     private static String tag(Element document) {
-        Version version = Version.of(document);
+        CibVersion version = CibVersion.of(document);
         return quoted(version.adminEpoch() + "." + version.epoch());
     }
 

@@ -111,7 +111,8 @@ record FencingRoutes(Cluster cluster, ClusterFeed feed) {
                     boolean isLate = !answer.complete(refusal);
                     if (isLate)
                         refusal.ifPresent(reason ->
-                                feed.tell("%s could not be fenced: %s.".formatted(host, reason)));
+                                feed.announce(
+                                        "%s could not be fenced: %s.".formatted(host, reason)));
                 });
         Changes.check(answer.join());
         return new Accepted(PATH);

@@ -237,7 +237,7 @@ record HistoryRoutes(ClusterFeed feed, PastDocuments past, Questions questions) 
                 .map(text -> {
                     try {
                         return Instant.parse(text);
-                    } catch (DateTimeException wrong) {
+                    } catch (DateTimeException failure) {
                         throw Refusal.malformed(
                                 "'%s' must be a time as 2026-12-17T08:00:00Z.".formatted(name));
                     }

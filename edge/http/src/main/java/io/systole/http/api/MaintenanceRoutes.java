@@ -51,7 +51,7 @@ record MaintenanceRoutes(
 
     /// @param reboots     a host is done only after a new boot
     /// @param interrupted the command of the run is gone, and the run can't end without one
-    /// @param next        what to do about a run that may not go on by itself, as sentences
+    /// @param next        what to do about a run that may not continue by itself, as sentences
     /// @param resume      the command that continues the run
     public record Run(
             Progress state,
@@ -171,7 +171,7 @@ record MaintenanceRoutes(
         Changes.log(call, "systole maintenance " + words);
     }
 
-    /// The run goes on when the host is back in service.
+    /// The run continues when the host is back in service.
     private Answer worked(Call call) throws InterruptedException {
         Optional<NodeName> host =
                 MaintenanceRun.of(feed.present().document()).entrySet().stream()

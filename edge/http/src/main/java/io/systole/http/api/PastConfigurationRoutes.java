@@ -1,7 +1,7 @@
 package io.systole.http.api;
 
 import io.systole.cib.document.Element;
-import io.systole.cib.patch.Version;
+import io.systole.cib.patch.CibVersion;
 import io.systole.cib.xml.CibWriter;
 import io.systole.control.history.ConfigurationHistory;
 import io.systole.control.history.ConfigurationHistory.Change;
@@ -71,7 +71,7 @@ record PastConfigurationRoutes(ClusterFeed feed, PastDocuments past, Questions q
 
     /// The configuration of a past document, or of the present one.
     static String xml(Element document, Element present, Disclosure disclosure) {
-        Version version = Version.of(document);
+        CibVersion version = CibVersion.of(document);
         return CibWriter.write(
                 switch (disclosure) {
                     case SHOWN -> document.child("configuration").orElseThrow();

@@ -31,9 +31,9 @@ public final class Refusal extends RuntimeException {
     }
 
     /// For a caller who is not signed in: such a one is refused for no other reason, whatever else is wrong.
-    public Refusal toStranger() {
-        boolean isTold = problem.status() == 401 || problem.status() == 403;
-        return isTold
+    public Refusal withoutDetails() {
+        boolean isDenial = problem.status() == 401 || problem.status() == 403;
+        return isDenial
                 ? this
                 : new Refusal(
                         new Problem(

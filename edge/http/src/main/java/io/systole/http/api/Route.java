@@ -150,11 +150,11 @@ public record Route(
     static <B extends Record> B read(Call call, Class<B> type) {
         try {
             return RecordReader.read(call.body(), type);
-        } catch (MalformedJson wrong) {
+        } catch (MalformedJson failure) {
             throw Refusal.of(
                     400,
                     "Malformed request",
-                    wrong.reason(),
+                    failure.reason(),
                     "/v1/openapi.json describes what is expected.");
         }
     }

@@ -103,8 +103,8 @@ public record LocalServer(Path socket) {
                             instanceof Map<?, ?> members
                     ? members
                     : Map.of();
-        } catch (MalformedJson wrong) {
-            throw new IOException("the answer of systoled can't be read", wrong);
+        } catch (MalformedJson failure) {
+            throw new IOException("the answer of systoled can't be read", failure);
         }
     }
 }

@@ -78,7 +78,7 @@ public record OutputRequest(Query query, boolean isJson, Display display, AnsiCo
                                     isSet.test("json"),
                                     display,
                                     isSet.test("color") ? AnsiColors.ANSI : AnsiColors.NONE));
-        } catch (IllegalArgumentException | DateTimeException wrong) {
+        } catch (IllegalArgumentException | DateTimeException failure) {
             return Optional.empty();
         }
     }

@@ -1,7 +1,7 @@
 package io.systole.http.client;
 
 import io.systole.cib.document.Element;
-import io.systole.cib.patch.Version;
+import io.systole.cib.patch.CibVersion;
 import io.systole.cib.xml.CibWriter;
 import io.systole.cib.xml.XmlTreeReader;
 import io.systole.control.Cluster;
@@ -116,12 +116,12 @@ public final class RemoteCluster implements Cluster, ClusterTime, AutoCloseable 
 
     private synchronized void refresh() {
         Reading next = read();
-        if (Version.of(next.document()).equals(Version.of(latest.document()))) return;
+        if (CibVersion.of(next.document()).equals(CibVersion.of(latest.document()))) return;
         latest = next;
         listeners.forEach(listener -> listener.accept(next.document()));
     }
 
-    /// Reads the document whenever an event tells of a later version.
+    /// Reads the document whenever an event reports a later version.
     private void listen() {
         while (!Thread.currentThread().isInterrupted()) {
             try (var in =
@@ -131,7 +131,7 @@ public final class RemoteCluster implements Cluster, ClusterTime, AutoCloseable 
                 for (String line = in.readLine(); line != null; line = in.readLine())
                     if (line.startsWith("id: ") && !line.substring(4).equals(index())) refresh();
                 Thread.sleep(BEFORE_ANOTHER_TRY);
-            } catch (IOException | RemoteException away) {
+            } catch (IOException | RemoteException e) {
                 if (!waitsForAnotherTry()) return;
             } catch (InterruptedException closed) {
                 return;
@@ -149,7 +149,7 @@ public final class RemoteCluster implements Cluster, ClusterTime, AutoCloseable 
     }
 
     private String index() {
-        return Version.of(document()).toString();
+        return CibVersion.of(document()).toString();
     }
 
     // ---- The past.
@@ -159,8 +159,8 @@ public final class RemoteCluster implements Cluster, ClusterTime, AutoCloseable 
     }
 
     public ConfigurationHistory configurations(Instant from, Disclosure disclosure) {
-        // An older server does not tell the edits.
-        record Told(
+        // An older server does not report the edits.
+        record Listed(
                 String number,
                 Instant at,
                 Optional<String> by,
@@ -170,11 +170,11 @@ public final class RemoteCluster implements Cluster, ClusterTime, AutoCloseable 
                 return new Change(number, at, by, changes, edits.orElse(changes));
             }
         }
-        record All(List<Told> configurations) {}
+        record All(List<Listed> configurations) {}
         All all =
                 server.get("/v1/configurations?from=" + from + "&" + query(disclosure), All.class);
         return new ConfigurationHistory(
-                all.configurations().stream().map(Told::change).toList(), this::configuration);
+                all.configurations().stream().map(Listed::change).toList(), this::configuration);
     }
 
     private Element configuration(Change after) {
@@ -184,7 +184,7 @@ public final class RemoteCluster implements Cluster, ClusterTime, AutoCloseable 
                                 + escaped(after.number())
                                 + "?"
                                 + query(Disclosure.SHOWN));
-        // The status tells which parameters the agents call private.
+        // The status shows which parameters the agents call private.
         return document().changingChild("configuration", _ -> parsed(response.body()));
     }
 
@@ -193,7 +193,7 @@ public final class RemoteCluster implements Cluster, ClusterTime, AutoCloseable 
     /// Returns when the change can be seen in the document.
     @Override
     public Optional<String> change(Element basis, Element changed) {
-        Version version = Version.of(basis);
+        CibVersion version = CibVersion.of(basis);
         Optional<String> refusal =
                 server.put(
                         "/v1/configuration",
@@ -246,7 +246,7 @@ public final class RemoteCluster implements Cluster, ClusterTime, AutoCloseable 
 
     // ---- Votes.
 
-    /// An older server does not tell them.
+    /// An older server does not report them.
     @Override
     public Optional<Votes> votes() {
         try {
@@ -262,10 +262,9 @@ public final class RemoteCluster implements Cluster, ClusterTime, AutoCloseable 
     public DaemonReports reports() {
         try {
             return reports.of(this, Instant.now());
-        } catch (RemoteException away) {
+        } catch (RemoteException e) {
             return DaemonReports.unknown(
-                    String.valueOf(away.getMessage()),
-                    "Check systoled on that host, or ask another.");
+                    String.valueOf(e.getMessage()), "Check systoled on that host, or ask another.");
         }
     }
 
@@ -307,7 +306,7 @@ public final class RemoteCluster implements Cluster, ClusterTime, AutoCloseable 
         try {
             return server.post("/v1/maintenance/command", "{\"held\":%s}".formatted(isHeld))
                     .isEmpty();
-        } catch (RemoteException away) {
+        } catch (RemoteException e) {
             return false;
         } finally {
             reports.clear();

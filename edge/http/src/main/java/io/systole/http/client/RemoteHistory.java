@@ -34,7 +34,7 @@ import java.util.function.Predicate;
 /// The past of a cluster behind an API.
 record RemoteHistory(RemoteCluster cluster, RemoteServer server, Disclosure disclosure)
         implements PastDecisions {
-    /// As many as the API tells at once.
+    /// As many as the API reports at once.
     private static final int PAGE = 500;
 
     @Override

@@ -65,12 +65,12 @@ public final class RemoteServer implements AutoCloseable {
     private <R extends Record> R parsed(String text, Class<R> type) {
         try {
             return RecordReader.readPart(text, type);
-        } catch (MalformedJson wrong) {
+        } catch (MalformedJson failure) {
             throw new RemoteException(
                     Reason.REFUSED,
                     url
                             + " gives no answer of a Systole server of this version. "
-                            + wrong.reason());
+                            + failure.reason());
         }
     }
 

@@ -16,7 +16,7 @@ final class RemoteTroubles {
         if (System.nanoTime() - askedAt < PAUSE) return troubles;
         try {
             troubles = server.get("/v1/state", State.class).troubles();
-        } catch (RemoteException away) {
+        } catch (RemoteException failure) {
             // A command that waits outlasts a restart of the server.
         }
         askedAt = System.nanoTime();

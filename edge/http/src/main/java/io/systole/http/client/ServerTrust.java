@@ -50,8 +50,8 @@ final class ServerTrust extends X509ExtendedTrustManager {
             throws CertificateException {
         try {
             usual.checkServerTrusted(chain, type, engine);
-        } catch (CertificateException unusual) {
-            if (!isKnown.test(fingerprint(chain[0]))) throw unusual;
+        } catch (CertificateException malformed) {
+            if (!isKnown.test(fingerprint(chain[0]))) throw malformed;
         }
     }
 

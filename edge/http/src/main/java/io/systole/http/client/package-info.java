@@ -1,4 +1,4 @@
-/// A cluster that another server tells of, for programs that run anywhere.
+/// A cluster as another server reports it, for programs that run anywhere.
 @NullMarked
 package io.systole.http.client;
 

@@ -111,7 +111,7 @@ public final class ClusterFeed implements AutoCloseable {
     }
 
     /// Tells all readers of something that the document does not show.
-    public void tell(String sentence) {
+    public void announce(String sentence) {
         events.add(latest.index(), List.of(new Event.News(time.instant(), sentence)));
     }
 
@@ -138,7 +138,7 @@ public final class ClusterFeed implements AutoCloseable {
             while (true) {
                 List<Arrival> arrivals = inbox.take(TICK);
                 if (arrivals.isEmpty() && !isOutdated(latest.view()) && !hasOtherTroubles())
-                    tellProgress();
+                    publishProgress();
                 else {
                     worked = update(arrivals);
                     rest(worked);
@@ -172,10 +172,10 @@ public final class ClusterFeed implements AutoCloseable {
         Picture before = latest;
         try {
             publish(before, arrivals);
-        } catch (RuntimeException | StackOverflowError wrong) {
+        } catch (RuntimeException | StackOverflowError failure) {
             // The next change may be understood again.
             if (!latest.status().failures().contains(OUT_OF_DATE)) {
-                LOG.log(Level.ERROR, "The state of the cluster can't be computed", wrong);
+                LOG.log(Level.ERROR, "The state of the cluster can't be computed", failure);
                 ClusterStatus old = latest.status().with(OUT_OF_DATE);
                 latest =
                         Picture.of(latest.snapshot(), latest.view(), old, name)
@@ -242,7 +242,7 @@ public final class ClusterFeed implements AutoCloseable {
         return news;
     }
 
-    private void tellProgress() {
+    private void publishProgress() {
         boolean isMigrating =
                 latest.status().resources().stream()
                         .anyMatch(it -> it.state() == PlacedResource.State.MIGRATING);

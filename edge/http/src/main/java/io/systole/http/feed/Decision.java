@@ -6,11 +6,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/// A decision that moved something, as the API tells it.
+/// A decision that moved something, as the API reports it.
 ///
 /// @param number the version of the document in which it shows first
 public record Decision(String number, Instant at, String summary, List<Move> moves) {
-    private static final int MOST_TOLD = 3;
+    private static final int MAX_SHOWN = 3;
 
     public static Decision of(PastDecision past) {
         List<Move> moves =
@@ -23,10 +23,10 @@ public record Decision(String number, Instant at, String summary, List<Move> mov
     private static String summary(List<Move> moves) {
         String first =
                 moves.stream()
-                        .limit(MOST_TOLD)
+                        .limit(MAX_SHOWN)
                         .map(Move::summary)
                         .collect(Collectors.joining(", "));
-        int rest = moves.size() - MOST_TOLD;
+        int rest = moves.size() - MAX_SHOWN;
         return rest > 0 ? "%s and %d more".formatted(first, rest) : first;
     }
 }

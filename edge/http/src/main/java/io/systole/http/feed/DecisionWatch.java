@@ -18,7 +18,7 @@ final class DecisionWatch {
     /// Since the cluster was at rest.
     private final List<Entry> entries = new ArrayList<>();
 
-    private final Map<String, Decision> told = new HashMap<>();
+    private final Map<String, Decision> reported = new HashMap<>();
 
     DecisionWatch(Arrival first) {
         add(first);
@@ -34,11 +34,11 @@ final class DecisionWatch {
         var news = new ArrayList<Event>();
         ClusterHistory.of(entries).decisions().stream()
                 .map(Decision::of)
-                .filter(decision -> !decision.equals(told.put(decision.number(), decision)))
+                .filter(decision -> !decision.equals(reported.put(decision.number(), decision)))
                 .forEach(decision -> news.add(new Event.Decided(decision)));
         if (isAtRest || entries.size() > MOST) {
             entries.subList(0, entries.size() - 1).clear();
-            told.clear();
+            reported.clear();
         }
         return news;
     }

@@ -17,7 +17,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/// Something that has changed, as `/v1/events` tells it.
+/// Something that has changed, as `/v1/events` reports it.
 public sealed interface Event {
     /// The record that is written as JSON.
     default Object data() {
@@ -83,7 +83,7 @@ public sealed interface Event {
 
     record News(Instant at, String sentence) implements Event {}
 
-    /// A live migration goes on. It is soon outdated, so nobody is told of it later.
+    /// A live migration is in progress. It is soon outdated, so nobody receives warnings about it later.
     record Progress(
             String resource,
             Optional<Double> share,

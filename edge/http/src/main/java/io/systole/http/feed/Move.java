@@ -9,7 +9,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/// What became of a resource by a decision, as the API tells it.
+/// What became of a resource by a decision, as the API reports it.
 ///
 /// @param took     in seconds, also if it failed; none if nothing was heard of its end
 /// @param decision its number

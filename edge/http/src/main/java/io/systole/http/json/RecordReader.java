@@ -114,7 +114,7 @@ public final class RecordReader {
     private static Instant time(String text, String name) throws MalformedJson {
         try {
             return Instant.parse(text);
-        } catch (DateTimeException wrong) {
+        } catch (DateTimeException failure) {
             throw new MalformedJson("'%s' must be a time as 2026-12-17T08:00:00Z.".formatted(name));
         }
     }

@@ -43,7 +43,7 @@ public final class Schemas {
         return Map.of("$ref", "#/components/schemas/" + name);
     }
 
-    /// `HostStatus.Blocker` as `HostStatusBlocker`, for there are others.
+    /// `HostStatus.Blocker` as `HostStatusBlocker`, because there are others.
     private static String name(Class<?> type) {
         Class<?> outer = type.getEnclosingClass();
         return (outer == null ? "" : name(outer)) + type.getSimpleName();

@@ -28,13 +28,13 @@ public final class InputArchive {
     /// Ten megabytes of memory less than with large ones, for files that are a little longer.
     private static final int SMALL_BLOCKS = 1;
 
-    private final Path folder;
+    private final Path directory;
 
     /// The next ones, as far as they have been asked for.
     private final Map<Series, Integer> numbers = new EnumMap<>(Series.class);
 
-    public InputArchive(Path folder) {
-        this.folder = folder;
+    public InputArchive(Path directory) {
+        this.directory = directory;
     }
 
     /// Where the next document of the series will be.
@@ -45,11 +45,11 @@ public final class InputArchive {
     /// Each call gives another one.
     public Slot next(Series series, int limit) {
         if (limit == 0)
-            return new Slot(series, folder.resolve(series.prefix()), Optional.empty(), 0);
+            return new Slot(series, directory.resolve(series.prefix()), Optional.empty(), 0);
         int number = numbers.computeIfAbsent(series, this::numberOnDisk);
         if (limit > 0 && number >= limit) number = 0;
         numbers.put(series, number + 1);
-        Path path = folder.resolve(series.prefix() + "-" + number + ".bz2");
+        Path path = directory.resolve(series.prefix() + "-" + number + ".bz2");
         return new Slot(series, path, Optional.of(number), limit);
     }
 
@@ -66,7 +66,7 @@ public final class InputArchive {
     /// Saves the document with the time for which the decision was made.
     public void save(Slot slot, Element document, Instant now) throws IOException {
         if (slot.number().isEmpty()) return;
-        Path unfinished = folder.resolve("." + slot.path().getFileName() + ".new");
+        Path unfinished = directory.resolve("." + slot.path().getFileName() + ".new");
         try {
             try (var file = Files.newOutputStream(unfinished);
                     var out =
@@ -92,6 +92,6 @@ public final class InputArchive {
     }
 
     private Path lastFile(Series series) {
-        return folder.resolve(series.prefix() + ".last");
+        return directory.resolve(series.prefix() + ".last");
     }
 }

@@ -1,6 +1,6 @@
 package io.systole.pacemaker.archive;
 
-/// The kinds of saved documents. Each is numbered by itself, and begins anew when its limit is reached.
+/// The kinds of saved documents. Each is numbered by itself, and begins again when its limit is reached.
 public enum Series {
     /// An ordinary decision.
     INPUT("pe-input", 4000),

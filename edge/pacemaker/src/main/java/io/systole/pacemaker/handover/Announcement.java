@@ -51,11 +51,11 @@ public final class Announcement {
             cluster.setPrivateAttribute(Handover.ATTRIBUTE, version);
             failures = 0;
             in(REPETITION);
-        } catch (ToolException unheard) {
+        } catch (ToolException failure) {
             if (++failures == FAILURES_UNTIL_LOGGED)
                 log.accept(
                         "Systole can't announce itself, so `systole scheduler status` may name Pacemaker's own scheduler for this host: "
-                                + unheard.getMessage());
+                                + failure.getMessage());
             in(NEXT_ATTEMPT);
         }
     }

@@ -1,8 +1,8 @@
 package io.systole.pacemaker.handover;
 
-import io.systole.control.comparison.Difference;
+import io.systole.control.comparison.PlanDifference;
 import io.systole.model.Policy;
-import io.systole.pacemaker.handover.Outcome.Refused;
+import io.systole.pacemaker.handover.HandoverResult.Refused;
 import io.systole.pacemaker.tools.PacemakerTools;
 import io.systole.pacemaker.tools.ToolException;
 import java.util.Optional;
@@ -12,11 +12,11 @@ import java.util.function.Consumer;
 /// refresh ends that.
 record ContinuityExit(
         PacemakerTools cluster, Forecaster forecaster, Waiting waiting, Consumer<String> progress) {
-    /// In seconds: for the hosts to look at some resources anew.
+    /// In seconds: for the hosts to probe some resources again.
     private static final int PROBES = 20;
 
     /// Empty if nothing is disturbed.
-    Optional<Outcome> prepare() throws ToolException {
+    Optional<HandoverResult> prepare() throws ToolException {
         Forecast first = afterContinuity();
         if (!first.needsConsent()) {
             progress.accept(first.text());
@@ -25,7 +25,7 @@ record ContinuityExit(
         // A transition may be under way.
         if (waiting.isTrueWithin(PROBES, () -> !afterContinuity().needsConsent()))
             return Optional.empty();
-        for (Difference difference : afterContinuity().differences()) {
+        for (PlanDifference difference : afterContinuity().differences()) {
             if (!difference.concernsResource()) continue;
             progress.accept("Probing %s again.".formatted(difference.subject()));
             cluster.refresh(difference.subject());

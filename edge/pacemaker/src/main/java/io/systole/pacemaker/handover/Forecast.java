@@ -1,8 +1,8 @@
 package io.systole.pacemaker.handover;
 
 import io.systole.control.comparison.ComparisonText;
-import io.systole.control.comparison.Difference;
 import io.systole.control.comparison.PlanComparison;
+import io.systole.control.comparison.PlanDifference;
 import java.util.List;
 
 /// What would happen to the cluster if another scheduler or policy decided.
@@ -24,7 +24,7 @@ sealed interface Forecast {
         return this instanceof Compared it && it.comparison().differences().isEmpty();
     }
 
-    default List<Difference> differences() {
+    default List<PlanDifference> differences() {
         return switch (this) {
             case Compared it -> it.comparison().differences();
             case NoPlan _ -> List.of();
@@ -34,7 +34,7 @@ sealed interface Forecast {
     default String text() {
         return switch (this) {
             case Compared(var before, var after, var comparison) ->
-                    ComparisonText.tell(comparison, before.name(), after.name());
+                    ComparisonText.render(comparison, before.name(), after.name());
             case NoPlan(var after, var problem) ->
                     "What would happen is not known, because %s can't plan for this cluster: %s"
                             .formatted(after.name(), problem);

@@ -6,9 +6,9 @@ import static io.systole.pacemaker.handover.RunningScheduler.Unknown;
 
 import io.systole.control.checkup.UnfinishedExchange;
 import io.systole.model.Policy;
-import io.systole.pacemaker.handover.Outcome.Done;
-import io.systole.pacemaker.handover.Outcome.Planned;
-import io.systole.pacemaker.handover.Outcome.Refused;
+import io.systole.pacemaker.handover.HandoverResult.Done;
+import io.systole.pacemaker.handover.HandoverResult.Planned;
+import io.systole.pacemaker.handover.HandoverResult.Refused;
 import io.systole.pacemaker.tools.ClusterNode;
 import io.systole.pacemaker.tools.PacemakerTools;
 import io.systole.pacemaker.tools.SchedulerSwitch;
@@ -25,10 +25,10 @@ import java.util.function.Function;
 
 /// Hands the decisions of a host from Pacemaker's own scheduler to Systole, and back.
 ///
-/// When the daemon of the DC is exchanged, its controller starts anew and another host becomes DC. For these seconds the cluster is
+/// When the daemon of the DC is exchanged, its controller starts again and another host becomes DC. For these seconds the cluster is
 /// in maintenance mode. So the DC comes last on the way in: it happens only once then.
 public final class Handover {
-    /// The node attribute by which each running Systole tells its version.
+    /// The node attribute by which each running Systole reports its version.
     public static final String ATTRIBUTE = "systole-scheduler";
 
     /// The node attribute by which `switch-scheduler` lets one host exchange at a time.
@@ -51,7 +51,7 @@ public final class Handover {
     private final Consumer<String> progress;
 
     /// @param second   how long to wait before looking again; nothing in tests
-    /// @param progress told what is being done
+    /// @param progress receives what is being done
     public Handover(
             PacemakerTools cluster,
             SchedulerSwitch local,
@@ -88,7 +88,7 @@ public final class Handover {
     }
 
     /// On this host, Systole decides from now on. With consent also where it is not this host's turn.
-    public Outcome useSystole(Consent consent) throws ToolException {
+    public HandoverResult useSystole(Approval consent) throws ToolException {
         Program program = local.program();
         if (program == Program.NONE)
             throw new ToolException(
@@ -97,14 +97,14 @@ public final class Handover {
                             + " /etc/default/systole: PACEMAKER_SCHEDULERD=PATH");
         Optional<SchedulerStatus> before = beginIfRunning(consent);
         if (before.isEmpty()) {
-            if (consent == Consent.PLAN_ONLY) return new Planned(NOT_RUNNING, false);
+            if (consent == Approval.PLAN_ONLY) return new Planned(NOT_RUNNING, false);
             local.tryOut();
             local.useSystole();
             return new Done(NOT_RUNNING + " Systole will decide here from its next start on.");
         }
         String here = cluster.thisNode();
         Optional<HostScheduler> host = before.get().host(here);
-        if (consent != Consent.PLAN_ONLY
+        if (consent != Approval.PLAN_ONLY
                 && program == Program.SYSTOLE
                 && host.filter(HostScheduler::isSystole).isPresent())
             return new Done("Systole decides on %s already.".formatted(here));
@@ -116,14 +116,14 @@ public final class Handover {
         boolean isDc = host.filter(HostScheduler::isDc).isPresent();
         List<String> others =
                 before.get().stockHosts().stream().filter(name -> !name.equals(here)).toList();
-        if (isDc && !others.isEmpty() && consent != Consent.GIVEN)
+        if (isDc && !others.isEmpty() && consent != Approval.GIVEN)
             return new Refused(
                     "%s is the DC and comes last; Pacemaker's own scheduler still runs on %s."
                             .formatted(here, String.join(", ", others)),
                     "Run `systole scheduler use systole` there first. With --yes it is done here now, and once more a host becomes DC.");
         progress.accept("Trying Systole on this host, beside the cluster.");
         local.tryOut();
-        tellOfExchange(here);
+        reportExchange(here);
         var postponement = local.useSystole();
         if (postponement.isPresent()) return postponed(postponement.get());
         if (!waiting.isTrueWithin(
@@ -143,9 +143,9 @@ public final class Handover {
 
     /// On this host, Pacemaker's own scheduler decides from now on.
     ///
-    /// Under `continuity`, consent is to setting the policy back and to having resources looked at anew, but not to an interruption:
+    /// Under `continuity`, consent is to setting the policy back and to having resources probed again, but not to an interruption:
     /// `--yes` is the everyday way out there.
-    public Outcome useStock(Consent consent) throws ToolException {
+    public HandoverResult useStock(Approval consent) throws ToolException {
         Program program = local.program();
         Optional<SchedulerStatus> before = beginIfRunning(consent);
         String here = before.isPresent() ? cluster.thisNode() : "";
@@ -156,13 +156,13 @@ public final class Handover {
         if (program != Program.SYSTOLE && !isRunning)
             return new Done("Pacemaker's own scheduler is the one of this host already.");
         if (before.isEmpty()) {
-            if (consent == Consent.PLAN_ONLY) return new Planned(NOT_RUNNING, false);
+            if (consent == Approval.PLAN_ONLY) return new Planned(NOT_RUNNING, false);
             local.useStock();
             return new Done(
                     NOT_RUNNING + " Its own scheduler will decide here from its next start on.");
         }
         boolean isContinuity = before.get().policy() == Policy.CONTINUITY;
-        if (isContinuity && consent == Consent.IF_HARMLESS)
+        if (isContinuity && consent == Approval.IF_HARMLESS)
             return new Refused(
                     "The cluster's policy is continuity, which only Systole knows.",
                     """
@@ -172,7 +172,7 @@ public final class Handover {
                     `systole scheduler use stock --yes` does both for this host.\
                     """);
         var objection =
-                isContinuity && consent == Consent.GIVEN
+                isContinuity && consent == Approval.GIVEN
                         ? new ContinuityExit(cluster, forecaster, waiting, progress).prepare()
                         : review(
                                 forecaster.forecast(
@@ -183,7 +183,7 @@ public final class Handover {
             progress.accept("Setting the policy of the cluster back to pacemaker.");
             cluster.setClusterOption(POLICY, Policy.PACEMAKER.toString());
         }
-        tellOfExchange(here);
+        reportExchange(here);
         var postponement = local.useStock();
         if (postponement.isPresent()) return postponed(postponement.get());
         return done(
@@ -192,7 +192,7 @@ public final class Handover {
     }
 
     /// The installed version of Systole takes the place of the one that runs on this host.
-    public Outcome restart(Consent consent) throws ToolException {
+    public HandoverResult restart(Approval consent) throws ToolException {
         SchedulerStatus before = begin(consent);
         String here = cluster.thisNode();
         if (local.program() != Program.SYSTOLE)
@@ -208,14 +208,14 @@ public final class Handover {
             forecast = forecaster.forecast(running, STOCK);
         var objection = review(forecast, consent);
         if (objection.isPresent()) return objection.get();
-        tellOfExchange(here);
+        reportExchange(here);
         return local.restart()
                 .map(Handover::postponed)
                 .orElse(new Done("Systole was restarted on %s.".formatted(here)));
     }
 
     /// Does what an interrupted exchange has left undone.
-    public Outcome finish() throws ToolException {
+    public HandoverResult finish() throws ToolException {
         if (status().exchange().isEmpty()) return new Done("No exchange is unfinished.");
         local.finish();
         return new Done(
@@ -223,7 +223,7 @@ public final class Handover {
     }
 
     /// What [#finish] would do.
-    public Outcome planFinish() throws ToolException {
+    public HandoverResult planFinish() throws ToolException {
         return new Done(
                 status().exchange().isEmpty()
                         ? "No exchange is unfinished."
@@ -231,12 +231,12 @@ public final class Handover {
     }
 
     /// By which policy Systole decides, in the whole cluster. With consent also if a host is offline.
-    public Outcome usePolicy(Policy policy, Consent consent) throws ToolException {
+    public HandoverResult usePolicy(Policy policy, Approval consent) throws ToolException {
         SchedulerStatus before = begin(consent);
         boolean isSet = before.policy() == policy;
         // Also where it is set already: a host with Pacemaker's own scheduler may have come since.
-        if (policy == Policy.CONTINUITY && consent != Consent.PLAN_ONLY) {
-            var refusal = hostWithoutSystole(before, consent == Consent.GIVEN || isSet);
+        if (policy == Policy.CONTINUITY && consent != Approval.PLAN_ONLY) {
+            var refusal = hostWithoutSystole(before, consent == Approval.GIVEN || isSet);
             if (refusal.isPresent()) return refusal.get();
         }
         if (isSet) return new Done("The policy is %s already.".formatted(policy));
@@ -267,11 +267,11 @@ public final class Handover {
         return Optional.empty();
     }
 
-    /// The answer, if the command ends here. Else what will happen is told.
-    private Optional<Outcome> review(Forecast forecast, Consent consent) {
-        if (consent == Consent.PLAN_ONLY)
+    /// The answer, if the command ends here. Else what will happen is reported.
+    private Optional<HandoverResult> review(Forecast forecast, Approval consent) {
+        if (consent == Approval.PLAN_ONLY)
             return Optional.of(new Planned(forecast.text(), forecast.needsConsent()));
-        if (consent == Consent.IF_HARMLESS && forecast.needsConsent())
+        if (consent == Approval.IF_HARMLESS && forecast.needsConsent())
             return Optional.of(
                     new Refused(
                             forecast.text(), "End the cause first, or accept this with --yes."));
@@ -285,14 +285,14 @@ public final class Handover {
                         + postponement.text());
     }
 
-    private void tellOfExchange(String here) throws ToolException {
+    private void reportExchange(String here) throws ToolException {
         for (String host : cluster.attribute(TURN).keySet())
             if (!host.equals(here))
                 progress.accept("Waiting for the exchange of the scheduler on %s.".formatted(host));
         progress.accept("Exchanging the scheduler daemon of %s.".formatted(here));
     }
 
-    /// The rest of the last line is read anew: other hosts may have been exchanged meanwhile.
+    /// The rest of the last line is read again: other hosts may have been exchanged meanwhile.
     private Done done(String fact, Function<SchedulerStatus, String> rest) {
         try {
             return new Done(fact + rest.apply(status()));
@@ -312,16 +312,16 @@ public final class Handover {
     }
 
     /// The status, once an interrupted exchange is finished.
-    private SchedulerStatus begin(Consent consent) throws ToolException {
+    private SchedulerStatus begin(Approval consent) throws ToolException {
         SchedulerStatus status = status();
         if (status.exchange().isEmpty()) return status;
         progress.accept(status.exchange().get().sentence() + " That comes first.");
-        if (consent != Consent.PLAN_ONLY) local.finish();
+        if (consent != Approval.PLAN_ONLY) local.finish();
         return status();
     }
 
     /// Empty where Pacemaker does not run.
-    private Optional<SchedulerStatus> beginIfRunning(Consent consent) throws ToolException {
+    private Optional<SchedulerStatus> beginIfRunning(Approval consent) throws ToolException {
         try {
             return Optional.of(begin(consent));
         } catch (ToolException failure) {

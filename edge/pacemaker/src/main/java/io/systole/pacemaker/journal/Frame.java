@@ -1,6 +1,6 @@
 package io.systole.pacemaker.journal;
 
-import io.systole.cib.patch.Version;
+import io.systole.cib.patch.CibVersion;
 import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -8,12 +8,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.zip.CRC32C;
 
-/// A text in a file: its length, checksum, time, version and kind, and then the packed text.
+/// A text in a file: its length, checksum, time, version and kind, and then the compressed text.
 ///
 /// @param version of the document after the change
-/// @param isWhole a whole document, with which packing begins anew; else a patch for the one before
+/// @param isWhole a whole document, with which compression restarts; else a patch for the one before
 @SuppressWarnings("ArrayRecordComponent") // frames are never compared
-record Frame(Instant at, Version version, boolean isWhole, byte[] packed) {
+record Frame(Instant at, CibVersion version, boolean isWhole, byte[] compressed) {
     /// Length and checksum, which count neither themselves nor each other.
     private static final int START = 4 + 4;
 
@@ -34,15 +34,15 @@ record Frame(Instant at, Version version, boolean isWhole, byte[] packed) {
         if (length < FACTS || length > file.remaining() || checksum != checksum(file, length))
             return Optional.empty();
         var at = Instant.ofEpochMilli(file.getLong());
-        var version = new Version(file.getLong(), file.getLong(), file.getLong());
+        var version = new CibVersion(file.getLong(), file.getLong(), file.getLong());
         boolean isWhole = file.get() == 1;
-        byte[] packed = new byte[length - FACTS];
-        file.get(packed);
-        return Optional.of(new Frame(at, version, isWhole, packed));
+        byte[] compressed = new byte[length - FACTS];
+        file.get(compressed);
+        return Optional.of(new Frame(at, version, isWhole, compressed));
     }
 
     ByteBuffer bytes() {
-        int length = FACTS + packed.length;
+        int length = FACTS + compressed.length;
         var bytes = ByteBuffer.allocate(START + length);
         bytes.position(START)
                 .putLong(at.toEpochMilli())
@@ -50,7 +50,7 @@ record Frame(Instant at, Version version, boolean isWhole, byte[] packed) {
                 .putLong(version.epoch())
                 .putLong(version.updates())
                 .put((byte) (isWhole ? 1 : 0))
-                .put(packed);
+                .put(compressed);
         bytes.putInt(0, length).putInt(4, checksum(bytes.position(START), length));
         return bytes.rewind();
     }

@@ -1,7 +1,7 @@
 package io.systole.pacemaker.journal;
 
 import io.systole.cib.document.Element;
-import io.systole.cib.patch.Version;
+import io.systole.cib.patch.CibVersion;
 import io.systole.cib.xml.CibWriter;
 import io.systole.control.history.CibUpdate;
 import java.io.IOException;
@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 /// between two files can be put there later, and nothing is ever written behind a place where a power failure has cut a file off.
 public final class Journal implements AutoCloseable {
     /// Where `systoled` keeps that of this host.
-    public static final Path USUAL_FOLDER = Path.of("/var/lib/systole/journal");
+    public static final Path DEFAULT_DIRECTORY = Path.of("/var/lib/systole/journal");
 
     public static final Period USUALLY_KEPT = Period.ofDays(90);
 
@@ -35,16 +35,16 @@ public final class Journal implements AutoCloseable {
 
     private final JournalFiles files;
     private final Period kept;
-    private final Packing packing = new Packing();
+    private final JournalCompressor packing = new JournalCompressor();
     private Instant tomorrow = Instant.MIN;
-    private Version latest = new Version(0, 0, 0);
+    private CibVersion latest = new CibVersion(0, 0, 0);
     private @Nullable FileChannel file;
 
-    /// @param folder is made if need be
+    /// @param directory is made if need be
     /// @param kept   after this time files are deleted
-    public Journal(Path folder, Period kept) throws IOException {
-        Files.createDirectories(folder);
-        this.files = new JournalFiles(folder);
+    public Journal(Path directory, Period kept) throws IOException {
+        Files.createDirectories(directory);
+        this.files = new JournalFiles(directory);
         this.kept = kept;
         // Earlier versions let the group read them.
         for (Path old : files.all().values())
@@ -61,8 +61,8 @@ public final class Journal implements AutoCloseable {
         if (open == null || !goesOn) open = begin(at);
         boolean isWhole = !goesOn || !fits;
         Element written = isWhole ? update.document() : update.patch().orElseThrow().diff();
-        byte[] packed = packing.pack(CibWriter.write(written), isWhole);
-        ByteBuffer bytes = new Frame(at, update.version(), isWhole, packed).bytes();
+        byte[] compressed = packing.pack(CibWriter.write(written), isWhole);
+        ByteBuffer bytes = new Frame(at, update.version(), isWhole, compressed).bytes();
         try {
             while (bytes.hasRemaining()) open.write(bytes);
             latest = update.version();

@@ -11,23 +11,23 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /// The files of a journal, each named after its first moment: `2026-01-05T12-00-00.000Z.journal`.
-record JournalFiles(Path folder) {
+record JournalFiles(Path directory) {
     private static final DateTimeFormatter NAME =
             DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH-mm-ss.SSS'Z.journal'")
                     .withZone(ZoneOffset.UTC);
 
     Path file(Instant begin) {
-        return folder.resolve(NAME.format(begin));
+        return directory.resolve(NAME.format(begin));
     }
 
     /// In their order. Other files are passed over.
     TreeMap<Instant, Path> all() throws IOException {
         var found = new TreeMap<Instant, Path>();
-        try (Stream<Path> files = Files.list(folder)) {
+        try (Stream<Path> files = Files.list(directory)) {
             for (Path file : files.toList()) {
                 try {
                     found.put(NAME.parse(file.getFileName().toString(), Instant::from), file);
-                } catch (DateTimeException stranger) {
+                } catch (DateTimeException malformed) {
                     // not ours
                 }
             }

@@ -1,6 +1,6 @@
 package io.systole.pacemaker.journal;
 
-import io.systole.cib.patch.Version;
+import io.systole.cib.patch.CibVersion;
 import io.systole.control.history.Entry;
 import io.systole.control.history.PastDocuments;
 import java.io.IOException;
@@ -13,12 +13,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// A time in which something happened that a journal does not tell, usually because its host was off.
+/// A time in which something happened that a journal does not show, usually because its host was off.
 ///
 /// @param before the last version that is known, from the moment `from`
 /// @param after  the next version that is known, from the moment `until`
-public record JournalGap(Instant from, Version before, Instant until, Version after) {
-    /// How much the clocks of two hosts may differ. So near to the ends of a gap only versions tell what belongs in it.
+public record JournalGap(Instant from, CibVersion before, Instant until, CibVersion after) {
+    /// How much the clocks of two hosts may differ. So near to the ends of a gap only versions show what belongs in it.
     private static final Duration DIFFERENCE = Duration.ofMinutes(1);
 
     static Optional<JournalGap> between(Frame before, Frame after) {
@@ -38,7 +38,7 @@ public record JournalGap(Instant from, Version before, Instant until, Version af
     }
 
     private boolean contains(Entry entry) {
-        Version version = entry.update().version();
+        CibVersion version = entry.update().version();
         boolean isAfterBegin =
                 entry.at().isAfter(from.plus(DIFFERENCE)) || version.compareTo(before) > 0;
         boolean isBeforeEnd =
@@ -54,9 +54,9 @@ public record JournalGap(Instant from, Version before, Instant until, Version af
     /// Adds what another host knows of this time to the journal.
     ///
     /// @param other what [JournalReader#copy] has written there for the time from `earliest` to `latest`
-    public void fill(Path folder, Period kept, InputStream other) throws IOException {
+    public void fill(Path directory, Period kept, InputStream other) throws IOException {
 
-        try (var journal = new Journal(folder, kept)) {
+        try (var journal = new Journal(directory, kept)) {
             for (Entry entry : knownTo(new JournalCopy((_, _) -> other.readAllBytes())))
                 journal.write(within(entry.at()), entry.update());
         }

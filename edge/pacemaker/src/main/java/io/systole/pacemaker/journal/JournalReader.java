@@ -1,8 +1,8 @@
 package io.systole.pacemaker.journal;
 
 import io.systole.cib.document.Element;
+import io.systole.cib.patch.CibVersion;
 import io.systole.cib.patch.Patch;
-import io.systole.cib.patch.Version;
 import io.systole.cib.xml.CibWriter;
 import io.systole.cib.xml.XmlTreeReader;
 import io.systole.control.history.CibUpdate;
@@ -26,8 +26,8 @@ import java.util.zip.DataFormatException;
 public final class JournalReader implements PastDocuments {
     private final JournalFiles files;
 
-    public JournalReader(Path folder) {
-        files = new JournalFiles(folder);
+    public JournalReader(Path directory) {
+        files = new JournalFiles(directory);
     }
 
     /// The document as it was at a moment; empty if the journal begins later.
@@ -54,7 +54,7 @@ public final class JournalReader implements PastDocuments {
                     });
     }
 
-    /// The times in which something happened that this journal does not tell, the oldest first.
+    /// The times in which something happened that this journal does not show, the oldest first.
     public List<JournalGap> gaps() throws IOException {
         var gaps = new ArrayList<JournalGap>();
         Optional<Frame> before = Optional.empty();
@@ -76,7 +76,7 @@ public final class JournalReader implements PastDocuments {
             Frame first = frames.getFirst();
             if (first.at().isAfter(from))
                 unknown.add(
-                        new JournalGap(from, new Version(0, 0, 0), first.at(), first.version()));
+                        new JournalGap(from, new CibVersion(0, 0, 0), first.at(), first.version()));
             break;
         }
         return unknown;
@@ -94,11 +94,11 @@ public final class JournalReader implements PastDocuments {
             for (Frame frame : Frame.all(Files.readAllBytes(file))) to.write(frame.bytes().array());
     }
 
-    /// Whole documents only: a patch does not tell which of its values are secret.
+    /// Whole documents only: a patch does not show which of its values are secret.
     private void copyMasked(Instant from, Instant until, OutputStream to) throws IOException {
         var entries = new ArrayList<Entry>();
         between(from, until, entries::add);
-        try (var packing = new Packing()) {
+        try (var packing = new JournalCompressor()) {
             for (Entry entry : entries) {
                 String text =
                         CibWriter.write(MaskedDocument.of(entry.update().document(), entry.at()));
@@ -133,10 +133,10 @@ public final class JournalReader implements PastDocuments {
     }
 
     static void read(List<Frame> frames, String file, Consumer<Entry> reader) throws IOException {
-        try (var packing = new Packing()) {
+        try (var packing = new JournalCompressor()) {
             Optional<Element> document = Optional.empty();
             for (Frame frame : frames) {
-                Element written = parsed(packing.unpack(frame.packed(), frame.isWhole()), file);
+                Element written = parsed(packing.unpack(frame.compressed(), frame.isWhole()), file);
                 Optional<CibUpdate> update =
                         frame.isWhole()
                                 ? Optional.of(new CibUpdate(written, Optional.empty()))

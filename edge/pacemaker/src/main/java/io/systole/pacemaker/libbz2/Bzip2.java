@@ -21,14 +21,14 @@ public final class Bzip2 {
                 : new BZip2CompressorOutputStream(to, blockSize);
     }
 
-    public static InputStream unpacking(byte[] packed) throws IOException {
+    public static InputStream unpacking(byte[] compressed) throws IOException {
         return Bzip2Stream.isInstalled()
-                ? new Unpacking(packed)
-                : new BZip2CompressorInputStream(new ByteArrayInputStream(packed));
+                ? new Unpacking(compressed)
+                : new BZip2CompressorInputStream(new ByteArrayInputStream(compressed));
     }
 
     private static final class Packing extends OutputStream {
-        private final ByteBuffer packed = ByteBuffer.allocate(Bzip2Stream.PIECE);
+        private final ByteBuffer compressed = ByteBuffer.allocate(Bzip2Stream.PIECE);
         private final OutputStream to;
         private final Bzip2Stream stream;
         private boolean isClosed;
@@ -47,13 +47,13 @@ public final class Bzip2 {
         public void write(byte[] bytes, int from, int length) throws IOException {
             var text = ByteBuffer.wrap(bytes, from, length);
             while (text.hasRemaining()) {
-                stream.pack(text, packed.clear());
+                stream.pack(text, compressed.clear());
                 handOn();
             }
         }
 
         private void handOn() throws IOException {
-            to.write(packed.array(), 0, packed.position());
+            to.write(compressed.array(), 0, compressed.position());
         }
 
         @Override
@@ -62,20 +62,20 @@ public final class Bzip2 {
             isClosed = true;
             try (to;
                     stream) {
-                while (!stream.finishPacking(packed.clear())) handOn();
+                while (!stream.finishPacking(compressed.clear())) handOn();
                 handOn();
             }
         }
     }
 
     private static final class Unpacking extends InputStream {
-        private final ByteBuffer packed;
+        private final ByteBuffer compressed;
         private final Bzip2Stream stream;
         private boolean hasEnded;
         private boolean isClosed;
 
-        Unpacking(byte[] packed) throws IOException {
-            this.packed = ByteBuffer.wrap(packed);
+        Unpacking(byte[] compressed) throws IOException {
+            this.compressed = ByteBuffer.wrap(compressed);
             this.stream = Bzip2Stream.unpacking();
         }
 
@@ -90,8 +90,8 @@ public final class Bzip2 {
             var text = ByteBuffer.wrap(bytes, from, length);
             while (text.hasRemaining() && !hasEnded) {
                 int before = text.position();
-                hasEnded = stream.unpack(packed, text);
-                if (!hasEnded && text.position() == before && !packed.hasRemaining())
+                hasEnded = stream.unpack(compressed, text);
+                if (!hasEnded && text.position() == before && !compressed.hasRemaining())
                     throw new IOException("it is cut off");
             }
             return length > 0 && text.position() == from ? -1 : text.position() - from;

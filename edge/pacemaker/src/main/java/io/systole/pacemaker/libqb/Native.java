@@ -51,7 +51,7 @@ final class Native {
         return LINKER.downcallHandle(signature);
     }
 
-    /// A pointer to a method of the target. The method must not throw: that would end the Java machine.
+    /// A pointer to a method of the target. The method must not throw: that would end the JVM.
     static MemorySegment pointerTo(
             MethodHandles.Lookup lookup,
             Object target,
@@ -82,7 +82,7 @@ final class Native {
         return FunctionDescriptor.ofVoid(parameters);
     }
 
-    /// What a call of a native function throws can only be a mistake of ours.
+    /// What a call of a native function throws can only be a bug in Systole.
     static IllegalStateException unexpected(Throwable thrown) {
         return new IllegalStateException("a native call failed", thrown);
     }

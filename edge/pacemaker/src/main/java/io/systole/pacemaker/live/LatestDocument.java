@@ -45,7 +45,7 @@ final class LatestDocument {
             if (await(_ -> true, usual).isPresent()) return;
             if (watch.manager() != CibWatch.Manager.PRESENT) break;
         }
-        String trouble = watch.trouble().orElse("it returns no CIB");
+        String problem = watch.problem().orElse("it returns no CIB");
         throw switch (watch.manager()) {
             case PRESENT ->
                     new ToolException(
@@ -55,12 +55,12 @@ final class LatestDocument {
                     new ToolException(
                             ToolException.Reason.FAILED,
                             "Pacemaker runs on this host, but Systole can't read its CIB (crm_mon shows the cluster): "
-                                    + trouble);
+                                    + problem);
             case ABSENT ->
                     new ToolException(
                             ToolException.Reason.NO_CLUSTER,
                             "No cluster answers on this host: %s. Is Pacemaker running (systemctl status pacemaker)? Only root and members of the group haclient may ask it."
-                                    .formatted(trouble));
+                                    .formatted(problem));
         };
     }
 }

@@ -1,7 +1,7 @@
 package io.systole.pacemaker.live;
 
 import io.systole.cib.document.Element;
-import io.systole.cib.patch.Version;
+import io.systole.cib.patch.CibVersion;
 import io.systole.cib.secret.Secrets;
 import io.systole.control.CibDocument;
 import io.systole.control.Cluster;
@@ -107,9 +107,9 @@ public final class LiveCluster implements Cluster, AutoCloseable {
         telling.execute(() -> listeners.forEach(listener -> listener.accept(update.document())));
     }
 
-    /// Why the document may be an old one; empty if all is well.
-    public Optional<String> trouble() {
-        return watch.trouble();
+    /// Why the document may be an old one; empty if there is no problem.
+    public Optional<String> problem() {
+        return watch.problem();
     }
 
     @Override
@@ -145,20 +145,20 @@ public final class LiveCluster implements Cluster, AutoCloseable {
             if (!CibDocument.isSame(basis, now))
                 return Optional.of("the configuration has changed meanwhile");
             if (CibDocument.isSame(now, changed)) return Optional.empty();
-            Version version = Version.of(now);
+            CibVersion version = CibVersion.of(now);
             try {
                 tools.change(
                         configurationOnly(now, now),
                         version.next().in(configurationOnly(now, changed)),
                         user);
-                latest.await(it -> Version.of(it).compareTo(version.next()) >= 0, ARRIVAL);
+                latest.await(it -> CibVersion.of(it).compareTo(version.next()) >= 0, ARRIVAL);
                 return Optional.empty();
             } catch (ToolException problem) {
                 if (problem.reason() != Reason.OUTDATED)
                     return Optional.of(
                             Secrets.of(now, changed)
                                     .maskedIn(String.valueOf(problem.getMessage())));
-                latest.await(it -> !Version.of(it).equals(version), ARRIVAL);
+                latest.await(it -> !CibVersion.of(it).equals(version), ARRIVAL);
             }
         }
         return Optional.of("the cluster is too busy, try again");
@@ -220,12 +220,12 @@ public final class LiveCluster implements Cluster, AutoCloseable {
     public boolean confirmState() {
         reports.clear();
         try {
-            Version present = tools.version();
+            CibVersion present = tools.version();
             // A change may be on its way here.
-            if (Version.of(document()).compareTo(present) < 0)
-                latest.await(it -> Version.of(it).compareTo(present) >= 0, MOMENT);
-            return trouble().isEmpty()
-                    && Version.of(document()).compareTo(present) >= 0
+            if (CibVersion.of(document()).compareTo(present) < 0)
+                latest.await(it -> CibVersion.of(it).compareTo(present) >= 0, MOMENT);
+            return problem().isEmpty()
+                    && CibVersion.of(document()).compareTo(present) >= 0
                     && !isPolicyIgnored();
         } catch (ToolException unknown) {
             return false;
@@ -263,7 +263,7 @@ public final class LiveCluster implements Cluster, AutoCloseable {
 
     @Override
     public List<TaskFailure> failures() {
-        return FailingTasks.of(tools, document(), trouble());
+        return FailingTasks.of(tools, document(), problem());
     }
 
     @Override

@@ -68,7 +68,7 @@ public final class DepartureReport {
         try {
             tools.setAttribute(MigrationReport.ATTRIBUTE, reports);
             return true;
-        } catch (ToolException unheard) {
+        } catch (ToolException e) {
             return false;
         }
     }

@@ -34,10 +34,10 @@ record ProcessTimes(Map<String, Entry> processes) {
 
     static ProcessTimes read(Path proc) throws IOException {
         var processes = new HashMap<String, Entry>();
-        try (var folders = Files.newDirectoryStream(proc, "[0-9]*")) {
-            for (Path folder : folders) {
+        try (var directories = Files.newDirectoryStream(proc, "[0-9]*")) {
+            for (Path directory : directories) {
                 try {
-                    add(folder, processes);
+                    add(directory, processes);
                 } catch (IOException ended) {
                     // Its parent has its time now.
                 }
@@ -46,9 +46,9 @@ record ProcessTimes(Map<String, Entry> processes) {
         return new ProcessTimes(processes);
     }
 
-    private static void add(Path folder, Map<String, Entry> processes) throws IOException {
-        String id = String.valueOf(folder.getFileName());
-        String stat = Files.readString(folder.resolve("stat"), StandardCharsets.ISO_8859_1);
+    private static void add(Path directory, Map<String, Entry> processes) throws IOException {
+        String id = String.valueOf(directory.getFileName());
+        String stat = Files.readString(directory.resolve("stat"), StandardCharsets.ISO_8859_1);
         String[] fields = stat.substring(stat.lastIndexOf(')') + 1).strip().split(" ", -1);
         if (fields.length <= START_TIME) return;
         long ticks = 0;
@@ -58,11 +58,11 @@ record ProcessTimes(Map<String, Entry> processes) {
                 new Entry(
                         ticks,
                         id.equals(OWN_ID),
-                        stat.contains("(qemu") ? domain(folder) : Optional.empty()));
+                        stat.contains("(qemu") ? domain(directory) : Optional.empty()));
     }
 
-    private static Optional<String> domain(Path folder) throws IOException {
-        byte[] command = Files.readAllBytes(folder.resolve("cmdline"));
+    private static Optional<String> domain(Path directory) throws IOException {
+        byte[] command = Files.readAllBytes(directory.resolve("cmdline"));
         var name = GUEST.matcher(new String(command, StandardCharsets.UTF_8));
         return name.find() ? Optional.of(name.group(1)) : Optional.empty();
     }

@@ -12,13 +12,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/// What the hosts tell of the live migrations that are under way. To be used by any thread.
+/// What the hosts report about the live migrations that are under way. To be used by any thread.
 public final class ReportedMigrations {
-    /// The hosts tell no more often.
+    /// The hosts report no more often.
     private static final long PAUSE = Duration.ofSeconds(1).toNanos();
 
     private final PacemakerTools tools;
-    private Map<String, String> told = Map.of();
+    private Map<String, String> reported = Map.of();
     private long askedAt = System.nanoTime() - PAUSE;
 
     public ReportedMigrations(PacemakerTools tools) {
@@ -43,13 +43,13 @@ public final class ReportedMigrations {
     }
 
     private synchronized Map<String, String> ask() {
-        if (System.nanoTime() - askedAt < PAUSE) return told;
+        if (System.nanoTime() - askedAt < PAUSE) return reported;
         try {
-            told = tools.attribute(DepartureReport.ATTRIBUTE);
+            reported = tools.attribute(DepartureReport.ATTRIBUTE);
         } catch (ToolException unknown) {
-            told = Map.of();
+            reported = Map.of();
         }
         askedAt = System.nanoTime();
-        return told;
+        return reported;
     }
 }

@@ -12,7 +12,7 @@ public final class CorosyncTimeouts {
 
     private CorosyncTimeouts() {}
 
-    /// From the last word of a host until the others go on without it: first the token is missed, then its consent.
+    /// From the last word of a host until the others continue without it: first the token is missed, then its consent.
     public static Optional<Duration> untilLoss(Programs programs) {
         var command =
                 List.of(

@@ -17,7 +17,7 @@ public interface NodeAttributes {
     /// Has all attributes of all nodes written to the document again.
     void refresh();
 
-    /// @param log told of a failure, once until the tool has worked again
+    /// @param log receives a failure, once until the tool has worked again
     static NodeAttributes byTool(Programs programs, Consumer<String> log) {
         return new ByTool(programs, log, new AtomicBoolean());
     }

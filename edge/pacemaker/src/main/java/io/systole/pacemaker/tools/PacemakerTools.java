@@ -1,7 +1,7 @@
 package io.systole.pacemaker.tools;
 
 import io.systole.cib.document.Element;
-import io.systole.cib.patch.Version;
+import io.systole.cib.patch.CibVersion;
 import io.systole.cib.xml.CibWriter;
 import io.systole.cib.xml.XmlTreeReader;
 import io.systole.control.FenceAction;
@@ -72,8 +72,8 @@ public final class PacemakerTools {
     }
 
     /// Of this host's CIB. It is quick at any size.
-    public Version version() throws ToolException {
-        return Version.of(
+    public CibVersion version() throws ToolException {
+        return CibVersion.of(
                 xml("cibadmin", "--query", "--local", "--xpath", "/cib", "--no-children"));
     }
 
@@ -82,7 +82,7 @@ public final class PacemakerTools {
         return run("crm_node", "--name").output();
     }
 
-    /// Empty where Pacemaker's programs don't tell.
+    /// Empty where Pacemaker's programs don't reveal it.
     public Optional<PacemakerVersion> installedVersion() {
         try {
             return PacemakerVersion.ofFeatures(run("pacemakerd", "--features").output());
@@ -110,7 +110,7 @@ public final class PacemakerTools {
         return values;
     }
 
-    /// Sets an attribute of this host that only the cluster's memory holds. Nothing is decided anew because of it.
+    /// Sets an attribute of this host that only the cluster's memory holds. It triggers no transition.
     public void setPrivateAttribute(String name, String value) throws ToolException {
         // Readers see the value at once. The delay only spares a second log line for each change.
         update(value, "--private", "--delay", "1h", "--name", name);
@@ -182,7 +182,7 @@ public final class PacemakerTools {
         return xml("cibadmin", "--query");
     }
 
-    /// Forgets what is known of a resource, and has it looked at anew on all hosts. Nothing is interrupted.
+    /// Forgets what is known of a resource, and has it probed again on all hosts. Nothing is interrupted.
     public void refresh(String resource) throws ToolException {
         run("crm_resource", "--refresh", "--resource", resource);
     }

@@ -34,7 +34,7 @@ public final class SchedulerSwitch {
     private final Programs programs;
     private final Path script;
 
-    /// @param installation the folder that holds `switch-scheduler`
+    /// @param installation the directory that holds `switch-scheduler`
     public SchedulerSwitch(Programs programs, Path installation) {
         this.programs = programs;
         this.script = installation.resolve("switch-scheduler");

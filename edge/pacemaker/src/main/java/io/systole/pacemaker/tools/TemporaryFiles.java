@@ -29,7 +29,7 @@ final class TemporaryFiles implements AutoCloseable {
             try {
                 Files.deleteIfExists(file);
             } catch (IOException busy) {
-                // The system clears its folder for such files itself.
+                // The system clears its directory for such files itself.
             }
         }
     }

@@ -19,7 +19,7 @@ import java.io.InputStreamReader;
 import java.time.Duration;
 import java.util.Optional;
 
-/// A connection to the CIB manager that is told of each change.
+/// A connection to the CIB manager that receives warnings about each change.
 final class CibConnection implements AutoCloseable {
     private static final String NAME = "systole";
     static final int BUFFER = 128 * 1024;
@@ -47,7 +47,7 @@ final class CibConnection implements AutoCloseable {
         ask(CibRequest.SUBSCRIBE, PATIENCE);
     }
 
-    /// The whole document as it is now. Changes before and after it are told as well.
+    /// The whole document as it is now. Changes before and after it are reported as well.
     Element document() throws MalformedMessageException {
         Element answer = ask(CibRequest.QUERY, PATIENCE);
         return answer.child("cib_calldata")
@@ -60,7 +60,8 @@ final class CibConnection implements AutoCloseable {
 
     private Element ask(CibRequest request, Duration patience) throws MalformedMessageException {
         number++;
-        MessageWriter.question(layout, number, request.toXml(NAME), BUFFER).forEach(client::send);
+        MessageWriter.requestWithReceipt(layout, number, request.toXml(NAME), BUFFER)
+                .forEach(client::send);
         while (true) {
             Optional<byte[]> part = client.response(patience);
             if (part.isEmpty())
@@ -72,7 +73,7 @@ final class CibConnection implements AutoCloseable {
         }
     }
 
-    /// What is told next; empty if nothing is when the time is up.
+    /// What is reported next; empty if nothing is when the time is up.
     Optional<Notification> next(Duration patience) throws MalformedMessageException {
         Optional<byte[]> part = client.event(patience);
         if (part.isEmpty()) return Optional.empty();

@@ -1,8 +1,8 @@
 package io.systole.pacemaker.watch;
 
 import io.systole.cib.document.Element;
+import io.systole.cib.patch.CibVersion;
 import io.systole.cib.patch.Patch;
-import io.systole.cib.patch.Version;
 import io.systole.control.history.CibUpdate;
 import io.systole.pacemaker.wire.Notification;
 import java.util.Optional;
@@ -14,7 +14,7 @@ record CibCopy(Element document) {
 
         record Unchanged() implements Outcome {}
 
-        /// The document has to be read anew.
+        /// The document has to be read again.
         record Outdated(String why) implements Outcome {}
     }
 
@@ -27,9 +27,9 @@ record CibCopy(Element document) {
     }
 
     private Outcome after(Patch patch) {
-        Version version = Version.of(document);
+        CibVersion version = CibVersion.of(document);
         if (!patch.source().equals(version)) {
-            // Told before the document was read.
+            // Reported before the document was read.
             if (patch.target().compareTo(version) <= 0) return new Outcome.Unchanged();
             return new Outcome.Outdated(
                     "a change from %s to %s, when %s was known"
@@ -38,7 +38,7 @@ record CibCopy(Element document) {
         return switch (patch.applyTo(document)) {
             case Patch.Result.Patched(Element patched) ->
                     new Outcome.Updated(new CibUpdate(patched, Optional.of(patch)));
-            case Patch.Result.Misfit(String reason) -> new Outcome.Outdated(reason);
+            case Patch.Result.Mismatch(String reason) -> new Outcome.Outdated(reason);
         };
     }
 }

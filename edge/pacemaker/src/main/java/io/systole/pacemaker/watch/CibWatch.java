@@ -44,7 +44,7 @@ public final class CibWatch implements AutoCloseable {
     private Duration firstAnswer = FIRST_ANSWER;
     private volatile Manager manager = Manager.PRESENT;
     private volatile boolean isClosed;
-    private volatile Optional<String> trouble = Optional.of("not connected yet");
+    private volatile Optional<String> problem = Optional.of("not connected yet");
 
     private CibWatch(String service, Layout layout, Consumer<CibUpdate> listener) {
         this.service = service;
@@ -67,9 +67,9 @@ public final class CibWatch implements AutoCloseable {
         return watch;
     }
 
-    /// Why nothing is heard of the cluster at present; empty if all is well.
-    public Optional<String> trouble() {
-        return trouble;
+    /// Why no updates arrive from the cluster at present; empty if there is no problem.
+    public Optional<String> problem() {
+        return problem;
     }
 
     public Manager manager() {
@@ -81,7 +81,7 @@ public final class CibWatch implements AutoCloseable {
             followAlways();
         } finally {
             manager = Manager.ABSENT;
-            trouble = Optional.of("the watch has ended");
+            problem = Optional.of("the watch has ended");
         }
     }
 
@@ -91,11 +91,11 @@ public final class CibWatch implements AutoCloseable {
             try (var connection = connect()) {
                 pause = FIRST_PAUSE;
                 follow(connection);
-            } catch (MalformedMessageException misunderstood) {
+            } catch (MalformedMessageException malformed) {
                 manager = Manager.UNREADABLE;
-                trouble = Optional.of(String.valueOf(misunderstood.getMessage()));
+                problem = Optional.of(String.valueOf(malformed.getMessage()));
             } catch (IpcException lost) {
-                trouble = Optional.of(String.valueOf(lost.getMessage()));
+                problem = Optional.of(String.valueOf(lost.getMessage()));
             }
             if (!isClosed) sleep(pause);
             pause = pause.multipliedBy(2);
@@ -141,7 +141,7 @@ public final class CibWatch implements AutoCloseable {
             switch (copy.after(notification.get())) {
                 case Outcome.Updated(CibUpdate update) -> {
                     copy = new CibCopy(update.document());
-                    tell(update);
+                    notifyListeners(update);
                 }
                 case Outcome.Unchanged _ -> {}
                 case Outcome.Outdated _ -> copy = read(connection);
@@ -151,13 +151,13 @@ public final class CibWatch implements AutoCloseable {
 
     private CibCopy read(CibConnection connection) throws MalformedMessageException {
         var copy = new CibCopy(connection.document());
-        trouble = Optional.empty();
+        problem = Optional.empty();
         manager = Manager.PRESENT;
-        tell(new CibUpdate(copy.document(), Optional.empty()));
+        notifyListeners(new CibUpdate(copy.document(), Optional.empty()));
         return copy;
     }
 
-    private synchronized void tell(CibUpdate update) {
+    private synchronized void notifyListeners(CibUpdate update) {
         if (!isClosed) listener.accept(update);
     }
 

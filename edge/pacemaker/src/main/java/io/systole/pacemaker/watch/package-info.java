@@ -1,4 +1,4 @@
-/// A copy of the live document that follows each change, as this host's CIB manager tells of it.
+/// A copy of the live document that follows each change, as this host's CIB manager reports it.
 ///
 /// Knows nothing of what the document says, and changes nothing.
 @NullMarked

@@ -15,7 +15,7 @@ public enum CibRequest {
             """
             <cib_command t="cib" cib_op="register" cib_clientname="%s"/>\
             """),
-    /// From now on each change is told.
+    /// From now on each change is reported.
     SUBSCRIBE(
             """
             <cib-callback cib_op="cib_notify" cib_notify_type="cib_diff_notify" cib_notify_activate="1"/>\
@@ -33,7 +33,7 @@ public enum CibRequest {
         this.text = text;
     }
 
-    /// @param client the name under which Pacemaker's log tells of it
+    /// @param client the name under which Pacemaker's log shows it
     public String toXml(String client) {
         return text.formatted(XmlText.escaped(client));
     }

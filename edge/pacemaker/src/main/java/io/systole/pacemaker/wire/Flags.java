@@ -2,10 +2,10 @@ package io.systole.pacemaker.wire;
 
 /// What a message says of itself, as bits.
 final class Flags {
-    /// The text is packed by bzip2; only until 3.0.0.
-    static final int PACKED = 0x1;
+    /// The text is compressed by bzip2; only until 3.0.0.
+    static final int COMPRESSED = 0x1;
 
-    /// The client waits for a receipt before it goes on.
+    /// The client waits for a receipt before it continues.
     static final int WANTS_RECEIPT = 0x200;
 
     /// An answer that the client has not been waiting for.

@@ -1,6 +1,6 @@
 package io.systole.pacemaker.wire;
 
-/// How the 40 bytes before a text are laid out. An answer has the layout of its question.
+/// How the 40 bytes before a text are laid out. An answer has the layout of its request.
 ///
 /// | offset | until 3.0.0 | from 3.0.1 |
 /// |---|---|---|
@@ -8,7 +8,7 @@ package io.systole.pacemaker.wire;
 /// | 8, int32 | length of everything, with these 40 bytes | the same |
 /// | 16, int32 | error: 0 | the same |
 /// | 24, uint32 | length of the text when unpacked, with its zero byte | length of this part, with its zero byte |
-/// | 28, uint32 | length of the text if it is packed, else 0 | flags |
+/// | 28, uint32 | length of the text if it is compressed, else 0 | flags |
 /// | 32 | flags, uint32 | version 1, uint8; at 34 the number of the part, uint16 |
 /// | 36 | version 1, uint8 | zeros |
 public enum Layout {
@@ -21,7 +21,7 @@ public enum Layout {
     static final int TEXT_LENGTH = 24;
 
     // Until 3.0.0
-    static final int PACKED_LENGTH = 28;
+    static final int COMPRESSED_LENGTH = 28;
     static final int OLD_FLAGS = 32;
     static final int OLD_VERSION = 36;
 

@@ -43,12 +43,12 @@ public final class MessageReader {
     private Message readOld(byte[] bytes, ByteBuffer header) throws MalformedMessageException {
         int flags = header.getInt(Layout.OLD_FLAGS);
         int length = header.getInt(Layout.TEXT_LENGTH);
-        int packed = header.getInt(Layout.PACKED_LENGTH);
-        byte[] sent = textOf(bytes, packed > 0 ? packed : length);
-        if (packed > 0 && (length < 0 || length > limits.bytes())) throw tooLarge();
+        int compressed = header.getInt(Layout.COMPRESSED_LENGTH);
+        byte[] sent = textOf(bytes, compressed > 0 ? compressed : length);
+        if (compressed > 0 && (length < 0 || length > limits.bytes())) throw tooLarge();
         var text =
-                packed > 0
-                        ? MessageText.packed(sent, Math.max(0, length - 1))
+                compressed > 0
+                        ? MessageText.compressed(sent, Math.max(0, length - 1))
                         : MessageText.plain(withoutZero(sent));
         return new Message(header.getInt(Layout.NUMBER), Layout.UNTIL_3_0_0, flags, text);
     }

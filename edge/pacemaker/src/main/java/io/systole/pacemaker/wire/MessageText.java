@@ -5,17 +5,17 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 
-/// XML in UTF-8, without the zero byte at its end. What has come packed stays so until it is read: a question may be
+/// XML in UTF-8, without the zero byte at its end. What has come compressed stays so until it is read: a request may be
 /// outdated by then, and unpacked it is some twenty times as large.
 public final class MessageText {
     private final byte[] bytes;
     private final int length;
-    private final boolean isPacked;
+    private final boolean isCompressed;
 
-    private MessageText(byte[] bytes, int length, boolean isPacked) {
+    private MessageText(byte[] bytes, int length, boolean isCompressed) {
         this.bytes = bytes;
         this.length = length;
-        this.isPacked = isPacked;
+        this.isCompressed = isCompressed;
     }
 
     public static MessageText plain(byte[] bytes) {
@@ -23,7 +23,7 @@ public final class MessageText {
     }
 
     /// @param length of the text, as its message says
-    static MessageText packed(byte[] bytes, int length) {
+    static MessageText compressed(byte[] bytes, int length) {
         return new MessageText(bytes, length, true);
     }
 
@@ -32,7 +32,7 @@ public final class MessageText {
     }
 
     public byte[] whole() throws MalformedMessageException {
-        if (!isPacked) return bytes;
+        if (!isCompressed) return bytes;
         try (var in = open()) {
             // In one array of the right size: the longest texts come here, and a copy might not
             // fit.
@@ -46,14 +46,14 @@ public final class MessageText {
     }
 
     public InputStream open() throws IOException {
-        return isPacked
+        return isCompressed
                 ? new Unpacked(Bzip2.unpacking(bytes), length)
                 : new ByteArrayInputStream(bytes);
     }
 
     /// For reading all of it: another core unpacks meanwhile.
     InputStream openAhead() {
-        return isPacked ? new ReadAhead(this::open) : new ByteArrayInputStream(bytes);
+        return isCompressed ? new ReadAhead(this::open) : new ByteArrayInputStream(bytes);
     }
 
     /// Ends before the zero byte, and only if length and checksum are right.

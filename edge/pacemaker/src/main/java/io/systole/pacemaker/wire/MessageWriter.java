@@ -12,7 +12,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/// Lays out texts for a client, packed or in parts where its buffer asks for it.
+/// Lays out texts for a client, compressed or in parts where its buffer asks for it.
 @SuppressWarnings("ByteBufferBackingArray") // each is allocated here
 public final class MessageWriter {
     private static final int ZERO_BYTE = 1;
@@ -25,7 +25,7 @@ public final class MessageWriter {
 
     private MessageWriter() {}
 
-    /// An answer that the client is told without waiting for it.
+    /// An answer that is sent to the client without waiting for it.
     ///
     /// @param number     the same for all parts of one text, another one for the next text
     /// @param bufferSize how many bytes the client can take at once
@@ -34,7 +34,8 @@ public final class MessageWriter {
     }
 
     /// A message to a service that answers by a response.
-    public static List<byte[]> question(Layout layout, int number, String text, int bufferSize) {
+    public static List<byte[]> requestWithReceipt(
+            Layout layout, int number, String text, int bufferSize) {
         return written(layout, number, Flags.WANTS_RECEIPT, text, bufferSize);
     }
 
@@ -64,11 +65,11 @@ public final class MessageWriter {
     private static byte[] old(int number, int flags, byte[] text, int bufferSize) {
         int length = text.length + ZERO_BYTE;
         boolean fits = length <= bufferSize - Layout.HEADER;
-        byte[] body = fits ? text : packed(text);
+        byte[] body = fits ? text : compressed(text);
         var message = message(number, fits ? length : body.length);
         message.putInt(Layout.TEXT_LENGTH, length);
-        message.putInt(Layout.PACKED_LENGTH, fits ? 0 : body.length);
-        message.putInt(Layout.OLD_FLAGS, fits ? flags : flags | Flags.PACKED);
+        message.putInt(Layout.COMPRESSED_LENGTH, fits ? 0 : body.length);
+        message.putInt(Layout.OLD_FLAGS, fits ? flags : flags | Flags.COMPRESSED);
         message.put(Layout.OLD_VERSION, (byte) 1);
         return message.put(Layout.HEADER, body).array();
     }
@@ -104,14 +105,14 @@ public final class MessageWriter {
                 .putInt(Layout.TOTAL_LENGTH, length);
     }
 
-    private static byte[] packed(byte[] text) {
-        var packed = new ByteArrayOutputStream(text.length / 8);
-        try (var out = Bzip2.packing(packed, BLOCK_SIZE)) {
+    private static byte[] compressed(byte[] text) {
+        var compressed = new ByteArrayOutputStream(text.length / 8);
+        try (var out = Bzip2.packing(compressed, BLOCK_SIZE)) {
             out.write(text);
             out.write(0);
         } catch (IOException impossible) {
             throw new UncheckedIOException("memory refused to be written to", impossible);
         }
-        return packed.toByteArray();
+        return compressed.toByteArray();
     }
 }

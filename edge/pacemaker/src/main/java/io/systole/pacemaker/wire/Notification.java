@@ -4,7 +4,7 @@ import io.systole.cib.document.Element;
 import io.systole.cib.patch.Patch;
 import java.util.Optional;
 
-/// What the CIB manager tells of a change.
+/// What the CIB manager reports about a change.
 public sealed interface Notification {
     record Changed(Patch patch) implements Notification {}
 

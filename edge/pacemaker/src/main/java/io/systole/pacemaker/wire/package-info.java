@@ -1,7 +1,7 @@
-/// The messages between Pacemaker's controller and its scheduler daemon: bytes in, questions out; answers in, bytes out.
-/// And those of its CIB manager: requests, and what it tells of each change.
+/// The messages between Pacemaker's controller and its scheduler daemon: bytes in, requests out; answers in, bytes out.
+/// And those of its CIB manager: requests, and what it reports about each change.
 ///
-/// Knows both layouts of messages that stock clusters use. Knows nothing of connections, nor of how a question is answered.
+/// Knows both layouts of messages that stock clusters use. Knows nothing of connections, nor of how a request is answered.
 @NullMarked
 package io.systole.pacemaker.wire;
 

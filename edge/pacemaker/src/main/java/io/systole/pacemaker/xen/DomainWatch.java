@@ -7,8 +7,8 @@ import io.systole.control.xen.Domain;
 import io.systole.control.xen.Removal;
 import io.systole.control.xen.Sighting;
 import io.systole.control.xen.Sightings;
+import io.systole.control.xen.XenProblems;
 import io.systole.control.xen.XenResources;
-import io.systole.control.xen.XenTroubles;
 import io.systole.model.NodeName;
 import io.systole.pacemaker.tools.PacemakerTools;
 import io.systole.pacemaker.tools.ToolException;
@@ -80,30 +80,31 @@ public final class DomainWatch {
         schedule.looked(began, clock.instant(), all);
     }
 
-    /// @return what all hosts tell now
+    /// @return what all hosts report now
     private List<Sighting> look(NodeName thisHost) throws IOException, ToolException {
         // In this order: an answer must be newer than what it answers.
         Map<String, String> texts = tools.attribute(SightingText.ATTRIBUTE);
-        List<Sighting> heard = SightingText.read(texts, clock.instant());
-        List<Sighting> own = sightings(thisHost, heard);
+        List<Sighting> received = SightingText.read(texts, clock.instant());
+        List<Sighting> own = sightings(thisHost, received);
         String text = SightingText.write(own, clock.instant());
         if (!text.equals(texts.getOrDefault(thisHost.value(), "")))
             tools.setPrivateAttribute(SightingText.ATTRIBUTE, text);
         var all = new ArrayList<>(own);
-        heard.stream().filter(it -> !thisHost.isSame(it.host().value())).forEach(all::add);
+        received.stream().filter(it -> !thisHost.isSame(it.host().value())).forEach(all::add);
         return all;
     }
 
-    private List<Sighting> sightings(NodeName thisHost, List<Sighting> heard) throws IOException {
+    private List<Sighting> sightings(NodeName thisHost, List<Sighting> received)
+            throws IOException {
         Element before = document.get();
         List<Domain> domains = xl.list();
         Element after = document.get();
-        if (heard.isEmpty() && domains.stream().noneMatch(Domain::isInTransit)) return List.of();
+        if (received.isEmpty() && domains.stream().noneMatch(Domain::isInTransit)) return List.of();
         var resources = GuestNames.on(thisHost, new XenResources(after, clock.instant()));
         // What is first seen during a migration belongs to it.
-        return Sightings.of(thisHost, heard, domains, resources, run).stream()
+        return Sightings.of(thisHost, received, domains, resources, run).stream()
                 .filter(it ->
-                        heard.contains(it)
+                        received.contains(it)
                                 || !(XenResources.isMigrating(before, it.resource())
                                         || XenResources.isMigrating(after, it.resource())))
                 .toList();
@@ -115,7 +116,7 @@ public final class DomainWatch {
         if (own.domain().isCopy()
                 && Removal.of(own, all, cluster) instanceof Removal.Allowed(var runsOn))
             return List.of(remove(own, runsOn));
-        return XenTroubles.of(all, cluster).stream()
+        return XenProblems.of(all, cluster).stream()
                 .filter(it -> it.host().equals(own.host()) && it.resource().equals(own.resource()))
                 .map(DomainTrouble::sentence)
                 .toList();

@@ -21,7 +21,7 @@ final class SightingText {
     static final String ATTRIBUTE = "systole-xen";
 
     /// The attribute outlives a `systoled` that has ended.
-    private static final Duration BELIEVED = Duration.ofMinutes(5);
+    private static final Duration MAX_AGE = Duration.ofMinutes(5);
 
     private static final int BEFORE_MARKS = 6;
 
@@ -61,7 +61,7 @@ final class SightingText {
     private static Optional<Sighting> read(NodeName host, List<String> words, Instant now) {
         if (words.size() < BEFORE_MARKS) return Optional.empty();
         try {
-            if (Long.parseLong(words.get(0)) < now.minus(BELIEVED).getEpochSecond())
+            if (Long.parseLong(words.get(0)) < now.minus(MAX_AGE).getEpochSecond())
                 return Optional.empty();
             var domain =
                     new Domain(

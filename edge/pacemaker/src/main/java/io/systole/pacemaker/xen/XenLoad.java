@@ -10,7 +10,7 @@ import java.util.TreeMap;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
-/// Reads the counters of a Xen host and its guests. Xen does not tell how long a guest has waited for a core.
+/// Reads the counters of a Xen host and its guests. Xen does not report how long a guest has waited for a core.
 public final class XenLoad {
     private static final Pattern ROW =
             Pattern.compile("(?m)^(\\S+) +(\\d{1,9}) +(\\d{1,12}) +\\d+ +\\S{6} +(\\d+\\.\\d+)$");

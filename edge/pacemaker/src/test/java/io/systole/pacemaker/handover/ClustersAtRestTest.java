@@ -34,14 +34,14 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /// Of clusters that a real Pacemaker leaves alone, the exchange refuses exactly those that Systole would disturb.
 ///
-/// `systole.at.rest` names a folder with their documents in `xml`, and with what `systole conformance --out POLICY` has made of them.
-/// `systole.at.rest.programs` names the folder with `crm_simulate` and `pacemakerd` of that Pacemaker.
+/// `systole.at.rest` names a directory with their documents in `xml`, and with what `systole conformance --out POLICY` has made of them.
+/// `systole.at.rest.programs` names the directory with `crm_simulate` and `pacemakerd` of that Pacemaker.
 @EnabledIfSystemProperty(
         named = "systole.at.rest",
         matches = ".+",
         disabledReason = "no clusters are named by -Dsystole.at.rest=FOLDER")
 class ClustersAtRestTest {
-    private static final Path FOLDER = Path.of(System.getProperty("systole.at.rest", ""));
+    private static final Path DIRECTORY = Path.of(System.getProperty("systole.at.rest", ""));
     private static final Path PROGRAMS =
             Path.of(System.getProperty("systole.at.rest.programs", "/usr/sbin"));
     private static final Pattern DISTURBANCE =
@@ -108,13 +108,14 @@ class ClustersAtRestTest {
                 Cluster::hasMaskedSecrets,
                 (cluster, policy) ->
                         Files.readString(
-                                FOLDER.resolve("%s/exp/%s.exp".formatted(policy, cluster.name()))));
+                                DIRECTORY.resolve(
+                                        "%s/exp/%s.exp".formatted(policy, cluster.name()))));
     }
 
     private static void compare(String features, Predicate<Cluster> isExcused, Graphs graphs)
             throws IOException, ToolException {
         List<Path> files;
-        try (var all = Files.list(FOLDER.resolve("xml"))) {
+        try (var all = Files.list(DIRECTORY.resolve("xml"))) {
             files = all.sorted().toList();
         }
         assertFalse(files.isEmpty());

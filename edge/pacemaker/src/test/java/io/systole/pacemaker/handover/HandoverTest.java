@@ -1,17 +1,17 @@
 package io.systole.pacemaker.handover;
 
-import static io.systole.pacemaker.handover.Consent.GIVEN;
-import static io.systole.pacemaker.handover.Consent.IF_HARMLESS;
-import static io.systole.pacemaker.handover.Consent.PLAN_ONLY;
+import static io.systole.pacemaker.handover.Approval.GIVEN;
+import static io.systole.pacemaker.handover.Approval.IF_HARMLESS;
+import static io.systole.pacemaker.handover.Approval.PLAN_ONLY;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.model.Policy;
-import io.systole.pacemaker.handover.Outcome.Done;
-import io.systole.pacemaker.handover.Outcome.Planned;
-import io.systole.pacemaker.handover.Outcome.Refused;
+import io.systole.pacemaker.handover.HandoverResult.Done;
+import io.systole.pacemaker.handover.HandoverResult.Planned;
+import io.systole.pacemaker.handover.HandoverResult.Refused;
 import io.systole.pacemaker.tools.PacemakerTools;
 import io.systole.pacemaker.tools.SchedulerSwitch;
 import io.systole.pacemaker.tools.ToolException;
@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 
 class HandoverTest {
     private final FakeCluster cluster = new FakeCluster();
-    private final List<String> told = new ArrayList<>();
+    private final List<String> reported = new ArrayList<>();
     private final Handover handover =
             new Handover(
                     new PacemakerTools(cluster),
@@ -36,10 +36,10 @@ class HandoverTest {
                             _ -> cluster.stockGraph(),
                             InstantSource.system()),
                     Duration.ZERO,
-                    told::add);
+                    reported::add);
 
     @Test
-    void eachHostTellsItsOwnScheduler() throws ToolException {
+    void eachHostReportsItsOwnScheduler() throws ToolException {
         cluster.versions.put("xen1", "7");
         var status = handover.status();
         assertEquals(List.of("xen2"), status.stockHosts());
@@ -145,7 +145,7 @@ class HandoverTest {
         assertEquals(List.of(), cluster.changes);
 
         assertInstanceOf(Done.class, handover.useSystole(GIVEN));
-        assertEquals(reason, told.getFirst());
+        assertEquals(reason, reported.getFirst());
     }
 
     @Test
@@ -166,7 +166,7 @@ class HandoverTest {
     void aPlanChangesNothing() throws ToolException {
         decideByContinuity();
         cluster.exchangeNote = "xen1";
-        for (Outcome outcome :
+        for (HandoverResult outcome :
                 List.of(
                         handover.useSystole(PLAN_ONLY),
                         handover.useStock(PLAN_ONLY),
@@ -224,7 +224,7 @@ class HandoverTest {
     }
 
     @Test
-    void theLastLineTellsTheClusterAsItIsAfterTheExchange() throws ToolException {
+    void theLastLineReportsTheClusterAsItIsAfterTheExchange() throws ToolException {
         cluster.meanwhile = this::decideByContinuity;
         assertEquals(
                 new Done("Systole decides on xen1, by the policy continuity."),

@@ -30,7 +30,7 @@ class ClusterHistoryTest {
     private static final Instant NOON = Instant.parse("2026-01-05T12:00:00Z");
     private static final String AGENT = "class='ocf' provider='heartbeat' type='Xen'";
 
-    @TempDir private Path folder;
+    @TempDir private Path directory;
 
     /// The latest operations, by host and id.
     private final Map<String, String> operations = new TreeMap<>();
@@ -42,7 +42,7 @@ class ClusterHistoryTest {
     /// An operation's host tells of it, and this host writes it down.
     ///
     /// @param result `0`, a code of failure, or `-1` while it is under way
-    private void told(Journal journal, int host, int transition, String task, int result)
+    private void reported(Journal journal, int host, int transition, String task, int result)
             throws IOException {
         happened(host, transition, task, result);
         journal.write(NOON.plusSeconds(second), document(second));
@@ -93,7 +93,7 @@ class ClusterHistoryTest {
     }
 
     private ClusterHistory history() throws IOException {
-        return ClusterHistory.of(new JournalReader(folder), NOON, NOON.plusSeconds(3600));
+        return ClusterHistory.of(new JournalReader(directory), NOON, NOON.plusSeconds(3600));
     }
 
     private List<Movement> movements() throws IOException {
@@ -131,16 +131,16 @@ class ClusterHistoryTest {
     @Test
     void aMigrationIsOneMovementAlsoWhereAnotherCoordinatorEndsIt() throws IOException {
         online.addAll(List.of(1, 2));
-        try (var journal = new Journal(folder, Journal.USUALLY_KEPT)) {
+        try (var journal = new Journal(directory, Journal.USUALLY_KEPT)) {
             journal.write(NOON, document(0));
-            told(journal, 1, 10, "start", 0);
-            told(journal, 1, 11, "migrate_to", -1);
-            told(journal, 1, 11, "migrate_to", 0);
-            told(journal, 2, 12, "migrate_from", 0);
-            told(journal, 1, 12, "stop", -1);
-            told(journal, 1, 12, "stop", 0);
-            told(journal, 2, 13, "stop", 0);
-            told(journal, 1, 13, "start", 0);
+            reported(journal, 1, 10, "start", 0);
+            reported(journal, 1, 11, "migrate_to", -1);
+            reported(journal, 1, 11, "migrate_to", 0);
+            reported(journal, 2, 12, "migrate_from", 0);
+            reported(journal, 1, 12, "stop", -1);
+            reported(journal, 1, 12, "stop", 0);
+            reported(journal, 2, 13, "stop", 0);
+            reported(journal, 1, 13, "start", 0);
         }
         assertEquals(
                 List.of(
@@ -156,12 +156,12 @@ class ClusterHistoryTest {
 
     @Test
     void aFailedMigrationAndTheRestartAfterItAreTwoDecisions() throws IOException {
-        try (var journal = new Journal(folder, Journal.USUALLY_KEPT)) {
+        try (var journal = new Journal(directory, Journal.USUALLY_KEPT)) {
             journal.write(NOON, document(0));
-            told(journal, 1, 11, "migrate_to", 1);
-            told(journal, 1, 12, "stop", 0);
-            told(journal, 2, 12, "start", 0);
-            told(journal, 1, 13, "migrate_to", -1);
+            reported(journal, 1, 11, "migrate_to", 1);
+            reported(journal, 1, 12, "stop", 0);
+            reported(journal, 2, 12, "start", 0);
+            reported(journal, 1, 13, "migrate_to", -1);
         }
         assertEquals(
                 List.of(
@@ -179,9 +179,9 @@ class ClusterHistoryTest {
     @Test
     void aStartAfterTheLossOfAHostIsARestartThatBeganWithTheLoss() throws IOException {
         online.addAll(List.of(1, 2));
-        try (var journal = new Journal(folder, Journal.USUALLY_KEPT)) {
+        try (var journal = new Journal(directory, Journal.USUALLY_KEPT)) {
             journal.write(NOON, document(0));
-            told(journal, 1, 10, "start", 0);
+            reported(journal, 1, 10, "start", 0);
             online.remove(1);
             second = 20;
             journal.write(NOON.plusSeconds(20), document(20));
@@ -189,7 +189,7 @@ class ClusterHistoryTest {
             operations.clear();
             second = 30;
             journal.write(NOON.plusSeconds(30), document(30));
-            told(journal, 2, 11, "start", 0);
+            reported(journal, 2, 11, "start", 0);
         }
         assertEquals(
                 List.of(
@@ -200,23 +200,23 @@ class ClusterHistoryTest {
 
     @Test
     void aMigrationDuringAGapIsKnownByItsArrival() throws IOException {
-        try (var journal = new Journal(folder, Journal.USUALLY_KEPT)) {
-            told(journal, 1, 10, "start", 0);
-            told(journal, 1, 11, "stop", 0);
-            told(journal, 2, 11, "migrate_from", 0);
+        try (var journal = new Journal(directory, Journal.USUALLY_KEPT)) {
+            reported(journal, 1, 10, "start", 0);
+            reported(journal, 1, 11, "stop", 0);
+            reported(journal, 2, 11, "migrate_from", 0);
         }
         assertEquals(List.of(movement(Manner.MIGRATED, "xen1", "xen2", 3, done(1))), movements());
     }
 
     @Test
     void aWholeMigrationBackDuringAGapIsOneMovement() throws IOException {
-        try (var journal = new Journal(folder, Journal.USUALLY_KEPT)) {
+        try (var journal = new Journal(directory, Journal.USUALLY_KEPT)) {
             journal.write(NOON, document(0));
-            told(journal, 2, 10, "migrate_to", 0);
-            told(journal, 1, 10, "migrate_from", 0);
+            reported(journal, 2, 10, "migrate_to", 0);
+            reported(journal, 1, 10, "migrate_from", 0);
             happened(1, 11, "migrate_to", 0);
             happened(2, 11, "migrate_from", 0);
-            told(journal, 1, 11, "stop", 0);
+            reported(journal, 1, 11, "stop", 0);
         }
         assertEquals(
                 List.of(
@@ -226,11 +226,11 @@ class ClusterHistoryTest {
     }
 
     @Test
-    void whatWasThereBeforeIsNoDecisionAndAGapIsTold() throws IOException {
-        try (var journal = new Journal(folder, Journal.USUALLY_KEPT)) {
-            told(journal, 1, 10, "start", 0);
+    void whatWasThereBeforeIsNoDecisionAndAGapIsReported() throws IOException {
+        try (var journal = new Journal(directory, Journal.USUALLY_KEPT)) {
+            reported(journal, 1, 10, "start", 0);
             second = 100;
-            told(journal, 1, 11, "stop", 0);
+            reported(journal, 1, 11, "stop", 0);
         }
         assertEquals(1, movements().size());
         assertEquals(

@@ -33,13 +33,13 @@ import org.junit.jupiter.api.io.TempDir;
 class JournalTest {
     private static final Instant NOON = Instant.parse("2026-01-05T12:00:00Z");
 
-    @TempDir private Path folder;
+    @TempDir private Path directory;
     private CibUpdate latest = new CibUpdate(Element.of("cib"), Optional.empty());
     private JournalReader reader = new JournalReader(Path.of("."));
 
     @BeforeEach
     void twoHostsWithoutResources() {
-        reader = new JournalReader(folder);
+        reader = new JournalReader(directory);
         latest =
                 new CibUpdate(
                         parse(
@@ -61,7 +61,7 @@ class JournalTest {
     }
 
     private Journal journal() throws IOException {
-        return new Journal(folder, Journal.USUALLY_KEPT);
+        return new Journal(directory, Journal.USUALLY_KEPT);
     }
 
     private static Instant minute(int minutes) {
@@ -121,8 +121,8 @@ class JournalTest {
     void eachDayHasAFileOfItsOwnAndIsForgottenAfter90() throws IOException {
         try (var journal = journal()) {
             journal.write(NOON, latest);
-            Path today = folder.resolve("2026-01-05T12-00-00.000Z.journal");
-            Path tomorrow = folder.resolve("2026-01-06T12-00-00.000Z.journal");
+            Path today = directory.resolve("2026-01-05T12-00-00.000Z.journal");
+            Path tomorrow = directory.resolve("2026-01-06T12-00-00.000Z.journal");
             journal.write(day(1), result(1, 1, "start", 0));
             assertTrue(Files.exists(today));
             Files.delete(today);
@@ -162,7 +162,7 @@ class JournalTest {
             journal.write(minute(2), result(1, 2, "stop", 0));
             journal.write(minute(3), result(1, 3, "start", 0));
         }
-        Path file = folder.resolve("2026-01-05T12-00-00.000Z.journal");
+        Path file = directory.resolve("2026-01-05T12-00-00.000Z.journal");
         try (var channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
             channel.truncate(channel.size() - 5);
         }
@@ -173,11 +173,11 @@ class JournalTest {
 
     /// This host was off from minute 2 to minute 6. Its clock is 10 s behind that of the other.
     @Test
-    void whatHappenedWhileThisHostWasOffIsTakenFromAnother(@TempDir Path otherFolder)
+    void whatHappenedWhileThisHostWasOffIsTakenFromAnother(@TempDir Path otherDirectory)
             throws IOException {
         var states = new ArrayList<CibUpdate>();
         try (var own = journal();
-                var other = new Journal(otherFolder, Journal.USUALLY_KEPT)) {
+                var other = new Journal(otherDirectory, Journal.USUALLY_KEPT)) {
             for (int i = 0; i < 10; i++) {
                 states.add(i == 0 ? latest : result(1, i, "monitor", 7));
                 other.write(minute(i).plusSeconds(10), latest);
@@ -189,7 +189,7 @@ class JournalTest {
         assertEquals(minute(2), gap.from());
         assertEquals(minute(6), gap.until());
 
-        fill(gap, otherFolder);
+        fill(gap, otherDirectory);
 
         assertEquals(List.of(), reader.gaps());
         var versions = new ArrayList<Long>();
@@ -198,7 +198,7 @@ class JournalTest {
         assertKnown(states.get(4), minute(4).plusSeconds(20));
     }
 
-    /// So is the document for a moment after Pacemaker's CIB manager was started anew.
+    /// So is the document for a moment after Pacemaker's CIB manager was started again.
     @Test
     void whereTheStatusIsNotKnownNothingHasMoved() throws IOException {
         try (var journal = journal()) {
@@ -213,49 +213,50 @@ class JournalTest {
 
     @Test
     void onlyItsOwnerCanReadAJournalAlsoAnOldOne() throws IOException {
-        Path old = Files.createFile(folder.resolve("2026-01-04T12-00-00.000Z.journal"));
+        Path old = Files.createFile(directory.resolve("2026-01-04T12-00-00.000Z.journal"));
         Files.setPosixFilePermissions(old, PosixFilePermissions.fromString("rw-r-----"));
         try (var journal = journal()) {
             journal.write(NOON, latest);
         }
-        for (Path file : List.of(old, folder.resolve("2026-01-05T12-00-00.000Z.journal")))
+        for (Path file : List.of(old, directory.resolve("2026-01-05T12-00-00.000Z.journal")))
             assertEquals(
                     "rw-------",
                     PosixFilePermissions.toString(Files.getPosixFilePermissions(file)));
     }
 
-    private void fill(JournalGap gap, Path otherFolder) throws IOException {
+    private void fill(JournalGap gap, Path otherDirectory) throws IOException {
         var copy = new ByteArrayOutputStream();
-        new JournalReader(otherFolder).copy(gap.earliest(), gap.latest(), Disclosure.SHOWN, copy);
-        gap.fill(folder, Journal.USUALLY_KEPT, new ByteArrayInputStream(copy.toByteArray()));
+        new JournalReader(otherDirectory)
+                .copy(gap.earliest(), gap.latest(), Disclosure.SHOWN, copy);
+        gap.fill(directory, Journal.USUALLY_KEPT, new ByteArrayInputStream(copy.toByteArray()));
     }
 
     @Test
-    void aGapIsClosedAlsoWhereTheMissedChangeRaisedTheVersionByMore(@TempDir Path otherFolder)
+    void aGapIsClosedAlsoWhereTheMissedChangeRaisedTheVersionByMore(@TempDir Path otherDirectory)
             throws IOException {
         try (var own = journal();
-                var other = new Journal(otherFolder, Journal.USUALLY_KEPT)) {
+                var other = new Journal(otherDirectory, Journal.USUALLY_KEPT)) {
             own.write(minute(0), latest);
             other.write(minute(0), latest);
             other.write(minute(1), changed(3, 0, ""));
             own.write(minute(2), new CibUpdate(latest.document(), Optional.empty()));
         }
-        fill(reader.gaps().getFirst(), otherFolder);
+        fill(reader.gaps().getFirst(), otherDirectory);
         assertEquals(List.of(), reader.gaps());
     }
 
     @Test
-    void aHostThatBeganToListenLaterTellsTheSameHistory(@TempDir Path otherFolder)
+    void aHostThatBeganToListenLaterReportsTheSameHistory(@TempDir Path otherDirectory)
             throws IOException {
         try (var own = journal();
-                var other = new Journal(otherFolder, Journal.USUALLY_KEPT)) {
+                var other = new Journal(otherDirectory, Journal.USUALLY_KEPT)) {
             other.write(minute(0), latest);
             other.write(minute(1), result(1, 1, "start", 0));
             own.write(minute(2), latest);
         }
-        for (JournalGap gap : reader.unknownSince(day(-90))) fill(gap, otherFolder);
+        for (JournalGap gap : reader.unknownSince(day(-90))) fill(gap, otherDirectory);
 
-        var other = new JournalReader(otherFolder);
+        var other = new JournalReader(otherDirectory);
         assertEquals(
                 ClusterHistory.of(other, NOON, day(1)).decisions().getFirst().movements(),
                 ClusterHistory.of(reader, NOON, day(1)).decisions().getFirst().movements());

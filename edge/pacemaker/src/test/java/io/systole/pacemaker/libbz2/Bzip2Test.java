@@ -14,18 +14,18 @@ import org.junit.jupiter.params.provider.ValueSource;
 class Bzip2Test {
     @ParameterizedTest
     @ValueSource(ints = {0, 1, Bzip2Stream.PIECE, Bzip2Stream.PIECE + 1, 350_000})
-    void whatIsPackedIsReadAgainHereAndByAnotherLibrary(int length) throws IOException {
+    void whatIsCompressedIsReadAgainHereAndByAnotherLibrary(int length) throws IOException {
         assumeTrue(Bzip2Stream.isInstalled(), "libbz2 is not installed: apt install libbz2-1.0");
         byte[] text = new byte[length];
         new Random(length).nextBytes(text);
-        var packed = new ByteArrayOutputStream();
-        try (var out = Bzip2.packing(packed, 1)) {
+        var compressed = new ByteArrayOutputStream();
+        try (var out = Bzip2.packing(compressed, 1)) {
             out.write(text);
         }
-        try (var here = Bzip2.unpacking(packed.toByteArray());
+        try (var here = Bzip2.unpacking(compressed.toByteArray());
                 var other =
                         new BZip2CompressorInputStream(
-                                new ByteArrayInputStream(packed.toByteArray()))) {
+                                new ByteArrayInputStream(compressed.toByteArray()))) {
             assertArrayEquals(text, here.readAllBytes());
             assertArrayEquals(text, other.readAllBytes());
         }

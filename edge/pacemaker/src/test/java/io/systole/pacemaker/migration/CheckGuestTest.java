@@ -21,7 +21,7 @@ class CheckGuestTest {
     private static final String DISABLED =
             execFails("Command guest-exec has been disabled: the command is not allowed");
 
-    @TempDir private Path folder;
+    @TempDir private Path directory;
 
     private static String execFails(String error) {
         return "*guest-exec*) echo \"error: internal error: unable to execute QEMU agent command 'guest-exec': %s\" >&2; exit 1 ;;"
@@ -35,13 +35,13 @@ class CheckGuestTest {
     }
 
     private List<String> checkGuest(Map<String, String> operation, String virsh) throws Exception {
-        var host = new StandIns(folder);
+        var host = new StandIns(directory);
         host.program(
                 "virsh",
                 "case \"$*\" in *'--domain www') ;; *) exit 1 ;; esac\ncase \"$*\" in "
                         + virsh
                         + " esac");
-        host.program("logger", "echo \"$*\" >%s/syslog".formatted(folder));
+        host.program("logger", "echo \"$*\" >%s/syslog".formatted(directory));
         Path config = host.file("web.xml", "<domain>\n  <name>www</name>\n</domain>\n");
         var environment =
                 new HashMap<>(
@@ -98,7 +98,7 @@ class CheckGuestTest {
                         Map.of(ON_FAIL, "alert", "OCF_RESKEY_CRM_meta_name", "start"),
                         Map.<String, String>of())) {
             assertEquals("0", checkGuest(operation, DISABLED).getLast(), operation::toString);
-            Path syslog = folder.resolve("syslog");
+            Path syslog = directory.resolve("syslog");
             assertTrue(
                     Files.readString(syslog)
                             .contains("www was not checked: guest-exec is disabled"));

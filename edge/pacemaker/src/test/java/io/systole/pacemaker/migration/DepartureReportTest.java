@@ -41,7 +41,7 @@ class DepartureReportTest {
             "memory_total: 4000\nmemory_remaining: 3000\nmemory_bps: 500\n";
     private static final String KEY = "1000007:3:0:abc";
 
-    @TempDir private Path folder;
+    @TempDir private Path directory;
 
     private final List<String> calls = new CopyOnWriteArrayList<>();
     private final List<String> requests = new ArrayList<>();
@@ -80,7 +80,7 @@ class DepartureReportTest {
         return new DepartureReport(
                 XEN1,
                 new PacemakerTools(this::run),
-                new LocalHypervisor(this::run, helper, folder.resolve("pacemaker.log")),
+                new LocalHypervisor(this::run, helper, directory.resolve("pacemaker.log")),
                 new TaskStatus() {
                     @Override
                     public void failed(String problem, String advice) {
@@ -167,7 +167,7 @@ class DepartureReportTest {
     }
 
     @Test
-    void withoutLibvirtNothingIsTold() {
+    void withoutLibvirtNothingIsReported() {
         hasLibvirt = false;
         updateUntil(report(), migrating(), () -> calls.contains("virsh"));
         assertEquals(Map.of(), attributes);
@@ -254,7 +254,7 @@ class DepartureReportTest {
     @Test
     void aResultThatIsRewrittenAtOnceStillEndsTheSupervisionAndIsExplained() throws IOException {
         Files.writeString(
-                folder.resolve("pacemaker.log"),
+                directory.resolve("pacemaker.log"),
                 "info: web_migrate_to_0[9] error output [ error: no disk ]\n");
         var report = report();
         updateUntil(report, migrating(), () -> !attributes.isEmpty());
@@ -278,7 +278,7 @@ class DepartureReportTest {
     }
 
     private String reportAfter(String log) throws IOException {
-        Files.writeString(folder.resolve("pacemaker.log"), log);
+        Files.writeString(directory.resolve("pacemaker.log"), log);
         var report = report();
         report.update(migrating());
         report.update(cluster("1", 0, 1));

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class DomainNamesTest {
-    @TempDir private Path folder;
+    @TempDir private Path directory;
     private Instant now = Instant.parse("2026-01-05T09:00:00Z");
     private String report = "1 0 boot|web defines 123 www";
     private final DomainNames names =
@@ -32,21 +32,22 @@ class DomainNamesTest {
 
     @Test
     void theXmlComesFirst() throws IOException {
-        Path file = Files.writeString(folder.resolve("a.xml"), "<domain><name>new</name></domain>");
+        Path file =
+                Files.writeString(directory.resolve("a.xml"), "<domain><name>new</name></domain>");
         assertEquals(new Name.Known("new"), names.of("web", file));
     }
 
     @Test
     void theNameOfAnUnreadableXmlComesFromTheCheckReportAndIsKept() {
-        assertEquals(new Name.Known("www"), names.of("web", folder.resolve("a.xml")));
+        assertEquals(new Name.Known("www"), names.of("web", directory.resolve("a.xml")));
         report = "2 0 boot";
         now = now.plusSeconds(60);
-        assertEquals(new Name.Known("www"), names.of("web", folder.resolve("a.xml")));
+        assertEquals(new Name.Known("www"), names.of("web", directory.resolve("a.xml")));
     }
 
     @Test
     void theNameOfTheFileIsAGuessUntilThisHostReports() {
-        Path file = folder.resolve("a.xml");
+        Path file = directory.resolve("a.xml");
         assertEquals(new Name.Guessed("a", file), names.of("db", file));
         report = "2 0 boot|db defines 1 database";
         now = now.plusSeconds(60);

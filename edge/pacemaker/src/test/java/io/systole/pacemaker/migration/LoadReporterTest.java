@@ -180,9 +180,9 @@ class LoadReporterTest {
             for (var entry : processes.entrySet()) {
                 MockProcess it = entry.getValue();
                 it.seconds += it.cores * seconds;
-                Path folder = Files.createDirectories(proc.resolve(entry.getKey().toString()));
+                Path directory = Files.createDirectories(proc.resolve(entry.getKey().toString()));
                 Files.writeString(
-                        folder.resolve("stat"),
+                        directory.resolve("stat"),
                         "%d (%s) S 1 1 1 0 -1 0 0 0 0 0 %d 0 %d 0 20 0 1 0 77 0\n"
                                 .formatted(
                                         entry.getKey(),
@@ -190,7 +190,7 @@ class LoadReporterTest {
                                         Math.round(it.seconds * 100),
                                         Math.round(it.childrenSeconds * 100)));
                 Files.writeString(
-                        folder.resolve("cmdline"),
+                        directory.resolve("cmdline"),
                         "qemu\0-name\0guest=" + it.domain + ",debug-threads=on\0");
             }
             long used = 8 * GIB + hugePages + vms.size() * resident();

@@ -50,15 +50,15 @@ class MigrationHelperTest {
             vif = [ 'mac=00:16:3e:00:00:01,bridge=gonebr0' ]
             """;
 
-    @TempDir private Path folder;
+    @TempDir private Path directory;
     private StandIns host;
     private Path config;
 
     @BeforeEach
     void install() throws IOException {
-        host = new StandIns(folder);
+        host = new StandIns(directory);
         config = host.file("web.xml", XML);
-        host.program("cibadmin", "cat %s/resources".formatted(folder));
+        host.program("cibadmin", "cat %s/resources".formatted(directory));
         host.program("crm_resource", "exit 102");
         host.program("crm_node", "echo 1 kvm1 member; echo 2 kvm2.lan member; echo 3 kvm3 lost");
         host.program("pgrep", "exit 1");
@@ -69,11 +69,12 @@ class MigrationHelperTest {
 
     private void virsh(String cases) throws IOException {
         host.program(
-                "virsh", "echo \"$*\" >>%s/calls\ncase \"$*\" in %s esac".formatted(folder, cases));
+                "virsh",
+                "echo \"$*\" >>%s/calls\ncase \"$*\" in %s esac".formatted(directory, cases));
     }
 
     private String calls() throws IOException {
-        Path calls = folder.resolve("calls");
+        Path calls = directory.resolve("calls");
         String all = Files.exists(calls) ? Files.readString(calls) : "";
         Files.deleteIfExists(calls);
         return all;
@@ -179,11 +180,11 @@ class MigrationHelperTest {
     @Test
     void neitherTheNameNorTheFlagsOfABridgeAreTrusted() throws Exception {
         for (String bridge : List.of("net/br0", "outside")) {
-            host.file(bridge + "/flags", "first[$(touch %s/evaluated)]\n".formatted(folder));
+            host.file(bridge + "/flags", "first[$(touch %s/evaluated)]\n".formatted(directory));
             host.file(bridge + "/brif/eth0", "");
         }
         assertEquals(List.of("unchecked br0"), bridge("br0"));
-        assertFalse(Files.exists(folder.resolve("evaluated")));
+        assertFalse(Files.exists(directory.resolve("evaluated")));
         host.file("outside/flags", "0x1003\n");
         assertEquals(List.of("unchecked ../outside"), bridge("../outside"));
     }
@@ -308,7 +309,7 @@ class MigrationHelperTest {
         host.program("pgrep", "echo " + waiting.pid());
         virsh(
                 "*domjobinfo*) grep -q domjobabort %s/calls && echo 'Job type: None' || echo 'Operation: Outgoing migration' ;; *domstate*) echo %s ;;"
-                        .formatted(folder, state));
+                        .formatted(directory, state));
         assertEquals(List.of("ok", "0"), ask("abort web"));
         assertTrue(calls().contains("domjobabort"));
         waiting.getOutputStream().close();

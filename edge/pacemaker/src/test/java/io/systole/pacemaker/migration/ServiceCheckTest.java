@@ -35,16 +35,16 @@ class ServiceCheckTest {
     private static final Map<String, String> MONITOR = Map.of(META + "interval", "10000");
     private static final List<String> PASSES = List.of("0");
 
-    @TempDir private Path folder;
+    @TempDir private Path directory;
     private final Map<String, String> parameters = new HashMap<>();
     private int port;
 
     @BeforeEach
     void setUpHost() throws IOException {
         assumeTrue(Files.exists(Path.of("/usr/bin/ps")), "the script needs ps: apt install procps");
-        var host = new StandIns(folder);
+        var host = new StandIns(directory);
         host.program("agent", "exec setsid --wait sh \"$@\"");
-        host.program("logger", "echo \"$*\" >%s/syslog".formatted(folder));
+        host.program("logger", "echo \"$*\" >%s/syslog".formatted(directory));
         host.program(
                 "cibadmin",
                 """
@@ -54,11 +54,11 @@ class ServiceCheckTest {
                     [ ! -e $name ] || printf '<nvpair id="x" name="%%s" value="%%s"/>\\n' $name "$(sed 's/&/\\&amp;/g; s/"/\\&quot;/g' $name)"
                 done
                 """
-                        .formatted(folder));
+                        .formatted(directory));
         host.program(
                 "crm_resource",
                 "cd %s; case $4 in --set*) printf %%s \"$7\" >$5 ;; --delete*) rm $5 ;; *) cat $5 ;; esac"
-                        .formatted(folder));
+                        .formatted(directory));
         guest(7, "");
         parameters.put("OCF_RESKEY_config", host.file("db.xml", "<name>db</name>\n").toString());
         try (var free = listen()) {
@@ -72,14 +72,14 @@ class ServiceCheckTest {
     }
 
     private void guest(int id, String answers) throws IOException {
-        new StandIns(folder)
+        new StandIns(directory)
                 .program(
                         "virsh",
                         "case $* in *domid*) echo %d; echo ;; %s esac".formatted(id, answers));
     }
 
     private void file(String name, String text) throws IOException {
-        new StandIns(folder).file(name, text);
+        new StandIns(directory).file(name, text);
     }
 
     private List<String> call(Map<String, String> operation) throws Exception {
@@ -89,18 +89,18 @@ class ServiceCheckTest {
                         "OCF_RESOURCE_INSTANCE",
                         "db",
                         "HA_RSCTMP",
-                        folder.toString(),
+                        directory.toString(),
                         META + "on_node",
                         "kvm2",
                         META + "timeout",
                         "9000"));
         environment.putAll(operation);
-        return new StandIns(folder).run(folder + "/agent", "check-guest", "", environment);
+        return new StandIns(directory).run(directory + "/agent", "check-guest", "", environment);
     }
 
     /// Empty text if the VM is not reported.
     private String report() throws IOException {
-        Path note = folder.resolve("systole-unhealthy");
+        Path note = directory.resolve("systole-unhealthy");
         return Files.exists(note)
                 ? FailedCheck.parse("db", Files.readString(note))
                         .orElseThrow()
@@ -136,21 +136,21 @@ class ServiceCheckTest {
         assertEquals(PASSES, call(MONITOR));
         assertEquals(PASSES, call(ARRIVAL));
         assertEquals("1", call(MONITOR).getLast());
-        Files.delete(folder.resolve("systole-unhealthy"));
+        Files.delete(directory.resolve("systole-unhealthy"));
         assertEquals(PASSES, call(MONITOR));
         assertEquals("", report(), "a dismissed report stays away");
     }
 
     @Test
     void aCheckOnRequestKeepsAnEarlierFailureAndEndsItIfItPasses() throws Exception {
-        file("config", folder + "/db.xml");
+        file("config", directory + "/db.xml");
         call(ARRIVAL);
-        var host = new StandIns(folder);
+        var host = new StandIns(directory);
         host.program("agent", "exec sh \"$1\" now db");
         host.program(
                 "crm_resource",
                 "cd %s; case $3$4 in *--delete*) rm $5 ;; --get*) cat $4 ;; *) exit 1 ;; esac"
-                        .formatted(folder));
+                        .formatted(directory));
         assertEquals("failed", call(Map.of()).getFirst());
         assertTrue(report().contains("after its migration"), report());
         try (var _ = listen()) {
@@ -164,8 +164,8 @@ class ServiceCheckTest {
         parameters.clear();
         parameters.put(
                 "OCF_RESKEY_xmfile",
-                new StandIns(folder).file("db.cfg", "name = 'pg'\n").toString());
-        new StandIns(folder)
+                new StandIns(directory).file("db.cfg", "name = 'pg'\n").toString());
+        new StandIns(directory)
                 .program("xl", "[ \"$*\" = 'list pg' ] && printf 'Name ID Mem\\npg 4 512\\n'");
         file("arrival", "<lrm_rsc_op operation=\"migrate_from\" last-rc-change=\"99999999999\"/>");
         assertEquals(PASSES, call(MONITOR));
@@ -204,7 +204,8 @@ class ServiceCheckTest {
         hasMigratedAMinuteAgo();
         file("systole-check-db", "3 passed");
         Files.setLastModifiedTime(
-                folder.resolve("systole-check-db"), FileTime.from(Instant.now().minusSeconds(90)));
+                directory.resolve("systole-check-db"),
+                FileTime.from(Instant.now().minusSeconds(90)));
         assertEquals("1", call(MONITOR).getLast());
     }
 
@@ -267,10 +268,10 @@ class ServiceCheckTest {
 
     @Test
     void aClusterThatDoesNotAnswerFailsNoOperationAndTheCheckIsRepeated() throws Exception {
-        String answering = Files.readString(folder.resolve("cibadmin"));
-        new StandIns(folder).program("cibadmin", "sleep 600");
+        String answering = Files.readString(directory.resolve("cibadmin"));
+        new StandIns(directory).program("cibadmin", "sleep 600");
         assertEquals(PASSES, call(Map.of(META + "interval", "10000", META + "timeout", "1999")));
-        assertTrue(Files.readString(folder.resolve("syslog")).contains("was not completed"));
+        assertTrue(Files.readString(directory.resolve("syslog")).contains("was not completed"));
         file("cibadmin", answering);
         call(MONITOR);
         assertFalse(report().isEmpty());

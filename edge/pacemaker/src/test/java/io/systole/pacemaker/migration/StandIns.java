@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/// Runs the package's scripts with stand-ins for the programs that they call, and with `net` in the folder for `/sys/class/net`.
+/// Runs the package's scripts with stand-ins for the programs that they call, and with `net` in the directory for `/sys/class/net`.
 record StandIns(Path folder) {
     static final Path SCRIPTS =
             Path.of(System.getProperty("systole.home"), "app/packages/src/main/systole");

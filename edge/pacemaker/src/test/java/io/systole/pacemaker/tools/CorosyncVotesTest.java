@@ -70,7 +70,7 @@ class CorosyncVotesTest {
     }
 
     @Test
-    void whatCorosyncDoesNotTellIsUnknown() {
+    void whatCorosyncDoesNotReportIsUnknown() {
         assertEquals(new Shutdown.Unknown(), shutdown(A, "Cannot initialize CMAP service"));
         assertEquals(
                 new Shutdown.Unknown(),

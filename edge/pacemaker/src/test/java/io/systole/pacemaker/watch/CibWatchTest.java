@@ -52,7 +52,7 @@ class CibWatchTest {
 
     @ParameterizedTest
     @EnumSource
-    void eachChangeIsToldAndAGapIsFilledByReadingAnew(Layout layout) throws Exception {
+    void eachChangeIsReportedAndAGapIsFilledByReadingAgain(Layout layout) throws Exception {
         String refused = change(1, 2, "<no/>").replace("cib_rc=\"0\"", "cib_rc=\"-5\"");
         String large = "<large text=\"%s\"/>".formatted("0123456789".repeat(60_000));
         var first =
@@ -70,12 +70,12 @@ class CibWatchTest {
             assertEquals("0.1.2 patched", next());
             assertEquals("0.1.5 read", next());
             assertEquals("0.1.6 patched", next());
-            assertEquals(Optional.empty(), watch.trouble());
+            assertEquals(Optional.empty(), watch.problem());
         }
     }
 
     @Test
-    void aChangeThatIsNotUnderstoodIsReadAnew() throws Exception {
+    void aChangeThatIsNotUnderstoodIsReadAgain() throws Exception {
         String unknown = change(1, 2, "<new/>").replace("format=\"2\"", "format=\"3\"");
         try (var _ =
                         new FakeCibManager(
@@ -98,7 +98,7 @@ class CibWatchTest {
             }
             try (var _ = new FakeCibManager(service, Layout.UNTIL_3_0_0, chapter)) {
                 assertEquals("0.1.1 read", next());
-                assertTrue(watch.trouble().isEmpty());
+                assertTrue(watch.problem().isEmpty());
             }
         }
     }

@@ -87,8 +87,8 @@ class MessagesTest {
     }
 
     @Test
-    void aPackedTextThatIsDamagedCutOrOfAnotherLengthIsRefused() throws Exception {
-        byte[] whole = packedQuestion(longText());
+    void aCompressedTextThatIsDamagedCutOrOfAnotherLengthIsRefused() throws Exception {
+        byte[] whole = compressedRequest(longText());
         List<Consumer<ByteBuffer>> faults =
                 List.of(
                         it -> it.putInt(50, ~it.getInt(50)),
@@ -100,29 +100,32 @@ class MessagesTest {
             fault.accept(header(frame));
             Message message = new MessageReader().read(frame).orElseThrow();
             assertThrows(MalformedMessageException.class, message.text()::whole);
-            assertInstanceOf(Question.Reading.Unreadable.class, Question.read(message));
+            assertInstanceOf(
+                    SchedulerRequest.Reading.Unreadable.class, SchedulerRequest.read(message));
         }
     }
 
     @Test
-    void aPackedQuestionOfManyMegabytesIsReadWholeAndInOrder() throws Exception {
+    void aCompressedRequestOfManyMegabytesIsReadWholeAndInOrder() throws Exception {
         var ids = IntStream.range(0, 200_000).mapToObj(Integer::toString).toList();
         var message =
                 new MessageReader()
                         .read(
-                                packedQuestion(
+                                compressedRequest(
                                         "<cib><a id='"
                                                 + String.join("'/><a id='", ids)
                                                 + "'/></cib>"))
                         .orElseThrow();
 
-        assertTrue(Question.isAsked(message));
-        var asked = assertInstanceOf(Question.Reading.Asked.class, Question.read(message));
+        assertTrue(SchedulerRequest.isAsked(message));
+        var asked =
+                assertInstanceOf(
+                        SchedulerRequest.Reading.Asked.class, SchedulerRequest.read(message));
         assertEquals(
                 ids, asked.question().document().children().stream().map(Element::id).toList());
     }
 
-    private static byte[] packedQuestion(String document) {
+    private static byte[] compressedRequest(String document) {
         String text = "<q crm_task='pe_calc'><crm_xml>" + document + "</crm_xml></q>";
         return MessageWriter.request(Layout.UNTIL_3_0_0, 1, text, BUFFER).getFirst();
     }
@@ -155,7 +158,7 @@ class MessagesTest {
                 frame[random.nextInt(Math.min(frame.length, 60))] = (byte) random.nextInt();
             byte[] cut = Arrays.copyOf(frame, random.nextInt(frame.length + 1));
             try {
-                new MessageReader().read(cut).ifPresent(Question::read);
+                new MessageReader().read(cut).ifPresent(SchedulerRequest::read);
             } catch (MalformedMessageException refused) {
                 assertTrue(refused.toString().length() > 10);
             } catch (RuntimeException failure) {

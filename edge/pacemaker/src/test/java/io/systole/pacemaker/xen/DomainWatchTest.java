@@ -115,7 +115,7 @@ class DomainWatchTest {
         }
     }
 
-    private List<String> told() {
+    private List<String> reported() {
         return new ReportedDomains(xen1.tools, () -> now)
                 .troubles(document).stream().map(DomainTrouble::sentence).toList();
     }
@@ -123,10 +123,10 @@ class DomainWatchTest {
     private void assertKept(String... reasons) {
         pass(5, xen2, xen1);
         assertEquals(List.of(), destroyed);
-        List<String> told = told();
-        assertEquals(reasons.length, told.size(), told::toString);
+        List<String> shown = reported();
+        assertEquals(reasons.length, shown.size(), shown::toString);
         for (int i = 0; i < reasons.length; i++)
-            assertTrue(told.get(i).contains(reasons[i]), told::toString);
+            assertTrue(shown.get(i).contains(reasons[i]), shown::toString);
     }
 
     private void assertRemoved() {
@@ -139,7 +139,7 @@ class DomainWatchTest {
     void aLeftoverIsRemovedOnlyAfterTheHostOfTheGuestHasAnswered() {
         pass(70, xen2);
         assertEquals(List.of(), destroyed);
-        assertEquals(told(), log);
+        assertEquals(reported(), log);
         assertTrue(log.getFirst().endsWith("on xen2: xl destroy www--incoming"), log::toString);
         assertRemoved();
     }
@@ -225,8 +225,8 @@ class DomainWatchTest {
     }
 
     @Test
-    void onlyGuestsThatAResourceNamesAreOurs(@TempDir Path folder) throws IOException {
-        Path file = Files.writeString(folder.resolve("web.cfg"), "name = 'other'\n");
+    void onlyGuestsThatAResourceNamesAreOurs(@TempDir Path directory) throws IOException {
+        Path file = Files.writeString(directory.resolve("web.cfg"), "name = 'other'\n");
         documentWith("name='name' value='www'", "name='xmfile' value='" + file + "'");
         assertKept();
         Files.writeString(file, "# name = 'other'\nname = \"www\"\n");
@@ -234,11 +234,11 @@ class DomainWatchTest {
     }
 
     @Test
-    void whatAnEndedDaemonHasToldIsForgotten() {
+    void whatAnEndedDaemonHasReportedIsForgotten() {
         pass(1, xen2);
-        assertEquals(1, told().size());
+        assertEquals(1, reported().size());
         pass(400);
-        assertEquals(List.of(), told());
+        assertEquals(List.of(), reported());
     }
 
     @Test

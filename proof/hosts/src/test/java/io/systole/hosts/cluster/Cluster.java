@@ -260,7 +260,7 @@ public final class Cluster implements AutoCloseable {
         until("nothing runs on " + host, () -> !history().isInUse(host.name()));
     }
 
-    /// What Pacemaker's own scheduler would do if it took over now: nothing, if all is well.
+    /// What Pacemaker's own scheduler would do if it took over now: nothing, if there is no problem.
     public List<String> stockActions() {
         return anyHost()
                 .run("crm_simulate --simulate --live-check")
@@ -354,14 +354,14 @@ public final class Cluster implements AutoCloseable {
         return hosts.all().stream().filter(Host::isOn).findFirst().orElseThrow();
     }
 
-    /// Saves what the hosts have written so far in this folder of `target/hosts`.
+    /// Saves what the hosts have written so far in this directory of `target/hosts`.
     public Path save(String name) {
-        Path folder = records.resolveSibling(name);
-        hosts.save(folder);
-        return folder;
+        Path directory = records.resolveSibling(name);
+        hosts.save(directory);
+        return directory;
     }
 
-    /// Ends everything on the hosts. What they have written is saved in a folder of `target/hosts` named after the test.
+    /// Ends everything on the hosts. What they have written is saved in a directory of `target/hosts` named after the test.
     @Override
     public void close() throws IOException {
         hosts.save(records);

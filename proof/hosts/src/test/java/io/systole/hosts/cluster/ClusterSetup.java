@@ -110,7 +110,7 @@ public final class ClusterSetup {
         }
     }
 
-    /// A folder named after the test that uses the cluster.
+    /// A directory named after the test that uses the cluster.
     private static Path records() {
         String test =
                 StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE)
@@ -137,13 +137,13 @@ public final class ClusterSetup {
         host.write("/var/lib/pacemaker/cib/cib.xml", firstDocument());
         host.run("bash /usr/local/sbin/install-cluster");
         if (!isTextbook) host.run("ln -s /shared/disks /vms");
-        Optional<Path> folder = Scheduler.folder();
+        Optional<Path> directory = Scheduler.directory();
         if (installed.isPresent()) {
             Packages.install(host, installed.get());
             host.run("/usr/lib/systole/switch-scheduler systole");
-        } else if (schedulers.get(host.name()) == Scheduler.SYSTOLE && folder.isPresent()) {
+        } else if (schedulers.get(host.name()) == Scheduler.SYSTOLE && directory.isPresent()) {
             host.run("mkdir -p /opt/scheduler");
-            host.receive(folder.get(), "/opt/scheduler");
+            host.receive(directory.get(), "/opt/scheduler");
             host.run(
                     "if [[ -x /opt/scheduler/prepare ]]; then /opt/scheduler/prepare; fi; change-scheduler systole");
         }

@@ -33,38 +33,38 @@ public final class Packages {
     }
 
     private static Path built(String pattern, String tool) throws IOException {
-        Path folder =
+        Path directory =
                 Path.of(System.getProperty("systole.home"))
                         .resolve(System.getProperty("systole.packages.folder"));
-        return last(folder, pattern)
+        return last(directory, pattern)
                 .orElseGet(() ->
                         abort(
                                 "no %s was built: it takes -Ppackages and %s"
                                         .formatted(pattern, tool)));
     }
 
-    private static Optional<Path> last(Path folder, String pattern) throws IOException {
-        if (!Files.isDirectory(folder)) return Optional.empty();
-        try (var files = Files.newDirectoryStream(folder, pattern)) {
+    private static Optional<Path> last(Path directory, String pattern) throws IOException {
+        if (!Files.isDirectory(directory)) return Optional.empty();
+        try (var files = Files.newDirectoryStream(directory, pattern)) {
             return StreamSupport.stream(files.spliterator(), false).max(Path::compareTo);
         }
     }
 
     /// Pacemaker's package, in the version that the hosts have.
-    public static Path pacemaker(Path folder) throws IOException, InterruptedException {
+    public static Path pacemaker(Path directory) throws IOException, InterruptedException {
         if (!Hosts.tree().equals(Path.of("/")))
             return last(Hosts.tree().resolve("var/cache/apt/archives"), "pacemaker_*.deb")
                     .orElseGet(
                             () -> abort("apt has not kept Pacemaker's package in " + Hosts.tree()));
         int code =
                 new ProcessBuilder("sh", "-c", "apt-get download pacemaker")
-                        .directory(folder.toFile())
+                        .directory(directory.toFile())
                         .redirectErrorStream(true)
                         .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                         .start()
                         .waitFor();
         if (code != 0) return abort("`apt-get download pacemaker` does not work here");
-        try (Stream<Path> files = Files.list(folder)) {
+        try (Stream<Path> files = Files.list(directory)) {
             return files.findFirst().orElseThrow();
         }
     }

@@ -65,10 +65,10 @@ public @interface RealHosts {
             if (!Hosts.arePermitted())
                 return Optional.of(
                         "real hosts need namespaces and mounts: use a VM or a privileged container");
-            return Scheduler.folder()
-                    .filter(folder -> !Files.exists(folder.resolve("pacemaker-schedulerd")))
-                    .map(folder ->
-                            "there is no scheduler to test in " + folder + ": run mvn package");
+            return Scheduler.directory()
+                    .filter(directory -> !Files.exists(directory.resolve("pacemaker-schedulerd")))
+                    .map(directory ->
+                            "there is no scheduler to test in " + directory + ": run mvn package");
         }
     }
 }

@@ -10,12 +10,12 @@ public enum Scheduler {
     /// The one under test.
     SYSTOLE;
 
-    /// The folder with the daemon under test: `pacemaker-schedulerd` and what it needs.
+    /// The directory with the daemon under test: `pacemaker-schedulerd` and what it needs.
     ///
     /// Empty with `-Dsystole.scheduler.folder=stock`, which runs the tests with Pacemaker's own scheduler for comparison.
-    static Optional<Path> folder() {
-        String folder = System.getProperty("systole.scheduler.folder");
-        if (folder.equals("stock")) return Optional.empty();
-        return Optional.of(Path.of(System.getProperty("systole.home")).resolve(folder));
+    static Optional<Path> directory() {
+        String directory = System.getProperty("systole.scheduler.folder");
+        if (directory.equals("stock")) return Optional.empty();
+        return Optional.of(Path.of(System.getProperty("systole.home")).resolve(directory));
     }
 }

@@ -43,6 +43,7 @@ public enum Software {
 
     private static boolean isInstalled(String program) {
         return Stream.of("/usr/sbin", "/usr/bin", "/sbin", "/bin")
-                .anyMatch(folder -> Files.isExecutable(Path.of(Hosts.tree() + folder, program)));
+                .anyMatch(directory ->
+                        Files.isExecutable(Path.of(Hosts.tree() + directory, program)));
     }
 }

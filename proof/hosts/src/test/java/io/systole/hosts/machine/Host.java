@@ -39,7 +39,7 @@ public final class Host {
         return "10.77.0." + number;
     }
 
-    /// The host's root folder as seen from this JVM. Changes with each boot.
+    /// The host's root directory as seen from this JVM. Changes with each boot.
     public Path disk() {
         return Path.of("/proc/%d/root".formatted(pid));
     }
@@ -158,7 +158,7 @@ public final class Host {
         run("kill -KILL $(pidof %s)".formatted(program));
     }
 
-    /// Copies a file, or the content of a folder, onto the host's disk. Permissions and times are kept.
+    /// Copies a file, or the content of a directory, onto the host's disk. Permissions and times are kept.
     public void receive(Path from, String to) {
         String source = Files.isDirectory(from) ? from + "/." : from.toString();
         Command.run(List.of("cp", "-rp", source, disk() + to)).expectSuccess();

@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Hosts on one network switch, with a common folder `/shared`.
+/// Hosts on one network switch, with a common directory `/shared`.
 ///
 /// They run below one process (`all-hosts.sh`) that ends with this JVM, however it ends. The kernel then ends everything that runs
 /// on the hosts, and removes their network, disks and mounts.
@@ -73,16 +73,16 @@ public final class Hosts implements AutoCloseable {
         return hosts.stream().filter(host -> host.name().equals(name)).findFirst().orElseThrow();
     }
 
-    /// The folder that is `/shared` on each host, as seen from this JVM.
+    /// The directory that is `/shared` on each host, as seen from this JVM.
     public Path shared() {
         return Path.of("/proc/%d/root/mnt/shared".formatted(pid));
     }
 
     /// Copies what the hosts have written to `/shared` and to `/var`, including hosts that are off.
-    public void save(Path folder) {
-        Command.run(List.of("rm", "-rf", folder.toString())).expectSuccess();
-        Command.run(List.of("mkdir", "-p", folder.toString())).expectSuccess();
-        Command.run(List.of("cp", "-r", shared().toString(), folder.toString()));
+    public void save(Path directory) {
+        Command.run(List.of("rm", "-rf", directory.toString())).expectSuccess();
+        Command.run(List.of("mkdir", "-p", directory.toString())).expectSuccess();
+        Command.run(List.of("cp", "-r", shared().toString(), directory.toString()));
         for (Host host : hosts) {
             Path written = shared().resolveSibling(host.name()).resolve("written/var");
             Command.run(
@@ -90,7 +90,7 @@ public final class Hosts implements AutoCloseable {
                             "cp",
                             "-r",
                             written.toString(),
-                            folder.resolve(host.name()).toString()));
+                            directory.resolve(host.name()).toString()));
         }
     }
 

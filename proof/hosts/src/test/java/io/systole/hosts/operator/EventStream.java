@@ -29,7 +29,7 @@ public final class EventStream implements AutoCloseable {
     }
 
     /// Whether an event has told this.
-    public boolean hasTold(String text) {
+    public boolean hasReported(String text) {
         return lines.stream().anyMatch(line -> line.contains(text));
     }
 

@@ -1,6 +1,6 @@
 package io.systole.hosts.operator;
 
-import io.systole.cli.Practice;
+import io.systole.cli.CommandTraining;
 import io.systole.hosts.machine.Command;
 import io.systole.hosts.machine.Host;
 import java.io.File;
@@ -43,7 +43,7 @@ final class HostJava {
         return java;
     }
 
-    /// Halves the start of each command. It is made once, and only if the build has packed the command line as a jar.
+    /// Halves the start of each command. It is made once, and only if the build has compressed the command line as a jar.
     private static synchronized void provideCache(Host host, List<String> jars) {
         if (isCacheSaved) host.receive(SAVED_CACHE, CACHE);
         else if (jars.stream().anyMatch(it -> it.contains("systole-cli"))) {
@@ -56,7 +56,7 @@ final class HostJava {
                                     command(
                                             "-XX:ArchiveClassesAtExit=" + CACHE,
                                             String.join(File.pathSeparator, jars),
-                                            Practice.class))
+                                            CommandTraining.class))
                             + " /tmp/office.xml");
             Command.run(List.of("cp", host.disk() + CACHE, SAVED_CACHE.toString())).expectSuccess();
             isCacheSaved = true;

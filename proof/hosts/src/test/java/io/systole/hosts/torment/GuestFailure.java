@@ -7,7 +7,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.SplittableRandom;
 
-/// A real failure of one guest, after all that a round has left in the histories. The guest must be started anew.
+/// A real failure of one guest, after all that a round has left in the histories. The guest must be started again.
 record GuestFailure(String guest, Instant from, Instant until) {
 
     static GuestFailure play(Cluster cluster, long seed) {

@@ -79,9 +79,9 @@ final class NarrationJudge {
         }
     }
 
-    private boolean bearsOut(Operation operation, String verb, Instant told) {
+    private boolean bearsOut(Operation operation, String verb, Instant reported) {
         boolean isDeparture = operation.action().equals("migrate_to") && !operation.hasEnded();
-        boolean isNear = isNear(operation.at(), told);
+        boolean isNear = isNear(operation.at(), reported);
         return switch (verb) {
             case "migrates from" -> isNear && isDeparture;
             case "could not migrate from" ->
@@ -134,12 +134,12 @@ final class NarrationJudge {
         return operations.stream().anyMatch(it -> it.resource().equals(resource));
     }
 
-    private static boolean isNear(Instant happened, Instant told) {
-        return happened.isAfter(told.minus(DELAY)) && happened.isBefore(told.plus(LEAD));
+    private static boolean isNear(Instant happened, Instant reported) {
+        return happened.isAfter(reported.minus(DELAY)) && happened.isBefore(reported.plus(LEAD));
     }
 
-    private void judge(Answer told, boolean hasHappened) {
+    private void judge(Answer reported, boolean hasHappened) {
         judged++;
-        if (!hasHappened) untrue.add("told, but it did not happen: " + told.members());
+        if (!hasHappened) untrue.add("told, but it did not happen: " + reported.members());
     }
 }

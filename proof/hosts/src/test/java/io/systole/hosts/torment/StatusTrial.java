@@ -36,16 +36,16 @@ final class StatusTrial {
 
     /// Each guest is told as running exactly if it ticks, and where it does.
     private void compareGuests() {
-        for (Answer told : daemons.state().objects("resources")) {
-            String guest = told.text("id");
+        for (Answer reported : daemons.state().objects("resources")) {
+            String guest = reported.text("id");
             if (!TormentCluster.GUESTS.contains(guest)) continue;
             // A retry may begin at any time.
-            if (told.text("state").equals("migrating")) continue;
-            String host = told.text("state").equals("running") ? told.text("host") : "";
+            if (reported.text("state").equals("migrating")) continue;
+            String host = reported.text("state").equals("running") ? reported.text("host") : "";
             if (!host.equals(recorder.where(guest)))
                 throw new AssertionError(
                         "%s ticks on '%s', but the status tells %s"
-                                .formatted(guest, recorder.where(guest), told));
+                                .formatted(guest, recorder.where(guest), reported));
         }
     }
 
@@ -68,9 +68,9 @@ final class StatusTrial {
 
     private boolean mayShutDown(Host host) {
         return daemons.state().objects("hosts").stream()
-                .anyMatch(told ->
-                        told.text("name").equals(host.name())
-                                && told.text("mayShutDown").equals("true"));
+                .anyMatch(reported ->
+                        reported.text("name").equals(host.name())
+                                && reported.text("mayShutDown").equals("true"));
     }
 
     private void shutDown(Host host) {
@@ -103,21 +103,21 @@ final class StatusTrial {
     /// @return whether the status has allowed it
     private boolean loseIfHarmless(Host host) {
         Answer protection = daemons.state().object("protection");
-        String told = protection.text("level") + ": " + protection.text("reason");
+        String reported = protection.text("level") + ": " + protection.text("reason");
         boolean mayLose =
                 protection.text("level").equals("protected")
                         || protection.texts("mayLose").contains(host.name());
-        System.out.printf("  \"%s\", so %s is %s%n", told, host, mayLose ? "lost" : "spared");
+        System.out.printf("  \"%s\", so %s is %s%n", reported, host, mayLose ? "lost" : "spared");
         if (!mayLose) return false;
 
         // Fencing boots it, but the others have to do without it.
         host.run("chmod -x /etc/at-boot");
         host.cutPower();
-        until("%s is fenced, after \"%s\"".formatted(host, told), host::isOn);
+        until("%s is fenced, after \"%s\"".formatted(host, reported), host::isOn);
         cluster.untilIdle();
         for (String guest : TormentCluster.GUESTS)
             until(
-                    "%s runs without %s, after \"%s\"".formatted(guest, host, told),
+                    "%s runs without %s, after \"%s\"".formatted(guest, host, reported),
                     () -> !recorder.where(guest).isEmpty());
         compareGuests();
         host.run("chmod +x /etc/at-boot; /etc/at-boot");

@@ -29,7 +29,7 @@ public final class Torment {
 
     /// @param seed the one of the first round, which also decides on the number of hosts
     /// @param time after which no new round begins. Its second half is played with the other number of hosts.
-    /// @return broken promises, each with its seed and the folder of its logs
+    /// @return broken promises, each with its seed and the directory of its logs
     public static List<String> play(long seed, Duration time) throws IOException {
         var torment = new Torment();
         torment.rounds(seed, time.dividedBy(2));

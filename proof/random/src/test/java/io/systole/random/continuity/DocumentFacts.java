@@ -129,7 +129,7 @@ final class DocumentFacts {
         return !failures.isEmpty() && failures.stream().allMatch(TaskName::isMigration);
     }
 
-    /// After a failed post-copy migration the guest may be paused for ever, and its agent can't tell.
+    /// After a failed post-copy migration the guest may be paused forever, and its agent can't tell.
     boolean mayBeIncompleteCopy(Primitive resource) {
         return situation
                         .parameters(resource, Optional.empty())
@@ -147,8 +147,8 @@ final class DocumentFacts {
         for (OperationHistory history : situation.histories()) {
             if (history.resource() != resource) continue;
             for (HistoryEntry entry : history.record().entries()) {
-                boolean tellsOfFailure = entry.isProbe() || entry.exitCode() != ExitCode.OK;
-                if (tellsOfFailure && entry.note() instanceof Note.MigrationFailures(int inARow))
+                boolean reportsFailure = entry.isProbe() || entry.exitCode() != ExitCode.OK;
+                if (reportsFailure && entry.note() instanceof Note.MigrationFailures(int inARow))
                     failedTo.merge(
                             entry.attribute("migrate_target", history.node().name().value()),
                             inARow,

@@ -113,7 +113,7 @@ public final class Invariants {
                         : judge.mayMigrate(resource)
                                 ? Promise.MIGRATABLE_KEEPS_RUNNING
                                 : Promise.DEPENDANTS_KEEP_RUNNING;
-        breaches.add(new Breach(promise, resource.id(), interruption.tell()));
+        breaches.add(new Breach(promise, resource.id(), interruption.describe()));
     }
 
     private void checkCompletion() {

@@ -28,11 +28,11 @@ class RecordedPlansTest {
     @ParameterizedTest
     @ValueSource(strings = {"cts", "continuity", "fuzz"})
     void noPlanForARecordedClusterMakesAResourceWorseOff(String set) throws IOException {
-        var folder = HOME.resolveSibling("shared").resolve(set).resolve("xml");
-        boolean exists = Files.isDirectory(folder);
-        if (!exists) System.out.println("skipped: there are no documents in " + folder);
-        assumeTrue(exists, "there is no " + folder);
-        check(set, folder);
+        var directory = HOME.resolveSibling("shared").resolve(set).resolve("xml");
+        boolean exists = Files.isDirectory(directory);
+        if (!exists) System.out.println("skipped: there are no documents in " + directory);
+        assumeTrue(exists, "there is no " + directory);
+        check(set, directory);
     }
 
     @ParameterizedTest
@@ -41,16 +41,16 @@ class RecordedPlansTest {
         check("examples-" + set, HOME.resolve("examples").resolve(set));
     }
 
-    private static void check(String set, Path folder) throws IOException {
+    private static void check(String set, Path directory) throws IOException {
         var found = new TreeSet<String>();
         var needs = new EnumMap<Necessity, Integer>(Necessity.class);
-        for (Path file : documents(folder)) judge(file, found, needs);
+        for (Path file : documents(directory)) judge(file, found, needs);
         System.out.println(set + ": necessary interruptions: " + needs);
         assertEquals(Set.of(), found, "promises broken");
     }
 
-    private static List<Path> documents(Path folder) throws IOException {
-        try (var files = Files.list(folder)) {
+    private static List<Path> documents(Path directory) throws IOException {
+        try (var files = Files.list(directory)) {
             return files.filter(file -> file.toString().endsWith(".xml")).sorted().toList();
         }
     }

@@ -20,7 +20,7 @@ sealed interface ResourceFate {
             return !startedOn.isEmpty() && !startedOn.contains(home.name().value());
         }
 
-        String tell() {
+        String describe() {
             String end = by == Cause.FENCING ? "is killed with " + home : "is stopped on " + home;
             return startedOn.isEmpty() ? end : end + " and started on " + startedOn.getFirst();
         }

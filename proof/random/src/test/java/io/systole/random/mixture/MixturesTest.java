@@ -77,9 +77,9 @@ class MixturesTest {
                 DocumentReducer.of(
                         document,
                         smaller -> signature(comparison, smaller).equals(Optional.of(signature)));
-        var folder = Path.of(System.getProperty("systole.mixtures.findings", "target/mixtures"));
-        Files.createDirectories(folder);
-        Files.writeString(folder.resolve(seed + ".xml"), Documents.text(small));
+        var directory = Path.of(System.getProperty("systole.mixtures.findings", "target/mixtures"));
+        Files.createDirectories(directory);
+        Files.writeString(directory.resolve(seed + ".xml"), Documents.text(small));
         var text = new StringBuilder("seed " + seed + ": " + signature + "\n");
         comparison
                 .difference(small)
@@ -91,7 +91,7 @@ class MixturesTest {
                                                         + "\n  "
                                                         + String.join("\n  ", lines)
                                                         + "\n")));
-        Files.writeString(folder.resolve(seed + ".txt"), text);
+        Files.writeString(directory.resolve(seed + ".txt"), text);
     }
 
     private static Optional<String> signature(SchedulerComparison comparison, Element document) {

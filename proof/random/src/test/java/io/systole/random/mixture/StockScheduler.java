@@ -24,11 +24,11 @@ final class StockScheduler {
     /// Exit codes from here on mean that a signal ended the program.
     private static final int CRASHED = 128;
 
-    private final Path folder;
+    private final Path directory;
 
-    /// @param folder for the files it reads and writes
-    StockScheduler(Path folder) {
-        this.folder = folder;
+    /// @param directory for the files it reads and writes
+    StockScheduler(Path directory) {
+        this.directory = directory;
     }
 
     static boolean isInstalled() {
@@ -50,11 +50,11 @@ final class StockScheduler {
     /// Its four outputs; empty if it refuses the document, crashes, or does not finish.
     Optional<Map<RecordedText, String>> texts(String document) {
         try {
-            String in = Files.writeString(folder.resolve("in.xml"), document).toString();
-            Path graph = folder.resolve("graph");
-            Path dot = folder.resolve("dot");
-            Path summary = folder.resolve("summary");
-            Path scores = folder.resolve("scores");
+            String in = Files.writeString(directory.resolve("in.xml"), document).toString();
+            Path graph = directory.resolve("graph");
+            Path dot = directory.resolve("dot");
+            Path summary = directory.resolve("summary");
+            Path scores = directory.resolve("scores");
             Files.deleteIfExists(graph);
             var summaryRun = start(summary, "-x", in, "-S");
             var scoresRun =
@@ -69,11 +69,11 @@ final class StockScheduler {
             texts.put(RecordedText.GRAPH, read(graph));
             texts.put(RecordedText.DOT, read(dot));
             return Optional.of(texts);
-        } catch (IOException wrong) {
-            throw new UncheckedIOException(wrong);
-        } catch (InterruptedException wrong) {
+        } catch (IOException failure) {
+            throw new UncheckedIOException(failure);
+        } catch (InterruptedException failure) {
             Thread.currentThread().interrupt();
-            throw new IllegalStateException("interrupted while " + PROGRAM + " ran", wrong);
+            throw new IllegalStateException("interrupted while " + PROGRAM + " ran", failure);
         }
     }
 

@@ -47,10 +47,11 @@ final class Findings {
         }
         System.out.printf("%s: %s%n%s%n", name, finding.getMessage(), script);
         try {
-            var folder = Path.of(System.getProperty("systole.random.findings", "target/findings"));
-            Files.createDirectories(folder);
-            Files.writeString(folder.resolve(name + ".txt"), script.toString());
-            Files.writeString(folder.resolve(name + ".xml"), finding.document());
+            var directory =
+                    Path.of(System.getProperty("systole.random.findings", "target/findings"));
+            Files.createDirectories(directory);
+            Files.writeString(directory.resolve(name + ".txt"), script.toString());
+            Files.writeString(directory.resolve(name + ".xml"), finding.document());
         } catch (IOException unable) {
             throw new UncheckedIOException(unable);
         }

@@ -37,7 +37,7 @@ final class Health {
     /// Hosts on which a stop has failed. Nothing begins there until they are fenced.
     final Set<NodeName> unclean = new HashSet<>();
 
-    /// Hosts that were told to shut down, and have not started anew.
+    /// Hosts that were told to shut down, and have not started again.
     final Set<NodeName> leaving = new HashSet<>();
 
     /// VMs whose history was erased while a paused copy of them existed.

@@ -306,7 +306,7 @@ final class JudgedCluster {
             case SICKEN -> {
                 health.faulty.add(event.text(0));
                 health.everFailed.add(event.text(0));
-                cluster.resourceFaults().sicken(event.text(0));
+                cluster.resourceFaults().makeUnhealthy(event.text(0));
             }
             case FALSE_ALARM -> falseAlarm(event.text(0), Integer.parseInt(event.text(1)));
             case LOSE_POWER -> {

@@ -4,8 +4,8 @@ import io.systole.model.NodeName;
 import io.systole.model.Role;
 import io.systole.model.Task;
 import io.systole.random.continuity.Invariants;
+import io.systole.rehearsal.ActualResources;
 import io.systole.rehearsal.AgentCall;
-import io.systole.rehearsal.RunningResources;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -19,7 +19,7 @@ import java.util.function.Consumer;
 /// Judges each call of an agent by what really runs, not by the plan.
 final class OperationJudge {
     private final Layout layout;
-    private final RunningResources running;
+    private final ActualResources running;
     private final Health health;
     private final Consumer<String> broken;
 
@@ -28,8 +28,7 @@ final class OperationJudge {
 
     private final Map<String, Integer> stops = new HashMap<>();
 
-    OperationJudge(
-            Layout layout, RunningResources running, Health health, Consumer<String> broken) {
+    OperationJudge(Layout layout, ActualResources running, Health health, Consumer<String> broken) {
         this.layout = layout;
         this.running = running;
         this.health = health;

@@ -1,0 +1,68 @@
+package io.systole.cli;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.systole.control.output.AnsiColors;
+import io.systole.control.output.Query;
+import io.systole.control.text.Display;
+import io.systole.http.client.LocalServer;
+import io.systole.http.client.OutputRequest;
+import io.systole.pacemaker.live.ConnectionTraining;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.net.StandardProtocolFamily;
+import java.net.UnixDomainSocketAddress;
+import java.nio.ByteBuffer;
+import java.nio.channels.ServerSocketChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/// Runs the everyday commands on the example `office`, whose file is the argument: from this run the JVM learns what
+/// they need at their start. A cluster of this host is left alone.
+public final class CommandTraining {
+    private static final String TYPED =
+            """
+            status
+            status -o json
+            why db
+            why kvm1
+            why-not db kvm1
+            drain kvm1 --plan
+            """;
+
+    private CommandTraining() {}
+
+    public static void main(String[] arguments) throws InterruptedException, IOException {
+        Main.run("help");
+        Main.run("simulate", arguments[0], "--standby", "kvm1");
+        System.setIn(new ByteArrayInputStream(TYPED.getBytes(UTF_8)));
+        Main.run("dev", "--example", "office", "--interactive", "--plain");
+        ConnectionTraining.run();
+        askDaemon();
+    }
+
+    /// With a socket of its own in place of that of `systoled`.
+    private static void askDaemon() throws IOException, InterruptedException {
+        Path socket = Files.createTempDirectory("systole-practice").resolve("api.sock");
+        try (var server = ServerSocketChannel.open(StandardProtocolFamily.UNIX)) {
+            server.bind(UnixDomainSocketAddress.of(socket));
+            var request =
+                    new OutputRequest(
+                            new Query.Why("db"), false, Display.PORTABLE, AnsiColors.NONE);
+            Thread asking =
+                    Thread.ofPlatform()
+                            .start(() ->
+                                    new LocalServer(socket)
+                                            .output(request)
+                                            .ifPresent(System.out::println));
+            try (var client = server.accept()) {
+                client.read(ByteBuffer.allocate(4096));
+                client.write(UTF_8.encode("HTTP/1.0 200 OK\r\nContent-Length: 2\r\n\r\nok"));
+            }
+            asking.join();
+        } finally {
+            Files.deleteIfExists(socket);
+            Files.delete(socket.getParent());
+        }
+    }
+}

@@ -1,0 +1,34 @@
+package io.systole.cli.fence;
+
+import io.systole.cli.command.ExitCodes;
+import io.systole.cli.command.Failure;
+import io.systole.control.Drain;
+import io.systole.control.request.OperatedCluster;
+import io.systole.model.NodeName;
+import java.util.Optional;
+
+/// The reason for a fencing. It is noted at the host until that is over, so only the history keeps it.
+final class FencingNote implements AutoCloseable {
+    private final OperatedCluster cluster;
+    private final NodeName host;
+    private final boolean isNoted;
+
+    /// @throws Failure if a reason is given, and can't be noted
+    FencingNote(OperatedCluster cluster, NodeName host, Optional<String> reason) {
+        this.cluster = cluster;
+        this.host = host;
+        isNoted = reason.isPresent();
+        reason.flatMap(text -> cluster.change(document -> Drain.because(document, host, text)))
+                .ifPresent(refusal -> {
+                    throw new Failure(
+                            ExitCodes.FAILED,
+                            "The reason could not be noted, so nothing was done: " + refusal);
+                });
+    }
+
+    @Override
+    public void close() {
+        if (isNoted && !Drain.isOn(cluster.document(), host))
+            cluster.change(document -> Drain.withoutReason(document, host));
+    }
+}

@@ -1,0 +1,25 @@
+package io.systole.cli.review;
+
+/// Something about the files for which a review may be incomplete.
+public record InputProblem(Kind kind, String text) {
+    public enum Kind {
+        DAMAGED("A file can't be read."),
+        MISSING("Inputs are missing."),
+        OUT_OF_ORDER("The inputs are out of order."),
+        HOST_WITHOUT_INPUTS("Not all hosts have inputs among these.");
+
+        private final String anonymous;
+
+        Kind(String anonymous) {
+            this.anonymous = anonymous;
+        }
+    }
+
+    static InputProblem damaged(String file, String why) {
+        return new InputProblem(Kind.DAMAGED, file + ": " + why);
+    }
+
+    InputProblem anonymous() {
+        return new InputProblem(kind, kind.anonymous);
+    }
+}

@@ -1,0 +1,25 @@
+package io.systole.operator;
+
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/// Something that may fail again and again: reported when it begins or changes, and when it is over.
+final class RecurringFailure {
+    private final Consumer<String> log;
+    private Optional<String> reported = Optional.empty();
+
+    RecurringFailure(Consumer<String> log) {
+        this.log = log;
+    }
+
+    void is(String sentence) {
+        if (reported.equals(Optional.of(sentence))) return;
+        reported = Optional.of(sentence);
+        log.accept(sentence);
+    }
+
+    void isOver(String sentence) {
+        if (reported.isPresent()) log.accept(sentence);
+        reported = Optional.empty();
+    }
+}

@@ -1,0 +1,44 @@
+package io.systole.schedulerd;
+
+import io.systole.pacemaker.libqb.IpcConnection;
+import io.systole.pacemaker.wire.Message;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.SequencedMap;
+import java.util.concurrent.TimeUnit;
+
+/// The newest request of each client, on its way from libqb's thread to the one that decides. The controller asks
+/// again at each change of the document, and drops answers to older requests.
+final class LatestRequests {
+    /// @param bufferSize how many bytes the client can take at once
+    record Asked(IpcConnection client, int bufferSize, Message message) {}
+
+    private final SequencedMap<IpcConnection, Asked> waiting = new LinkedHashMap<>();
+
+    synchronized void put(Asked asked) {
+        waiting.put(asked.client(), asked);
+        notifyAll();
+    }
+
+    synchronized Asked take() throws InterruptedException {
+        while (waiting.isEmpty()) wait();
+        return waiting.pollFirstEntry().getValue();
+    }
+
+    synchronized boolean isEmpty() {
+        return waiting.isEmpty();
+    }
+
+    /// Waits for a request, but no longer than this.
+    synchronized boolean staysEmptyFor(Duration time) throws InterruptedException {
+        long end = System.nanoTime() + time.toNanos();
+        while (waiting.isEmpty() && end - System.nanoTime() > 0)
+            TimeUnit.NANOSECONDS.timedWait(this, end - System.nanoTime());
+        return waiting.isEmpty();
+    }
+
+    /// Whether the client has asked again since this one was taken.
+    synchronized boolean isOutdated(Asked taken) {
+        return waiting.containsKey(taken.client());
+    }
+}

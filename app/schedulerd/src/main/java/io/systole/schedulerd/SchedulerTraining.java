@@ -1,0 +1,53 @@
+package io.systole.schedulerd;
+
+import io.systole.pacemaker.libqb.IpcClient;
+import io.systole.pacemaker.wire.Layout;
+import io.systole.pacemaker.wire.MessageWriter;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.Map;
+import java.util.Optional;
+
+/// Answers a few requests of its own: from this run the JVM learns what a daemon needs at its start.
+public final class SchedulerTraining {
+    private static final int BUFFER_SIZE = 128 * 1024;
+    private static final Duration PATIENCE = Duration.ofSeconds(30);
+
+    private SchedulerTraining() {}
+
+    public static void main(String[] arguments) throws IOException, InterruptedException {
+        Path directory = Files.createTempDirectory("systole-practice");
+        var settings =
+                SchedulerSettings.ofEnvironment(Map.of())
+                        .forTraining(
+                                "systole-practice-" + ProcessHandle.current().pid(), directory);
+        var log = new PacemakerLog(Optional.of(directory.resolve("log")), "localhost");
+        var daemon = new SchedulerDaemon(settings, log, InstantSource.system());
+        var serving = Thread.ofPlatform().start(daemon::run);
+        try (var client = new IpcClient(settings.service(), BUFFER_SIZE)) {
+            for (int number = 0; number < WarmUp.DIFFERENT_REQUESTS; number++) ask(client, number);
+        } finally {
+            daemon.stop();
+            serving.join();
+            try (var files = Files.list(directory)) {
+                for (Path file : files.toList()) Files.delete(file);
+            }
+            Files.delete(directory);
+        }
+    }
+
+    /// The first request is compressed, as those of a large cluster are.
+    private static void ask(IpcClient client, int number) {
+        MessageWriter.request(
+                        Layout.UNTIL_3_0_0,
+                        1,
+                        WarmUp.request(number),
+                        number == 0 ? 0 : BUFFER_SIZE)
+                .forEach(client::send);
+        if (client.event(PATIENCE).isEmpty())
+            throw new IllegalStateException("no answer came within " + PATIENCE);
+    }
+}

@@ -1,0 +1,60 @@
+package io.systole.cib.patch;
+
+import io.systole.cib.document.Element;
+import io.systole.model.LenientParser;
+import java.util.Comparator;
+
+/// The version of a document.
+///
+/// @param adminEpoch increased only by administrators
+/// @param epoch      increased by each change of the configuration
+/// @param updates    increased by each change of the status; starts again from 0 with each epoch
+public record CibVersion(long adminEpoch, long epoch, long updates)
+        implements Comparable<CibVersion> {
+    private static final Comparator<CibVersion> ORDER =
+            Comparator.comparingLong(CibVersion::adminEpoch)
+                    .thenComparingLong(CibVersion::epoch)
+                    .thenComparingLong(CibVersion::updates);
+
+    /// @param element a `cib`, or a version in a patch
+    public static CibVersion of(Element element) {
+        return new CibVersion(
+                number(element, "admin_epoch"),
+                number(element, "epoch"),
+                number(element, "num_updates"));
+    }
+
+    private static long number(Element element, String name) {
+        return LenientParser.integer(element.attribute(name, "")).orElse(0);
+    }
+
+    /// The document with its version replaced by this one.
+    public Element in(Element document) {
+        return document.with("admin_epoch", Long.toString(adminEpoch))
+                .with("epoch", Long.toString(epoch))
+                .with("num_updates", Long.toString(updates));
+    }
+
+    /// The version after a change of the configuration.
+    public CibVersion next() {
+        return new CibVersion(adminEpoch, epoch + 1, 0);
+    }
+
+    /// Whether at most one change lies between the two versions, so that nobody who knows both has missed anything.
+    public boolean follows(CibVersion older) {
+        return equals(older)
+                || equals(older.next())
+                || equals(new CibVersion(older.adminEpoch, older.epoch, older.updates + 1));
+    }
+
+    @Override
+    public int compareTo(CibVersion other) {
+        return ORDER.compare(this, other);
+    }
+
+    /// `0.12.3`
+    @Override
+    public String toString() {
+        return adminEpoch + "." + epoch + "." + updates;
+    }
+}

@@ -1,0 +1,59 @@
+package io.systole.cib.secret;
+
+import io.systole.cib.document.Element;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BiFunction;
+import java.util.function.UnaryOperator;
+
+/// All values in the configuration of a document.
+public final class ConfiguredValues {
+    /// The same in each version of a document.
+    ///
+    /// @param id of the element, or of the nearest one above it that has an id
+    /// @param name of the pair, or else of the attribute
+    public record Place(String element, String id, String name) {}
+
+    private ConfiguredValues() {}
+
+    public static Map<Place, String> of(Element document) {
+        var values = new LinkedHashMap<Place, String>();
+        changed(
+                document,
+                (place, value) -> {
+                    values.put(place, value);
+                    return value;
+                });
+        return values;
+    }
+
+    /// The very same document if no value changes.
+    public static Element changed(Element document, BiFunction<Place, String, String> change) {
+        return withChildren(
+                document, child -> child.is("configuration") ? changed(child, "", change) : child);
+    }
+
+    private static Element changed(
+            Element element, String above, BiFunction<Place, String, String> change) {
+        String id = element.attribute("id", above);
+        if (element.isComment()) {
+            String text = change.apply(new Place(element.name(), id, "comment"), element.text());
+            return text.equals(element.text()) ? element : Element.comment(text, element.line());
+        }
+        Element result = withChildren(element, child -> changed(child, id, change));
+        for (var attribute : element.attributes().entrySet()) {
+            String key = attribute.getKey();
+            if (key.equals("id") || key.equals("name")) continue;
+            String name = key.equals("value") ? element.attribute("name", key) : key;
+            String value = change.apply(new Place(element.name(), id, name), attribute.getValue());
+            if (!value.equals(attribute.getValue())) result = result.with(key, value);
+        }
+        return result;
+    }
+
+    private static Element withChildren(Element parent, UnaryOperator<Element> change) {
+        List<Element> children = parent.children().stream().map(change).toList();
+        return children.equals(parent.children()) ? parent : parent.withChildren(children);
+    }
+}

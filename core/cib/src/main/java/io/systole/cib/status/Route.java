@@ -1,6 +1,0 @@
-package io.systole.cib.status;
-
-import io.systole.model.NodeName;
-
-/// The two ends of a live migration.
-public record Route(NodeName source, NodeName target) {}

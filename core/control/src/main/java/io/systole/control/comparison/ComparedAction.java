@@ -1,0 +1,73 @@
+package io.systole.control.comparison;
+
+import io.systole.model.InstanceName;
+import io.systole.model.NodeName;
+import io.systole.model.Task;
+import io.systole.model.TaskName;
+import java.util.Optional;
+import java.util.function.Function;
+
+/// A step that changes what runs where. Monitors, notifications and bookkeeping are none.
+///
+/// @param subject the resource, without an instance number, for schedulers may number differently; of a fencing, the host
+/// @param target  where a migration goes
+public record ComparedAction(String subject, Kind kind, NodeName host, Optional<NodeName> target) {
+    /// In the order in which they happen to one subject.
+    public enum Kind {
+        FENCE,
+        UNFENCE,
+        DEMOTE,
+        MIGRATE,
+        STOP,
+        START,
+        PROMOTE,
+        RELOAD;
+
+        /// Whether it stops, demotes or moves what runs, or calls a fence device.
+        boolean disturbs() {
+            return switch (this) {
+                case FENCE, UNFENCE, DEMOTE, MIGRATE, STOP -> true;
+                case START, PROMOTE, RELOAD -> false;
+            };
+        }
+    }
+
+    /// @param meta the step's meta-attributes by name
+    static Optional<ComparedAction> of(
+            TaskName task,
+            Optional<String> resource,
+            NodeName host,
+            Function<String, Optional<String>> meta) {
+        String subject = resource.map(InstanceName::base).orElse(host.value());
+        return kind(task, meta)
+                .map(kind ->
+                        new ComparedAction(
+                                subject,
+                                kind,
+                                host,
+                                kind == Kind.MIGRATE
+                                        ? meta.apply("migrate_target").map(NodeName::new)
+                                        : Optional.empty()));
+    }
+
+    private static Optional<Kind> kind(TaskName task, Function<String, Optional<String>> meta) {
+        return Optional.ofNullable(
+                switch (task) {
+                    case Task.FENCE ->
+                            meta.apply("stonith_action").orElse("").equals("on")
+                                    ? Kind.UNFENCE
+                                    : Kind.FENCE;
+                    case Task.DEMOTE -> Kind.DEMOTE;
+                    case Task.MIGRATE_TO -> Kind.MIGRATE;
+                    case Task.STOP -> Kind.STOP;
+                    case Task.START -> Kind.START;
+                    case Task.PROMOTE -> Kind.PROMOTE;
+                    case Task.RELOAD -> Kind.RELOAD;
+                    default -> null;
+                });
+    }
+
+    boolean concernsHost() {
+        return kind == Kind.FENCE || kind == Kind.UNFENCE;
+    }
+}

@@ -1,0 +1,114 @@
+package io.systole.control.history;
+
+import io.systole.cib.document.Element;
+import io.systole.cib.patch.CibVersion;
+import io.systole.cib.xml.CibReader;
+import io.systole.control.ActiveOnHost;
+import io.systole.control.CibDocument;
+import io.systole.control.history.HostEvent.Kind;
+import io.systole.model.LenientParser;
+import io.systole.model.NodeName;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/// Follows how hosts go and come. A single document can't tell it: a fenced host looks like one that has left in good order.
+final class MembershipChanges {
+    private enum State {
+        ONLINE,
+        LOST,
+        OFF
+    }
+
+    private final Map<NodeName, State> states = new HashMap<>();
+
+    /// The latest document in which each host was online.
+    private final Map<NodeName, Element> lastOnline = new HashMap<>();
+
+    private final MigrationEnds ends;
+
+    MembershipChanges(MigrationEnds ends) {
+        this.ends = ends;
+    }
+
+    List<HostEvent> in(Element document, Instant at) {
+        var events = new ArrayList<HostEvent>();
+        for (Element entry :
+                document.children("status")
+                        .flatMap(status -> status.children("node_state"))
+                        .toList()) {
+            if (LenientParser.isTrue(entry.attribute("remote_node", ""))) continue;
+            var host = new NodeName(entry.attribute("uname", entry.id()));
+            State was = states.get(host);
+            State is = isGivenUp(entry) ? State.OFF : state(document, host, was, at);
+            states.put(host, is);
+            if (is == State.ONLINE) lastOnline.put(host, document);
+            if (is == was || was == null) continue;
+            Kind kind =
+                    switch (is) {
+                        case ONLINE -> Kind.JOINED;
+                        case LOST -> Kind.LOST;
+                        case OFF ->
+                                was == State.LOST || isWrittenAfterFencing(entry)
+                                        ? Kind.FENCED
+                                        : Kind.LEFT;
+                    };
+            boolean isSudden = was == State.ONLINE && kind != Kind.LEFT;
+            events.add(
+                    new HostEvent(
+                            Optional.of(CibVersion.of(document).toString()),
+                            at,
+                            host,
+                            kind,
+                            isSudden ? ranOn(host, at) : List.of(),
+                            Optional.empty()));
+        }
+        return events;
+    }
+
+    private State state(Element document, NodeName host, @Nullable State was, Instant at) {
+        if (CibDocument.isOnline(document, host)) return State.ONLINE;
+        if (CibDocument.hasLeft(document, host) || was == State.OFF) return State.OFF;
+        // Where only the controller has ended, all resources keep running.
+        if (CibDocument.isMember(document, host) || isOfStartingPacemaker(document))
+            return was == null ? State.OFF : was;
+        boolean wasLeaving =
+                was == State.ONLINE
+                        && CibDocument.isShuttingDown(lastOnline.getOrDefault(host, document), host)
+                        && ranOn(host, at).isEmpty();
+        return wasLeaving ? State.OFF : State.LOST;
+    }
+
+    /// Such a document knows nothing yet, not even of its own host.
+    private static boolean isOfStartingPacemaker(Element document) {
+        return !CibDocument.isAnyHostOnline(document)
+                && document.children("status")
+                        .flatMap(Element::everything)
+                        .noneMatch(it -> it.is("lrm"));
+    }
+
+    /// A fenced host is still called online for a moment, and so is one that has not joined yet.
+    private static boolean isGivenUp(Element state) {
+        return state.attribute("join", "").equals("down")
+                && state.attribute("expected", "").equals("down");
+    }
+
+    private static boolean isWrittenAfterFencing(Element state) {
+        String origin = state.attribute("crm-debug-origin", "");
+        return origin.contains("stonith") || origin.contains("fenc");
+    }
+
+    private List<String> ranOn(NodeName host, Instant at) {
+        Element document = Objects.requireNonNull(lastOnline.get(host));
+        return ActiveOnHost.on(document, host).stream()
+                .filter(CibReader.understand(document).resources().single()::contains)
+                .filter(resource ->
+                        ends.on(host, resource, document, at) == MigrationEnds.Holds.RESOURCE)
+                .toList();
+    }
+}

@@ -1,0 +1,113 @@
+package io.systole.control.xen;
+
+import io.systole.control.DomainTrouble;
+import io.systole.control.DomainTrouble.Kind;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/// Leftovers and suspended guests in words, each with its command.
+public final class XenProblems {
+    private XenProblems() {}
+
+    /// Suspended guests first.
+    public static List<DomainTrouble> of(List<Sighting> reported, XenResources cluster) {
+        List<Sighting> all = reported.stream().filter(it -> cluster.isOnline(it.host())).toList();
+        return all.stream()
+                .map(it ->
+                        it.domain().isCopy()
+                                ? leftover(it, Removal.of(it, all, cluster))
+                                : suspended(it, all))
+                .flatMap(Optional::stream)
+                .sorted(Comparator.comparing(it -> it.kind() != Kind.SUSPENDED))
+                .toList();
+    }
+
+    private static Optional<DomainTrouble> leftover(Sighting copy, Removal removal) {
+        String vm = copy.resource();
+        String name = copy.domain().name();
+        String what =
+                removal instanceof Removal.Unanswered
+                        ? "%s has a domain %s, although no migration of %s is known to be under way."
+                                .formatted(copy.host(), name, vm)
+                        : "A failed migration has left the domain %s on %s; %s can't migrate %s while it exists."
+                                .formatted(
+                                        name,
+                                        copy.host(),
+                                        vm,
+                                        copy.domain().isIncoming() ? "there" : "from there");
+        // By name, because it may be typed much later: a copy that has become the guest keeps its
+        // id.
+        String command = "xl destroy " + quoted(name);
+        return remedy(copy, removal)
+                .map(it ->
+                        new DomainTrouble(
+                                vm,
+                                copy.host(),
+                                Kind.LEFTOVER,
+                                what,
+                                it + ", on " + copy.host(),
+                                command));
+    }
+
+    private static Optional<String> remedy(Sighting copy, Removal removal) {
+        String vm = copy.resource();
+        return switch (removal) {
+            case Removal.MigrationUnderWay() -> Optional.empty();
+            case Removal.Allowed(var host) ->
+                    Optional.of(
+                            "%s runs on %s, so systoled removes it. If it stays"
+                                    .formatted(vm, host));
+            case Removal.Unanswered() ->
+                    Optional.of(
+                            "systoled keeps it until another host confirms that %s runs there. If you see that it does, and is not migrating"
+                                    .formatted(vm));
+            case Removal.GuestStandsStill(var host) ->
+                    Optional.of(
+                            "Keep it while %s is paused on %s. If it stays after that"
+                                    .formatted(vm, host));
+            case Removal.GuestOnSameHost() ->
+                    Optional.of(
+                            "systoled keeps it, as %s runs on the same host with the same disks. When it no longer does"
+                                    .formatted(vm));
+            case Removal.Unmanaged(var host) ->
+                    Optional.of(
+                            "%s runs on %s, but systoled touches nothing that is unmanaged or in maintenance. To remove it"
+                                    .formatted(vm, host));
+            case Removal.NoQuorum(var host) ->
+                    Optional.of(
+                            "%s runs on %s, but systoled touches nothing without quorum. To remove it"
+                                    .formatted(vm, host));
+        };
+    }
+
+    /// `xl` resumes a guest when a migration of it fails, as each does that meets a leftover. The clean-up ends the back-off.
+    private static Optional<DomainTrouble> suspended(Sighting guest, List<Sighting> all) {
+        Domain domain = guest.domain();
+        if (domain.state() != Domain.State.SUSPENDED || domain.isSent()) return Optional.empty();
+        String vm = guest.resource();
+        Optional<String> retry =
+                all.stream()
+                        .filter(it -> it.isCopyOf(domain) && it.domain().isIncoming())
+                        .filter(it -> !it.host().equals(guest.host()))
+                        .map(it ->
+                                "systole cleanup %1$s && systole migrate %1$s %2$s"
+                                        .formatted(quoted(vm), quoted(it.host().value())))
+                        .findFirst();
+        return Optional.of(
+                new DomainTrouble(
+                        vm,
+                        guest.host(),
+                        Kind.SUSPENDED,
+                        "%s is suspended on %s: it is paused, although its agent reports it as running."
+                                .formatted(vm, guest.host()),
+                        retry.isPresent()
+                                ? "The next migration attempt resumes it. To retry now"
+                                : "The next migration attempt may resume it. If nothing else does",
+                        retry.orElse("systole restart " + quoted(vm))));
+    }
+
+    private static String quoted(String word) {
+        return word.matches("[\\w.:-]+") ? word : "'" + word.replace("'", "'\\''") + "'";
+    }
+}

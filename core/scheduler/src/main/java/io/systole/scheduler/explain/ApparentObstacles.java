@@ -1,0 +1,58 @@
+package io.systole.scheduler.explain;
+
+import io.systole.cib.config.ConstraintDefinition.LocationDefinition;
+import io.systole.model.NodeName;
+import io.systole.model.Role;
+import io.systole.scheduler.constraint.Colocation;
+import io.systole.scheduler.inventory.Node;
+import io.systole.scheduler.inventory.Primitive;
+import io.systole.scheduler.inventory.Resource;
+import java.util.ArrayList;
+import java.util.List;
+
+/// What seems to speak against the node that a resource gets, and does not.
+record ApparentObstacles(DecidedPlan decided) {
+    private static final List<String> LOCAL_STORAGE = List.of("Filesystem", "LVM", "LVM-activate");
+
+    List<Cause> of(Primitive primitive) {
+        var found = new ArrayList<Cause>();
+        var ids = primitive.lineage().stream().map(Resource::baseId).toList();
+        for (var constraint : decided.inventory.cib().configuration().constraints())
+            if (constraint instanceof LocationDefinition it
+                    && ids.contains(it.attribute("rsc", "")))
+                it.attribute("node")
+                        .filter(name -> !name.isBlank() && decided.inventory.node(name).isEmpty())
+                        .ifPresent(name ->
+                                found.add(
+                                        new Reason.UnknownNode(it.id(), new NodeName(name)).end()));
+        Node node = decided.place(primitive).orElse(null);
+        if (node == null || !primitive.isUnique() || decided.isLeftAlone(primitive)) return found;
+        String name = primitive.plainName();
+        for (Colocation it : decided.index.primaries(primitive))
+            if (it.score().points() > 0
+                    && !it.primaryRole().above(Role.STARTED)
+                    && isUnpromotedOn(it.primary(), node))
+                found.add(
+                        new Reason.AnyRole(name, it.primary().plainName(), ResourceLink.of(it))
+                                .end());
+        for (Primitive first : decided.index.dependencies(primitive)) {
+            Node other = decided.place(first).orElse(node);
+            if (other != node && first.isUnique() && LOCAL_STORAGE.contains(first.agent().type()))
+                found.add(new Reason.OnlyOrdered(name, first.id(), other.name()).end());
+        }
+        var failures = new OwnCauses(decided).failures(primitive, node);
+        Outcome outcome = decided.outcome(primitive);
+        int most = primitive.options().migrationThreshold();
+        if (!failures.isEmpty()
+                && (outcome.is(ResourceChange.Verb.START)
+                        || outcome.is(ResourceChange.Verb.RECOVER)))
+            found.add(new Reason.FewFailures(name, node.name(), most).from(failures));
+        return found;
+    }
+
+    private boolean isUnpromotedOn(Resource clone, Node node) {
+        return clone.primitives().stream()
+                .filter(it -> decided.isPlaced(it, node))
+                .anyMatch(it -> decided.assignment.nextRole(it) == Role.UNPROMOTED);
+    }
+}

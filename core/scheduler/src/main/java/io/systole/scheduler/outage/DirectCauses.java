@@ -1,0 +1,183 @@
+package io.systole.scheduler.outage;
+
+import io.systole.model.Role;
+import io.systole.model.Task;
+import io.systole.scheduler.constraint.ConstraintIndex;
+import io.systole.scheduler.constraint.TicketEffect;
+import io.systole.scheduler.drift.Difference;
+import io.systole.scheduler.drift.Drift;
+import io.systole.scheduler.inventory.ClusterOptions.NoQuorum;
+import io.systole.scheduler.inventory.Node;
+import io.systole.scheduler.inventory.OnDrain;
+import io.systole.scheduler.inventory.Primitive;
+import io.systole.scheduler.inventory.Requires;
+import io.systole.scheduler.inventory.Resource;
+import io.systole.scheduler.placement.Assignment;
+import io.systole.scheduler.placement.BanReason;
+import io.systole.scheduler.placement.DirectedMove;
+import io.systole.scheduler.placement.Holds;
+import io.systole.scheduler.placement.Pin;
+import io.systole.scheduler.plan.ActionPlan;
+import io.systole.scheduler.plan.MoveKind;
+import io.systole.scheduler.situation.NodeCondition;
+import io.systole.scheduler.situation.Situation;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/// What interrupts a resource by itself, not through another resource.
+final class DirectCauses {
+    private final Situation situation;
+    private final Assignment assignment;
+    private final ActionPlan plan;
+    private final PlanEffects effects;
+
+    private final Set<Resource> banned = new HashSet<>();
+    private final Set<Resource> displaced = new HashSet<>();
+    private final Set<Resource> changed = new HashSet<>();
+    private final Set<Resource> replaced = new HashSet<>();
+
+    DirectCauses(PlanEffects effects, Drift drift, ConstraintIndex constraintIndex) {
+        this.situation = effects.situation;
+        this.assignment = effects.assignment;
+        this.plan = effects.plan;
+        this.effects = effects;
+        for (TicketEffect effect : constraintIndex.all().ticketEffects())
+            if (effect instanceof TicketEffect.Ban(var resource, _)) banned.add(resource);
+        for (Holds.Ban ban : assignment.holds().bans())
+            if (ban.reason() instanceof BanReason.Displaced && assignment.of(ban.node()).isUsable())
+                displaced.add(ban.resource());
+        for (Difference difference : drift.differences()) {
+            switch (difference) {
+                case Difference.AgentChanged(var resource, _) -> replaced.add(resource);
+                case Difference.Replaced(var resource, _) -> replaced.add(resource);
+                case Difference.RestartNeeded(var resource, var task, _) -> {
+                    if (task.equals(Task.START)) changed.add(resource);
+                }
+                case Difference.StopNeeded(var resource, _) -> changed.add(resource);
+                case Difference.CleanUp _,
+                        Difference.ReloadNeeded _,
+                        Difference.CheckNeeded _,
+                        Difference.Doubted _,
+                        Difference.Reschedule _,
+                        Difference.Cancel _,
+                        Difference.FailedConfirmation _,
+                        Difference.ClearFailures _,
+                        Difference.Unfence _ -> {}
+            }
+        }
+    }
+
+    /// What is left to say if neither it nor another has any trouble.
+    InterruptionCause fallback(Primitive resource) {
+        if (!situation.of(resource).isActive()) return InterruptionCause.DEPENDENCY_DOWN;
+        if (!displacing(resource).isEmpty()) return InterruptionCause.DISPLACED;
+        if (assignment.node(resource).isEmpty()) return InterruptionCause.NO_PLACE;
+        return plan.moves().get(resource.index()) instanceof MoveKind.None
+                ? InterruptionCause.REARRANGED
+                : InterruptionCause.RELOCATED;
+    }
+
+    /// The resources that are sent to the node which it loses. If it has another node, only a higher priority is consent to a restart.
+    List<Primitive> displacing(Primitive resource) {
+        var home = situation.currentNode(resource).filter(it -> assignment.of(it).isUsable());
+        if (home.isEmpty() || home.equals(assignment.node(resource))) return List.of();
+        return assignment.holds().all().stream()
+                .filter(it ->
+                        it instanceof DirectedMove(_, Node node, DirectedMove.Spares _)
+                                && node == home.get())
+                .map(Pin::resource)
+                .filter(it ->
+                        assignment.node(resource).isEmpty()
+                                || it.top().priority() > resource.top().priority())
+                .filter(it ->
+                        situation.of(it).failed()
+                                || !situation.of(it).active().contains(home.get()))
+                .toList();
+    }
+
+    /// A cause in the resource itself: a failure, or a request.
+    Optional<InterruptionCause> of(Primitive resource) {
+        var activity = situation.of(resource);
+        if (activity.isActive() && isLost(resource))
+            return Optional.of(InterruptionCause.HOST_LOST);
+        if (activity.failed()) return Optional.of(InterruptionCause.FAILED);
+        boolean twice =
+                activity.active().stream()
+                                        .filter(it ->
+                                                !activity.migrations().leftovers().contains(it))
+                                        .count()
+                                > 1
+                        && activity.halfDone().isEmpty()
+                        && !activity.isLocationUncertain();
+        if (twice) return Optional.of(InterruptionCause.ACTIVE_TWICE);
+        if (resource.isRemoved()) return Optional.of(InterruptionCause.REMOVED);
+        if (resource.targetRole() == Role.STOPPED) return Optional.of(InterruptionCause.DISABLED);
+        if (situation.inventory().options().stopAll())
+            return Optional.of(InterruptionCause.STOP_ALL);
+        if (banned.contains(resource)) return Optional.of(InterruptionCause.TICKET_LOST);
+        if (isWithoutQuorum(resource)) return Optional.of(InterruptionCause.NO_QUORUM);
+        if (assignment.locks().containsKey(resource))
+            return Optional.of(InterruptionCause.SHUTDOWN_LOCK);
+        if (activity.isLocationUncertain()) return Optional.of(InterruptionCause.IN_DOUBT);
+        if (isStoppedByDrain(resource)) return Optional.of(InterruptionCause.DRAIN_STOPS);
+        if (displaced.contains(resource) && effects.live(resource).isEmpty())
+            return Optional.of(InterruptionCause.DISPLACED);
+        if (restarts(resource)) return Optional.of(InterruptionCause.DEFINITION_CHANGED);
+        return activity.startPending()
+                ? Optional.of(InterruptionCause.START_UNFINISHED)
+                : Optional.empty();
+    }
+
+    private boolean isLost(Primitive resource) {
+        if (effects.live(resource).isPresent()) return false;
+        for (Node node : situation.of(resource).active()) {
+            var condition = assignment.of(node);
+            boolean answers = condition.isClean() || condition.isBeingEvacuated();
+            if (answers && !effects.isFenced(node)) return false;
+        }
+        return true;
+    }
+
+    /// Its node is emptied before it is fenced, and it has a target. If it doesn't leave live, the cause is another
+    /// resource.
+    boolean couldLeave(Primitive resource) {
+        var activity = situation.of(resource);
+        if (!resource.isMigratable() || activity.failed() || activity.active().size() != 1)
+            return false;
+        Node home = activity.active().getFirst();
+        return assignment.of(home).isBeingEvacuated()
+                && assignment.node(resource).filter(node -> node != home).isPresent();
+    }
+
+    /// Its definition has changed, and it would keep running on its node otherwise.
+    private boolean restarts(Primitive resource) {
+        boolean stays =
+                plan.moves().get(resource.index()) instanceof MoveKind.None
+                        && assignment.node(resource).isPresent();
+        return (stays && changed.contains(resource)) || replaced.contains(resource);
+    }
+
+    boolean isRedefined(Primitive resource) {
+        return changed.contains(resource) || replaced.contains(resource);
+    }
+
+    private boolean isStoppedByDrain(Primitive resource) {
+        return resource.onDrain() == OnDrain.STOP
+                && situation
+                        .currentNode(resource)
+                        .map(situation::of)
+                        .filter(NodeCondition::isDrained)
+                        .isPresent();
+    }
+
+    private boolean isWithoutQuorum(Primitive resource) {
+        if (situation.quorate() || resource.options().requires() == Requires.NOTHING) return false;
+        NoQuorum answer = situation.inventory().options().noQuorum();
+        return switch (answer) {
+            case STOP, DEMOTE, FENCE -> true;
+            case FREEZE, IGNORE -> false;
+        };
+    }
+}

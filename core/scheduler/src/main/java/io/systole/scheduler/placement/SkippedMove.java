@@ -1,0 +1,10 @@
+package io.systole.scheduler.placement;
+
+import io.systole.scheduler.inventory.Node;
+import io.systole.scheduler.inventory.Primitive;
+
+/// A move that only a preference speaks for, and that is not made because it would interrupt a service.
+///
+/// @param leader whose move would take the others along
+/// @param spared the service that would be stopped: the leader, one that runs with it, or one that it would drive away
+public record SkippedMove(Primitive leader, Node target, Primitive spared) {}

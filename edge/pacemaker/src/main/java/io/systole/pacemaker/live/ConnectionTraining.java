@@ -1,0 +1,56 @@
+package io.systole.pacemaker.live;
+
+import io.systole.pacemaker.libqb.IpcClient;
+import io.systole.pacemaker.libqb.IpcException;
+import io.systole.pacemaker.libqb.IpcServer;
+import io.systole.pacemaker.tools.Programs;
+import io.systole.pacemaker.tools.ToolException;
+import io.systole.pacemaker.wire.Layout;
+import io.systole.pacemaker.wire.MalformedMessageException;
+import io.systole.pacemaker.wire.MessageReader;
+import io.systole.pacemaker.wire.MessageWriter;
+import java.time.Duration;
+import java.util.List;
+
+/// Uses what a [LiveCluster] needs, but without a cluster, so that it gets into Java's cache for a quick start: another program,
+/// libqb and libbz2.
+public final class ConnectionTraining {
+    private static final int BUFFER_SIZE = 128 * 1024;
+    private static final Duration PATIENCE = Duration.ofSeconds(30);
+
+    private ConnectionTraining() {}
+
+    public static void run() throws InterruptedException {
+        try {
+            var _ = Programs.ofThisHost().run(PATIENCE, List.of("true"));
+            echo();
+        } catch (ToolException | IpcException | MalformedMessageException | LinkageError missing) {
+            System.err.println(
+                    "Commands for a live cluster will start a little slower (is libqb installed?): "
+                            + missing);
+        }
+    }
+
+    private static void echo() throws MalformedMessageException, InterruptedException {
+        var server =
+                new IpcServer(
+                        "systole-practice-" + ProcessHandle.current().pid(),
+                        IpcServer.Transport.SHARED_MEMORY,
+                        BUFFER_SIZE,
+                        (client, message) -> client.sendResponse(message));
+        Thread serving = Thread.ofPlatform().daemon().start(server::run);
+        try (var client = new IpcClient(server.name(), BUFFER_SIZE)) {
+            MessageWriter.requestWithReceipt(Layout.UNTIL_3_0_0, 1, "<packed/>", 0)
+                    .forEach(client::send);
+            var _ =
+                    new MessageReader()
+                            .read(client.response(PATIENCE).orElseThrow())
+                            .orElseThrow()
+                            .text()
+                            .whole();
+        } finally {
+            server.stop();
+            serving.join();
+        }
+    }
+}

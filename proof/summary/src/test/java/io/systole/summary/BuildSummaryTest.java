@@ -1,0 +1,72 @@
+package io.systole.summary;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.time.Instant;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class BuildSummaryTest {
+    private static final Instant STARTED = Instant.parse("2025-01-01T12:00:00Z");
+    private static final Instant DURING = STARTED.plusSeconds(1);
+    private static final Instant BEFORE = STARTED.minusSeconds(1);
+
+    @TempDir Path project = Path.of("");
+
+    @Test
+    void testsThatLackTheSameThingShareAnEntry() throws IOException {
+        for (String name : List.of("A", "B", "C", "D")) report(name, disabled("no root"), DURING);
+        report("E", aborted("Assumption failed: there is no /a/../shared/cts/xml"), DURING);
+        report("F", aborted("there is no /shared/fuzz"), DURING);
+        report("G", disabled("System property [systole.slow] does not exist"), DURING);
+        report("Passed", "", DURING);
+        write("app/packages/target/skipped.txt", "the RPM: no rpmbuild\n", DURING);
+        assertEquals(
+                List.of(
+                        "This build skipped:",
+                        "  * the RPM: no rpmbuild",
+                        "  * no root",
+                        "      4 tests in A, B, C and 1 more",
+                        "  * " + Skip.NOT_REQUESTED,
+                        "      1 test in G",
+                        "  * " + Skip.NO_DATA,
+                        "      2 tests in E, F"),
+                BuildSummary.lines(project, "target", STARTED));
+    }
+
+    @Test
+    void whatAnEarlierBuildSkippedDoesNotCount() throws IOException {
+        report("A", disabled("no root"), BEFORE);
+        write("app/packages/target/skipped.txt", "the RPM: no rpmbuild\n", BEFORE);
+        assertEquals(
+                List.of("This build skipped nothing."),
+                BuildSummary.lines(project, "target", STARTED));
+    }
+
+    private static String disabled(String reason) {
+        return "<skipped message='" + reason + "'/>";
+    }
+
+    private static String aborted(String reason) {
+        return "<skipped>org.opentest4j.TestAbortedException: " + reason + "\n\tat x</skipped>";
+    }
+
+    private void report(String testClass, String result, Instant time) throws IOException {
+        write(
+                "core/cib/target/surefire-reports/TEST-" + testClass + ".xml",
+                "<testsuite><testcase classname='io.%s'>%s</testcase></testsuite>"
+                        .formatted(testClass, result),
+                time);
+    }
+
+    private void write(String name, String text, Instant time) throws IOException {
+        Path file = project.resolve(name);
+        Files.createDirectories(file.getParent());
+        Files.setLastModifiedTime(Files.writeString(file, text), FileTime.from(time));
+    }
+}
