@@ -12,7 +12,7 @@ import io.systole.cli.review.ReviewCommand;
 import io.systole.cli.scheduler.SchedulerCommand;
 import io.systole.cli.simulate.AuditCommand;
 import io.systole.cli.simulate.Simulate;
-import io.systole.control.request.PacemakerWords;
+import io.systole.control.text.PacemakerWords;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

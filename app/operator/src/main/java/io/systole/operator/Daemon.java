@@ -1,9 +1,9 @@
 package io.systole.operator;
 
-import io.systole.control.Snapshot;
-import io.systole.control.TaskStatus;
 import io.systole.control.history.CibUpdate;
 import io.systole.control.history.LossDelay;
+import io.systole.control.report.TaskStatus;
+import io.systole.control.view.Snapshot;
 import io.systole.http.ServedCluster;
 import io.systole.model.NodeName;
 import io.systole.model.Policy;

@@ -2,10 +2,10 @@ package io.systole.operator;
 
 import io.systole.cib.document.Element;
 import io.systole.control.Cluster;
-import io.systole.control.ClusterView;
-import io.systole.control.FollowUp;
-import io.systole.control.Snapshot;
-import io.systole.control.TaskStatus;
+import io.systole.control.report.TaskStatus;
+import io.systole.control.view.ClusterView;
+import io.systole.control.view.Snapshot;
+import io.systole.control.workflow.FollowUp;
 import io.systole.model.Policy;
 import java.time.InstantSource;
 import java.util.Optional;

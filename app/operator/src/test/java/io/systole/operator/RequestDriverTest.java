@@ -6,12 +6,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.cib.document.Element;
 import io.systole.cib.xml.XmlTreeReader;
-import io.systole.control.CibDocument;
-import io.systole.control.FollowUp;
-import io.systole.control.MaintenanceRun;
-import io.systole.control.MaintenanceRun.State;
-import io.systole.control.Migration;
-import io.systole.control.ResourceSettings;
+import io.systole.control.edit.CibDocument;
+import io.systole.control.edit.Migration;
+import io.systole.control.edit.ResourceSettings;
+import io.systole.control.workflow.FollowUp;
+import io.systole.control.workflow.MaintenanceRun;
+import io.systole.control.workflow.MaintenanceRun.State;
 import io.systole.model.NodeName;
 import io.systole.pacemaker.live.FailingTasks;
 import io.systole.rehearsal.RehearsedCluster;

@@ -4,7 +4,7 @@ import io.systole.cib.Problem;
 import io.systole.cib.check.DocumentChecks;
 import io.systole.cib.document.Element;
 import io.systole.cib.xml.CibReader;
-import io.systole.control.CibDocument;
+import io.systole.control.edit.CibDocument;
 import io.systole.pacemaker.archive.Series;
 import java.util.Comparator;
 import java.util.List;

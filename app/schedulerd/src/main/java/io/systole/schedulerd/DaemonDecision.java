@@ -1,6 +1,6 @@
 package io.systole.schedulerd;
 
-import io.systole.control.SchedulerNotice;
+import io.systole.control.report.SchedulerNotice;
 import io.systole.pacemaker.archive.Series;
 import io.systole.scheduler.observe.AlarmState;
 import io.systole.scheduler.outage.HeldResource;

@@ -1,8 +1,8 @@
 package io.systole.schedulerd;
 
 import io.systole.cib.document.Element;
-import io.systole.control.CibDocument;
-import io.systole.control.SchedulerNotice;
+import io.systole.control.edit.CibDocument;
+import io.systole.control.report.SchedulerNotice;
 import io.systole.pacemaker.tools.NodeAttributes;
 import io.systole.scheduler.observe.AlarmState;
 import io.systole.scheduler.outage.HeldResource;

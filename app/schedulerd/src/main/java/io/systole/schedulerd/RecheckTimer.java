@@ -1,7 +1,7 @@
 package io.systole.schedulerd;
 
 import io.systole.cib.document.Element;
-import io.systole.control.CibDocument;
+import io.systole.control.edit.CibDocument;
 import io.systole.model.Interval;
 import io.systole.pacemaker.tools.NodeAttributes;
 import io.systole.pacemaker.tools.PacemakerTools;

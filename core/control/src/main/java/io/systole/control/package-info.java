@@ -1,9 +1,8 @@
-/// The operator's side of a cluster: turns requests into changes of the document, and the document into what an
-/// operator sees.
+/// The operator's side of a cluster: turns requests into changes of the CIB, and the CIB into what an operator sees.
 ///
-/// Everything that must last is in the document, in forms that Pacemaker's own tools accept. Pure functions,
-/// and the interface [io.systole.control.Cluster] to a rehearsed or a live cluster. Knows nothing of commands
-/// and web pages.
+/// Everything that must last is in the CIB, in forms that Pacemaker's own tools accept. This package has the interface
+/// [io.systole.control.Cluster] to a simulated or a live cluster; the logic is in its subpackages.
+/// None of them knows of commands or of the web UI.
 @NullMarked
 package io.systole.control;
 

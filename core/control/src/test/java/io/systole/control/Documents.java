@@ -6,7 +6,7 @@ import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 
 /// Documents of a settled cluster with two hosts and a resource on each.
-final class Documents {
+public final class Documents {
     private static final String TEXT =
             """
             <cib validate-with="pacemaker-3.9" have-quorum="1"><configuration><crm_config><cluster_property_set id="o">
@@ -25,7 +25,7 @@ final class Documents {
     private Documents() {}
 
     /// web runs on xen1, db on xen2.
-    static Element settled() {
+    public static Element settled() {
         return parse(
                 TEXT.formatted(
                         node(1, active("web") + absent("db")),
@@ -33,7 +33,7 @@ final class Documents {
     }
 
     /// web is migrating from xen1 to xen2.
-    static Element migrating() {
+    public static Element migrating() {
         String departure =
                 entry("web", "migrate_to", "migrate_to_0", -1, 193)
                         .replace("/>", " migrate_source=\"xen1\" migrate_target=\"xen2\"/>");
@@ -47,7 +47,7 @@ final class Documents {
     }
 
     /// web has left xen1, and xen2 has not taken it over yet.
-    static Element arriving() {
+    public static Element arriving() {
         String ends = " migrate_source=\"xen1\" migrate_target=\"xen2\"/>";
         String departure = entry("web", "migrate_to", "migrate_to_0", 2, 0).replace("/>", ends);
         String arrival =
@@ -64,14 +64,14 @@ final class Documents {
     }
 
     /// web has migrated from xen1 to xen2, and its agent clears up on xen1.
-    static Element clearingUp() {
+    public static Element clearingUp() {
         return stoppingOnXen1(
                 entry("web", "migrate_to", "migrate_to_0", 2, 0),
                 history("web", entry("web", "migrate_from", "last_0", 3, 0)));
     }
 
     /// web stops on xen1.
-    static Element stopping() {
+    public static Element stopping() {
         return stoppingOnXen1("", absent("web"));
     }
 

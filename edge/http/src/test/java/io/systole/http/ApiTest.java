@@ -7,12 +7,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.cib.document.Element;
 import io.systole.cib.xml.CibWriter;
-import io.systole.control.CibDocument;
-import io.systole.control.Drain;
-import io.systole.control.HostChecks;
-import io.systole.control.MaintenanceRun;
-import io.systole.control.ResourceSettings;
-import io.systole.control.RunTerms;
+import io.systole.control.edit.CibDocument;
+import io.systole.control.edit.Drain;
+import io.systole.control.edit.ResourceSettings;
+import io.systole.control.report.HostChecks;
+import io.systole.control.workflow.MaintenanceRun;
+import io.systole.control.workflow.RunTerms;
 import io.systole.model.NodeName;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;

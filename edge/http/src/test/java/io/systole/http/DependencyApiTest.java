@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.cib.document.Element;
-import io.systole.control.CibDocument;
+import io.systole.control.edit.CibDocument;
 import java.net.http.HttpResponse;
 import java.util.List;
 import java.util.Optional;

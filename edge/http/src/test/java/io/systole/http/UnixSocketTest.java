@@ -6,10 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertTimeout;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.control.access.UserRole;
+import io.systole.control.execution.ClusterTime;
+import io.systole.control.execution.OperatedCluster;
 import io.systole.control.output.AnsiColors;
 import io.systole.control.output.Query;
-import io.systole.control.request.ClusterTime;
-import io.systole.control.request.OperatedCluster;
 import io.systole.control.text.Display;
 import io.systole.http.client.LocalServer;
 import io.systole.http.client.OutputRequest;

@@ -3,8 +3,8 @@ package io.systole.http;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.systole.cib.patch.CibVersion;
-import io.systole.control.Reported;
-import io.systole.control.TaskFailure;
+import io.systole.control.report.Reported;
+import io.systole.control.report.TaskFailure;
 import io.systole.http.client.RemoteCluster;
 import io.systole.http.client.RemoteServer;
 import io.systole.model.NodeName;

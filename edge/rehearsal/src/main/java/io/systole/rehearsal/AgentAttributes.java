@@ -1,7 +1,7 @@
 package io.systole.rehearsal;
 
 import io.systole.cib.document.Element;
-import io.systole.control.CibDocument;
+import io.systole.control.edit.CibDocument;
 import io.systole.model.InstanceName;
 import io.systole.model.NodeName;
 import io.systole.simulator.NodeRecord;

@@ -1,6 +1,6 @@
 package io.systole.rehearsal;
 
-import io.systole.control.ServiceCheck;
+import io.systole.control.workflow.ServiceCheck;
 import io.systole.model.AgentName;
 import io.systole.model.LenientParser;
 import io.systole.model.NodeName;

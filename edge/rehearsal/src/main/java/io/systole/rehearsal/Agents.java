@@ -1,7 +1,7 @@
 package io.systole.rehearsal;
 
-import io.systole.control.MigrationProblem;
 import io.systole.control.migration.CheckResult;
+import io.systole.control.report.MigrationProblem;
 import io.systole.model.ExitCode;
 import io.systole.model.NodeName;
 import io.systole.model.Role;

@@ -1,6 +1,6 @@
 package io.systole.rehearsal;
 
-import io.systole.control.MigrationProgress;
+import io.systole.control.report.MigrationProgress;
 import io.systole.model.ExecutionStatus;
 import io.systole.model.ExitCode;
 import io.systole.model.NodeName;

@@ -3,7 +3,7 @@ package io.systole.rehearsal;
 import io.systole.cib.document.Edit;
 import io.systole.cib.document.Element;
 import io.systole.cib.status.ResourceHistory;
-import io.systole.control.CibDocument;
+import io.systole.control.edit.CibDocument;
 import io.systole.model.LenientParser;
 import io.systole.model.NodeName;
 import io.systole.simulator.NodeRecord;

@@ -1,12 +1,12 @@
 package io.systole.rehearsal;
 
 import io.systole.cib.document.Element;
-import io.systole.control.HostChecks;
-import io.systole.control.LoadReport;
-import io.systole.control.Snapshot;
 import io.systole.control.migration.CheckResult;
 import io.systole.control.migration.MigrationSupervisor;
 import io.systole.control.migration.Preflight;
+import io.systole.control.report.HostChecks;
+import io.systole.control.report.LoadReport;
+import io.systole.control.view.Snapshot;
 import io.systole.model.NodeName;
 import io.systole.model.Policy;
 import java.time.Duration;

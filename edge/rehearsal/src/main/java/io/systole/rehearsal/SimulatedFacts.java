@@ -1,13 +1,13 @@
 package io.systole.rehearsal;
 
 import io.systole.cib.status.HostFact;
-import io.systole.control.CibDocument;
-import io.systole.control.MigrationProblem;
-import io.systole.control.Snapshot;
+import io.systole.control.edit.CibDocument;
 import io.systole.control.facts.GuestName;
 import io.systole.control.facts.PublishedFacts;
 import io.systole.control.facts.StrayFinder;
 import io.systole.control.migration.CheckResult;
+import io.systole.control.report.MigrationProblem;
+import io.systole.control.view.Snapshot;
 import io.systole.model.NodeName;
 import io.systole.model.Policy;
 import java.time.Duration;

@@ -1,7 +1,7 @@
 package io.systole.rehearsal;
 
-import io.systole.control.MigrationProgress;
 import io.systole.control.migration.Hypervisor;
+import io.systole.control.report.MigrationProgress;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;

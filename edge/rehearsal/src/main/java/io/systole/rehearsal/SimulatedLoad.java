@@ -1,8 +1,8 @@
 package io.systole.rehearsal;
 
 import io.systole.cib.document.Element;
-import io.systole.control.CibDocument;
-import io.systole.control.LoadReport;
+import io.systole.control.edit.CibDocument;
+import io.systole.control.report.LoadReport;
 import io.systole.model.NodeName;
 import java.time.Duration;
 import java.time.Instant;

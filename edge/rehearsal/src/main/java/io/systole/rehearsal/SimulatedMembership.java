@@ -1,9 +1,9 @@
 package io.systole.rehearsal;
 
-import io.systole.control.CibDocument;
-import io.systole.control.FenceAction;
-import io.systole.control.PastFencing;
+import io.systole.control.edit.CibDocument;
 import io.systole.control.quorum.Votes;
+import io.systole.control.report.FenceAction;
+import io.systole.control.report.PastFencing;
 import io.systole.model.NodeName;
 import io.systole.simulator.NodeRecord;
 import java.time.Duration;

@@ -4,13 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.systole.cib.xml.CibReader;
 import io.systole.cib.xml.ReadResult;
-import io.systole.control.Drain;
-import io.systole.control.MigrationProblem;
-import io.systole.control.MigrationProblem.Kind;
-import io.systole.control.Snapshot;
+import io.systole.control.edit.Drain;
 import io.systole.control.migration.CheckResult;
 import io.systole.control.migration.Hypervisor;
 import io.systole.control.migration.Preflight;
+import io.systole.control.report.MigrationProblem;
+import io.systole.control.report.MigrationProblem.Kind;
+import io.systole.control.view.Snapshot;
 import io.systole.model.NodeName;
 import io.systole.model.Policy;
 import java.util.LinkedHashMap;

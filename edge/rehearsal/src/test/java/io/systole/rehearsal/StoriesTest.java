@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.systole.cib.document.Element;
 import io.systole.cib.xml.XmlTreeReader;
-import io.systole.control.ClusterView;
-import io.systole.control.FollowUp;
-import io.systole.control.Wish;
+import io.systole.control.edit.Wish;
+import io.systole.control.view.ClusterView;
+import io.systole.control.workflow.FollowUp;
 import io.systole.model.NodeName;
 import io.systole.model.Policy;
 import io.systole.model.Task;

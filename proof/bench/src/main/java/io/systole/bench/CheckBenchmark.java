@@ -3,9 +3,9 @@ package io.systole.bench;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.systole.cib.document.Element;
-import io.systole.control.HostChecks;
-import io.systole.control.Snapshot;
-import io.systole.control.TaskStatus;
+import io.systole.control.report.HostChecks;
+import io.systole.control.report.TaskStatus;
+import io.systole.control.view.Snapshot;
 import io.systole.model.NodeName;
 import io.systole.pacemaker.facts.FactReporter;
 import io.systole.pacemaker.migration.CheckRunner;

@@ -1,8 +1,8 @@
 package io.systole.bench;
 
-import io.systole.control.ClusterView;
-import io.systole.control.Snapshot;
 import io.systole.control.balance.BalancePlan;
+import io.systole.control.view.ClusterView;
+import io.systole.control.view.Snapshot;
 import io.systole.scheduler.explain.Outcome;
 import io.systole.simulator.SimulationRequest.Depth;
 import io.systole.simulator.remedy.Advisor;

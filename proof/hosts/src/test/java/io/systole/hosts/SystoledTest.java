@@ -8,7 +8,7 @@ import static io.systole.hosts.cluster.Software.SYSTEMD;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.systole.control.MaintenanceRun;
+import io.systole.control.workflow.MaintenanceRun;
 import io.systole.hosts.cluster.Cluster;
 import io.systole.hosts.cluster.ClusterSetup;
 import io.systole.hosts.cluster.RealHosts;
@@ -130,7 +130,8 @@ class SystoledTest {
     }
 
     private static void whileDaemonsDie(String run) {
-        // On a busy machine a daemon that is killed forever would never get to its first step.
+        // On a busy machine a daemon that is killed again and again would never get to its first
+        // step.
         var kills = new AtomicInteger(3);
         until(
                 run,

@@ -104,24 +104,32 @@ final class Tables {
                     Table.of(
                             "control",
                             """
-                            secret  |
-                            quorum  |
+                            secret     |
+                            quorum     |
                             definition |
-                            .       | quorum secret definition
-                            access  | .
-                            text    | . quorum
-                            xen     | .
-                            migration | .
-                            facts   | . migration
-                            history | . secret
-                            load    | .
-                            status  | . load migration quorum text
-                            request | . definition migration history quorum text status
+                            edit       | secret
+                            report     | quorum
+                            view       | quorum edit report
+                            workflow   | secret quorum edit report view
+                            .          | quorum definition edit report view workflow
+                            access     | edit
+                            text       | quorum edit report view workflow
+                            xen        | edit report view
+                            migration  | edit report view
+                            facts      | edit report view migration
+                            history    | secret edit report view workflow
+                            load       | edit report view
+                            status     | quorum edit report view workflow . text migration load
+                            why        | report view text
+                            vm         | definition edit view migration
+                            request    | quorum definition edit report view workflow text migration why vm
+                            plan       | edit report view workflow text status request
+                            execution  | quorum edit report view workflow . text history status request plan
                             comparison |
-                            review  | . history
-                            checkup | . load migration quorum text status
-                            balance | . load request status text
-                            output  | . load request status text
+                            review     | edit view history
+                            checkup    | quorum edit report view workflow text migration load status
+                            balance    | edit report view workflow text load status request
+                            output     | edit report view . text load status why execution
                             """),
                     Table.of(
                             "pacemaker",
@@ -190,7 +198,7 @@ final class Tables {
                     transition | . xml
                     scheduler  | . migrationhistory observe check explain outage
                     simulator  | . remedy audit
-                    control    | . secret definition access quorum text xen migration facts history status request comparison review checkup load balance output
+                    control    | . secret quorum definition edit report view workflow access text xen migration facts history load status why vm request plan execution comparison review checkup balance output
                     http       | . json client
                     pacemaker  | libqb wire archive tools handover watch facts migration xen live journal
                     """);

@@ -2,9 +2,9 @@ package io.systole.scenarios;
 
 import io.systole.cib.xml.CibReader;
 import io.systole.cib.xml.ReadResult;
-import io.systole.control.Snapshot;
-import io.systole.control.request.Reasons;
 import io.systole.control.text.Answers;
+import io.systole.control.view.Snapshot;
+import io.systole.control.why.Reasons;
 import io.systole.model.NodeName;
 import java.io.IOException;
 import java.nio.file.Files;

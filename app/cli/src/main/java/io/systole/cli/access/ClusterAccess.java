@@ -1,10 +1,10 @@
 package io.systole.cli.access;
 
 import io.systole.cib.document.Element;
-import io.systole.control.PastFencing;
-import io.systole.control.Reported;
 import io.systole.control.checkup.InstalledScheduler;
-import io.systole.control.request.OperatedCluster;
+import io.systole.control.execution.OperatedCluster;
+import io.systole.control.report.PastFencing;
+import io.systole.control.report.Reported;
 import io.systole.http.client.OutputRequest;
 import io.systole.model.NodeName;
 import java.util.List;

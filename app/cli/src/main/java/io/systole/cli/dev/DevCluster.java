@@ -1,19 +1,19 @@
 package io.systole.cli.dev;
 
-import static io.systole.control.MaintenanceRun.State.WORKING;
+import static io.systole.control.workflow.MaintenanceRun.State.WORKING;
 
 import io.systole.cib.document.Element;
-import io.systole.control.CibDocument;
-import io.systole.control.ClusterView;
-import io.systole.control.FollowUp;
-import io.systole.control.HostState;
-import io.systole.control.MaintenanceRun;
 import io.systole.control.balance.AutoBalance;
 import io.systole.control.balance.BalanceMove;
-import io.systole.control.request.OperatedCluster;
-import io.systole.control.request.OperatedCluster.Event;
-import io.systole.control.request.Reasons;
+import io.systole.control.edit.CibDocument;
+import io.systole.control.execution.OperatedCluster;
+import io.systole.control.execution.OperatedCluster.Event;
 import io.systole.control.text.WhyText;
+import io.systole.control.view.ClusterView;
+import io.systole.control.view.HostState;
+import io.systole.control.why.Reasons;
+import io.systole.control.workflow.FollowUp;
+import io.systole.control.workflow.MaintenanceRun;
 import io.systole.model.NodeName;
 import io.systole.model.Policy;
 import io.systole.rehearsal.RehearsedCluster;

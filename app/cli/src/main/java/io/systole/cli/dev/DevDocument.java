@@ -8,7 +8,7 @@ import io.systole.cib.xml.CibReader;
 import io.systole.cib.xml.ReadResult;
 import io.systole.cli.command.Failure;
 import io.systole.cli.files.Documents;
-import io.systole.control.CibDocument;
+import io.systole.control.edit.CibDocument;
 import io.systole.model.SpellingSuggestion;
 import java.io.IOException;
 import java.io.InputStream;

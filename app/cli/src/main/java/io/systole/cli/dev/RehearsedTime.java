@@ -1,6 +1,6 @@
 package io.systole.cli.dev;
 
-import io.systole.control.request.ClusterTime;
+import io.systole.control.execution.ClusterTime;
 import io.systole.rehearsal.RehearsedCluster;
 import java.time.Duration;
 import java.time.Instant;

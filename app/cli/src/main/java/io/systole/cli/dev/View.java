@@ -1,6 +1,6 @@
 package io.systole.cli.dev;
 
-import io.systole.control.request.OperatedCluster.Event;
+import io.systole.control.execution.OperatedCluster.Event;
 import java.util.List;
 
 /// How the cluster is shown.

@@ -2,8 +2,8 @@ package io.systole.cli.fence;
 
 import io.systole.cli.command.ExitCodes;
 import io.systole.cli.command.Failure;
-import io.systole.control.Drain;
-import io.systole.control.request.OperatedCluster;
+import io.systole.control.edit.Drain;
+import io.systole.control.execution.OperatedCluster;
 import io.systole.model.NodeName;
 import java.util.Optional;
 

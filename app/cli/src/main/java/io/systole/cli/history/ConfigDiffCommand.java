@@ -3,7 +3,7 @@ package io.systole.cli.history;
 import io.systole.cli.access.ClusterAccess;
 import io.systole.cli.access.ClusterCommand;
 import io.systole.cli.command.Options.Value;
-import io.systole.control.ConfigurationDifference;
+import io.systole.control.edit.ConfigurationDifference;
 import io.systole.control.history.ConfigurationHistory;
 import io.systole.control.history.ConfigurationHistory.Change;
 import java.util.List;

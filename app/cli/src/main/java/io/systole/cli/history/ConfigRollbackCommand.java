@@ -7,7 +7,7 @@ import io.systole.cli.command.ExitCodes;
 import io.systole.cli.command.Options.Value;
 import io.systole.cli.request.ChangeOptions;
 import io.systole.cli.request.RequestExecution;
-import io.systole.control.ConfigurationDifference;
+import io.systole.control.edit.ConfigurationDifference;
 import io.systole.control.history.ConfigurationHistory;
 import io.systole.control.history.ConfigurationHistory.Change;
 import io.systole.control.request.RestoreConfiguration;

@@ -2,8 +2,6 @@ package io.systole.cli.history;
 
 import io.systole.cib.document.Element;
 import io.systole.cli.command.Failure;
-import io.systole.control.PastFencing;
-import io.systole.control.Reported;
 import io.systole.control.history.ClusterHistory;
 import io.systole.control.history.ConfigurationHistory;
 import io.systole.control.history.ExplainedDecision;
@@ -12,6 +10,8 @@ import io.systole.control.history.Movement;
 import io.systole.control.history.PastDecision;
 import io.systole.control.history.PastDecisions;
 import io.systole.control.history.PastDocuments;
+import io.systole.control.report.PastFencing;
+import io.systole.control.report.Reported;
 import io.systole.control.secret.Disclosure;
 import io.systole.model.Policy;
 import java.io.IOException;

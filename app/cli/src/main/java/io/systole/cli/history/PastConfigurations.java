@@ -2,9 +2,9 @@ package io.systole.cli.history;
 
 import io.systole.cli.access.ClusterCommand;
 import io.systole.cli.command.Failure;
+import io.systole.control.execution.OperatedCluster;
 import io.systole.control.history.ConfigurationHistory;
 import io.systole.control.history.ConfigurationHistory.Change;
-import io.systole.control.request.OperatedCluster;
 import io.systole.http.client.RemoteCluster;
 import java.time.Duration;
 import java.time.Instant;

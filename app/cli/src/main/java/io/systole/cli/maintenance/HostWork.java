@@ -2,8 +2,8 @@ package io.systole.cli.maintenance;
 
 import io.systole.cli.command.Failure;
 import io.systole.cli.command.Terminal;
-import io.systole.control.MaintenanceRun.Remark;
-import io.systole.control.RunTerms;
+import io.systole.control.workflow.MaintenanceRun.Remark;
+import io.systole.control.workflow.RunTerms;
 import io.systole.model.NodeName;
 import java.io.IOException;
 import java.util.Optional;

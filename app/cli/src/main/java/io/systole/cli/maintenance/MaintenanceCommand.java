@@ -4,7 +4,7 @@ import io.systole.cli.access.ClusterAccess;
 import io.systole.cli.access.ClusterCommand;
 import io.systole.cli.command.ExitCodes;
 import io.systole.cli.request.ResourceCommand;
-import io.systole.control.request.MaintenanceRequests.Action;
+import io.systole.control.execution.MaintenanceRequests.Action;
 import io.systole.control.request.ManageResource;
 import picocli.CommandLine;
 

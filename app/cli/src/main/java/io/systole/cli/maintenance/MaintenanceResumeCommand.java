@@ -7,10 +7,10 @@ import io.systole.cli.command.Options;
 import io.systole.cli.command.Options.Value;
 import io.systole.cli.request.ChangeOptions;
 import io.systole.cli.request.RequestExecution;
-import io.systole.control.MaintenanceRun;
-import io.systole.control.RunTerms;
-import io.systole.control.request.MaintenanceRequests;
-import io.systole.control.request.RunPlan;
+import io.systole.control.execution.MaintenanceRequests;
+import io.systole.control.plan.RunPlan;
+import io.systole.control.workflow.MaintenanceRun;
+import io.systole.control.workflow.RunTerms;
 import picocli.CommandLine;
 
 /// `systole maintenance resume`: continues a run that was paused or interrupted.

@@ -3,7 +3,7 @@ package io.systole.cli.maintenance;
 import io.systole.cli.access.ClusterAccess;
 import io.systole.cli.access.ClusterCommand;
 import io.systole.cli.command.ExitCodes;
-import io.systole.control.request.MaintenanceRequests;
+import io.systole.control.execution.MaintenanceRequests;
 import java.util.Optional;
 import picocli.CommandLine;
 

@@ -1,7 +1,7 @@
 package io.systole.cli.maintenance;
 
 import io.systole.control.Cluster;
-import io.systole.control.RunCommand;
+import io.systole.control.report.RunCommand;
 
 /// Lets the cluster know that the command of a maintenance run is alive. If the command is killed, the lease expires.
 final class RunLease implements AutoCloseable {

@@ -1,7 +1,7 @@
 package io.systole.cli.render;
 
-import io.systole.control.PastFencing;
 import io.systole.control.output.Columns;
+import io.systole.control.report.PastFencing;
 import io.systole.control.status.HostFencing;
 import java.time.ZoneId;
 import java.util.ArrayList;

@@ -7,7 +7,7 @@ import io.systole.cli.command.Failure;
 import io.systole.cli.command.Options.Flag;
 import io.systole.cli.command.Options.Value;
 import io.systole.control.Cluster;
-import io.systole.control.ResourceSettings;
+import io.systole.control.edit.ResourceSettings;
 import io.systole.control.request.CleanUpRisk;
 import io.systole.model.NodeName;
 import java.util.Optional;

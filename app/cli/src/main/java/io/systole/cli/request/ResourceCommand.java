@@ -4,8 +4,8 @@ import io.systole.cli.access.ClusterAccess;
 import io.systole.cli.access.ClusterCommand;
 import io.systole.cli.command.ExitCodes;
 import io.systole.cli.command.Options.Value;
-import io.systole.control.request.Names;
 import io.systole.control.request.Request;
+import io.systole.control.text.Names;
 import java.util.function.Function;
 
 /// A command that changes a single resource, such as `systole stop VM`.

@@ -8,7 +8,7 @@ import io.systole.cli.command.ProgressBar;
 import io.systole.cli.files.DocumentSearch;
 import io.systole.cli.files.Documents;
 import io.systole.cli.files.Found;
-import io.systole.control.CibDocument;
+import io.systole.control.edit.CibDocument;
 import io.systole.control.review.SavedInput;
 import io.systole.model.Limits;
 import io.systole.model.NaturalOrder;

@@ -1,7 +1,7 @@
 package io.systole.cli.review;
 
 import io.systole.cib.patch.CibVersion;
-import io.systole.control.CibDocument;
+import io.systole.control.edit.CibDocument;
 import io.systole.control.review.SavedInput;
 import io.systole.model.NodeName;
 import java.time.Instant;

@@ -3,8 +3,8 @@ package io.systole.cli.live;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.systole.control.CibDocument;
-import io.systole.control.Drain;
+import io.systole.control.edit.CibDocument;
+import io.systole.control.edit.Drain;
 import io.systole.control.history.CibUpdate;
 import io.systole.pacemaker.journal.Journal;
 import java.io.IOException;

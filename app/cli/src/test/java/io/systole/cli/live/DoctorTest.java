@@ -3,8 +3,8 @@ package io.systole.cli.live;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
-import io.systole.control.CibDocument;
-import io.systole.control.ResourceSettings;
+import io.systole.control.edit.CibDocument;
+import io.systole.control.edit.ResourceSettings;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;

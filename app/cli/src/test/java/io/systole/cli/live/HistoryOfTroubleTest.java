@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.systole.cib.document.Element;
 import io.systole.cli.dev.Documents;
 import io.systole.cli.dev.Example;
-import io.systole.control.CibDocument;
+import io.systole.control.edit.CibDocument;
 import io.systole.control.history.CibUpdate;
 import io.systole.control.history.Entry;
 import io.systole.http.ApiServer;

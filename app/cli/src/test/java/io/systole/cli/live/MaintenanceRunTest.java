@@ -5,10 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.cib.document.Element;
-import io.systole.control.CibDocument;
-import io.systole.control.Drain;
-import io.systole.control.MaintenanceRun;
-import io.systole.control.MaintenanceRun.State;
+import io.systole.control.edit.CibDocument;
+import io.systole.control.edit.Drain;
+import io.systole.control.workflow.MaintenanceRun;
+import io.systole.control.workflow.MaintenanceRun.State;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -3,7 +3,7 @@ package io.systole.cli.live;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.systole.cli.Output;
-import io.systole.control.ResourceSettings;
+import io.systole.control.edit.ResourceSettings;
 import io.systole.model.Task;
 import io.systole.rehearsal.Fault;
 import java.time.Duration;

@@ -4,12 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.systole.cib.document.Element;
-import io.systole.control.CibDocument;
-import io.systole.control.ClusterView;
-import io.systole.control.FollowUp;
-import io.systole.control.MaintenanceRun;
-import io.systole.control.MaintenanceRun.State;
-import io.systole.control.Snapshot;
+import io.systole.control.edit.CibDocument;
+import io.systole.control.view.ClusterView;
+import io.systole.control.view.Snapshot;
+import io.systole.control.workflow.FollowUp;
+import io.systole.control.workflow.MaintenanceRun;
+import io.systole.control.workflow.MaintenanceRun.State;
 import io.systole.model.Policy;
 import java.util.ArrayList;
 import java.util.List;

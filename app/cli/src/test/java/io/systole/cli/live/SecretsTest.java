@@ -6,10 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.cib.document.Element;
 import io.systole.cib.xml.CibWriter;
-import io.systole.control.CibDocument;
-import io.systole.control.ClusterView;
+import io.systole.control.edit.CibDocument;
 import io.systole.control.history.CibUpdate;
 import io.systole.control.secret.MaskedDocument;
+import io.systole.control.view.ClusterView;
 import io.systole.http.ApiServer;
 import io.systole.http.Listener;
 import io.systole.http.ServedCluster;

@@ -7,11 +7,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.cib.document.Element;
 import io.systole.cli.dev.RehearsedTime;
-import io.systole.control.CibDocument;
-import io.systole.control.Drain;
-import io.systole.control.ResourceSettings;
-import io.systole.control.request.OperatedCluster;
-import io.systole.control.request.Rest;
+import io.systole.control.edit.CibDocument;
+import io.systole.control.edit.Drain;
+import io.systole.control.edit.ResourceSettings;
+import io.systole.control.execution.OperatedCluster;
+import io.systole.control.execution.Rest;
 import io.systole.model.NodeName;
 import io.systole.model.Policy;
 import io.systole.model.Task;

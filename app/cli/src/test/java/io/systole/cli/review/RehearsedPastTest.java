@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.cli.dev.Documents;
 import io.systole.cli.dev.Example;
-import io.systole.control.CibDocument;
-import io.systole.control.Drain;
-import io.systole.control.TargetRole;
+import io.systole.control.edit.CibDocument;
+import io.systole.control.edit.Drain;
+import io.systole.control.edit.TargetRole;
 import io.systole.control.review.Diagnosis;
 import io.systole.control.review.Review;
 import io.systole.control.review.ReviewPass;

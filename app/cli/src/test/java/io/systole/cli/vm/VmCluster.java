@@ -12,7 +12,7 @@ import io.systole.cli.command.Failure;
 import io.systole.cli.dev.RehearsedTime;
 import io.systole.cli.live.ClusterCommands;
 import io.systole.control.Cluster;
-import io.systole.control.request.OperatedCluster;
+import io.systole.control.execution.OperatedCluster;
 import io.systole.model.NodeName;
 import io.systole.model.Policy;
 import io.systole.rehearsal.RehearsedCluster;

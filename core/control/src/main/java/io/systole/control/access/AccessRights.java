@@ -1,7 +1,7 @@
 package io.systole.control.access;
 
 import io.systole.cib.document.Element;
-import io.systole.control.CibDocument;
+import io.systole.control.edit.CibDocument;
 import io.systole.model.LenientParser;
 import java.util.List;
 import java.util.Set;

@@ -1,12 +1,12 @@
 package io.systole.control.balance;
 
 import io.systole.cib.document.Element;
-import io.systole.control.CibDocument;
-import io.systole.control.ClusterView;
-import io.systole.control.FollowUp;
-import io.systole.control.HostState;
-import io.systole.control.LoadReport;
-import io.systole.control.Snapshot;
+import io.systole.control.edit.CibDocument;
+import io.systole.control.report.LoadReport;
+import io.systole.control.view.ClusterView;
+import io.systole.control.view.HostState;
+import io.systole.control.view.Snapshot;
+import io.systole.control.workflow.FollowUp;
 import java.util.Optional;
 import java.util.Set;
 

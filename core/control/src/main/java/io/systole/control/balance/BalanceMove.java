@@ -1,9 +1,9 @@
 package io.systole.control.balance;
 
 import io.systole.cib.document.Element;
-import io.systole.control.Snapshot;
 import io.systole.control.load.HostLoad;
 import io.systole.control.request.Request;
+import io.systole.control.view.Snapshot;
 import io.systole.model.NameList;
 import io.systole.model.NodeName;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.systole.control.balance;
 
-import io.systole.control.ClusterView;
 import io.systole.control.load.HostLoad;
 import io.systole.control.text.ImpactText;
+import io.systole.control.view.ClusterView;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

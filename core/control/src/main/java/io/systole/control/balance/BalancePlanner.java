@@ -1,19 +1,19 @@
 package io.systole.control.balance;
 
 import io.systole.cib.config.ResourceTree;
-import io.systole.control.CibDocument;
-import io.systole.control.ClusterView;
-import io.systole.control.Dependencies;
-import io.systole.control.HostState;
-import io.systole.control.MissedCheck;
-import io.systole.control.ResourceSettings;
-import io.systole.control.Snapshot;
-import io.systole.control.Wish;
+import io.systole.control.edit.CibDocument;
+import io.systole.control.edit.Dependencies;
+import io.systole.control.edit.ResourceSettings;
+import io.systole.control.edit.Wish;
 import io.systole.control.load.HostLoad;
 import io.systole.control.load.LoadLimits;
 import io.systole.control.load.Loads;
+import io.systole.control.report.MissedCheck;
 import io.systole.control.status.HostsAtRisk;
 import io.systole.control.status.MixedSchedulers;
+import io.systole.control.view.ClusterView;
+import io.systole.control.view.HostState;
+import io.systole.control.view.Snapshot;
 import io.systole.model.LenientParser;
 import io.systole.model.NameList;
 import io.systole.model.NaturalOrder;

@@ -1,9 +1,9 @@
 package io.systole.control.balance;
 
 import io.systole.cib.document.Element;
-import io.systole.control.ClusterView;
-import io.systole.control.Migration;
-import io.systole.control.Snapshot;
+import io.systole.control.edit.Migration;
+import io.systole.control.view.ClusterView;
+import io.systole.control.view.Snapshot;
 import io.systole.model.NodeName;
 import io.systole.scheduler.Schedule;
 import io.systole.scheduler.outage.ImpactReport;

@@ -1,6 +1,6 @@
 package io.systole.control.checkup;
 
-import io.systole.control.Wish;
+import io.systole.control.edit.Wish;
 import java.util.function.Consumer;
 
 /// Constraints that somebody may have forgotten.

@@ -4,7 +4,7 @@ import io.systole.cib.Problem;
 import io.systole.cib.check.DocumentChecks;
 import io.systole.cib.document.Element;
 import io.systole.cib.xml.CibReader;
-import io.systole.control.SchedulerNotice;
+import io.systole.control.report.SchedulerNotice;
 import java.util.Optional;
 import java.util.function.Consumer;
 

@@ -1,8 +1,8 @@
 package io.systole.control.checkup;
 
 import io.systole.cib.status.FailedCheck;
-import io.systole.control.Autostart;
-import io.systole.control.DomainTrouble;
+import io.systole.control.report.Autostart;
+import io.systole.control.report.DomainTrouble;
 import io.systole.scheduler.migrationhistory.StrayGuest;
 import java.util.Optional;
 import java.util.function.Consumer;

@@ -1,10 +1,10 @@
 package io.systole.control.checkup;
 
 import io.systole.cib.document.Element;
-import io.systole.control.Reported;
-import io.systole.control.Snapshot;
+import io.systole.control.report.Reported;
 import io.systole.control.status.ClusterStatus;
 import io.systole.control.status.HostFencing;
+import io.systole.control.view.Snapshot;
 import io.systole.simulator.audit.Audit;
 import java.util.List;
 import java.util.Optional;

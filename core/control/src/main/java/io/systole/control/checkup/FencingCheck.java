@@ -1,7 +1,7 @@
 package io.systole.control.checkup;
 
-import io.systole.control.FenceDevices;
 import io.systole.control.status.HostFencing;
+import io.systole.control.view.FenceDevices;
 import io.systole.model.Commands;
 import io.systole.model.NameList;
 import io.systole.model.NodeName;

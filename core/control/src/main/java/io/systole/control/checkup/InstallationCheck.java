@@ -1,8 +1,8 @@
 package io.systole.control.checkup;
 
 import io.systole.cib.document.Element;
-import io.systole.control.CibDocument;
-import io.systole.control.TaskFailure;
+import io.systole.control.edit.CibDocument;
+import io.systole.control.report.TaskFailure;
 import io.systole.model.NameList;
 import io.systole.model.NodeName;
 import io.systole.model.Policy;

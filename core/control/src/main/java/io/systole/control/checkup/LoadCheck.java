@@ -1,11 +1,11 @@
 package io.systole.control.checkup;
 
-import io.systole.control.CibDocument;
-import io.systole.control.Drain;
-import io.systole.control.LoadReport;
-import io.systole.control.TaskFailure;
+import io.systole.control.edit.CibDocument;
+import io.systole.control.edit.Drain;
 import io.systole.control.load.LoadLimits;
 import io.systole.control.load.Loads;
+import io.systole.control.report.LoadReport;
+import io.systole.control.report.TaskFailure;
 import io.systole.model.NameList;
 import io.systole.model.NodeName;
 import java.util.ArrayList;

@@ -1,12 +1,12 @@
 package io.systole.control.checkup;
 
 import io.systole.cib.document.Element;
-import io.systole.control.ForcedMigrations;
-import io.systole.control.Migration;
-import io.systole.control.MigrationProblem;
-import io.systole.control.MissedCheck;
-import io.systole.control.Snapshot;
+import io.systole.control.edit.Migration;
 import io.systole.control.migration.Preflight;
+import io.systole.control.report.MigrationProblem;
+import io.systole.control.report.MissedCheck;
+import io.systole.control.view.Snapshot;
+import io.systole.control.workflow.ForcedMigrations;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;

@@ -1,11 +1,11 @@
 package io.systole.control.checkup;
 
 import io.systole.cib.document.Element;
-import io.systole.control.CibDocument;
-import io.systole.control.Snapshot;
+import io.systole.control.edit.CibDocument;
 import io.systole.control.status.HostStatus;
 import io.systole.control.status.MemoryShortage;
 import io.systole.control.status.PlacedResource;
+import io.systole.control.view.Snapshot;
 import io.systole.model.Commands;
 import java.util.List;
 import java.util.function.Consumer;

@@ -1,7 +1,7 @@
 package io.systole.control.checkup;
 
 import io.systole.cib.document.Element;
-import io.systole.control.CibDocument;
+import io.systole.control.edit.CibDocument;
 import io.systole.model.NodeName;
 import java.util.Optional;
 

@@ -1,11 +1,11 @@
 package io.systole.control.facts;
 
 import io.systole.cib.status.HostFact;
-import io.systole.control.MigrationProblem;
-import io.systole.control.Snapshot;
 import io.systole.control.migration.CheckResult;
 import io.systole.control.migration.Hypervisor.Guest;
 import io.systole.control.migration.Preflight;
+import io.systole.control.report.MigrationProblem;
+import io.systole.control.view.Snapshot;
 import io.systole.model.NodeName;
 import io.systole.scheduler.observe.PrimitiveState;
 import java.util.ArrayList;

@@ -5,7 +5,7 @@ import io.systole.cib.status.HistoryEntry;
 import io.systole.cib.status.HostFact;
 import io.systole.cib.status.OperationHistories;
 import io.systole.cib.status.RecordedMigration;
-import io.systole.control.CibDocument;
+import io.systole.control.edit.CibDocument;
 import io.systole.model.NodeName;
 import java.util.HashSet;
 import java.util.Set;

@@ -2,7 +2,7 @@ package io.systole.control.facts;
 
 import io.systole.cib.document.Element;
 import io.systole.cib.status.HostFact;
-import io.systole.control.CibDocument;
+import io.systole.control.edit.CibDocument;
 import io.systole.model.NodeName;
 
 /// The attribute with a host's facts, as the CIB has it.

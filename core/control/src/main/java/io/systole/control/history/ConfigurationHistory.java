@@ -2,10 +2,10 @@ package io.systole.control.history;
 
 import io.systole.cib.document.Element;
 import io.systole.cib.patch.CibVersion;
-import io.systole.control.Bookkeeping;
-import io.systole.control.CibDocument;
-import io.systole.control.ConfigurationDifference;
+import io.systole.control.edit.CibDocument;
+import io.systole.control.edit.ConfigurationDifference;
 import io.systole.control.secret.Disclosure;
+import io.systole.control.workflow.Bookkeeping;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;

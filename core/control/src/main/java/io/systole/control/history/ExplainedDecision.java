@@ -1,9 +1,9 @@
 package io.systole.control.history;
 
 import io.systole.cib.xml.CibReader;
-import io.systole.control.Bookkeeping;
-import io.systole.control.OperatorWords;
 import io.systole.control.secret.Disclosure;
+import io.systole.control.view.OperatorWords;
+import io.systole.control.workflow.Bookkeeping;
 import io.systole.model.Policy;
 import io.systole.scheduler.Scheduler;
 import io.systole.scheduler.explain.Why;

@@ -1,7 +1,7 @@
 package io.systole.control.history;
 
-import io.systole.control.FenceAction;
-import io.systole.control.PastFencing;
+import io.systole.control.report.FenceAction;
+import io.systole.control.report.PastFencing;
 import io.systole.model.NodeName;
 import java.time.Duration;
 import java.time.Instant;

@@ -2,10 +2,10 @@ package io.systole.control.history;
 
 import io.systole.cib.document.Element;
 import io.systole.cib.xml.CibReader;
-import io.systole.control.CibDocument;
-import io.systole.control.Drain;
-import io.systole.control.ResourceSettings;
-import io.systole.control.TargetRole;
+import io.systole.control.edit.CibDocument;
+import io.systole.control.edit.Drain;
+import io.systole.control.edit.ResourceSettings;
+import io.systole.control.edit.TargetRole;
 import io.systole.model.InstanceName;
 import io.systole.model.NodeName;
 import java.time.Instant;

@@ -1,8 +1,8 @@
 package io.systole.control.history;
 
 import io.systole.cib.document.Element;
-import io.systole.control.PastFencing;
-import io.systole.control.Reported;
+import io.systole.control.report.PastFencing;
+import io.systole.control.report.Reported;
 import io.systole.model.NodeName;
 import java.time.Instant;
 import java.util.ArrayList;

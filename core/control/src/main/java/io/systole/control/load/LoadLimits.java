@@ -1,6 +1,6 @@
 package io.systole.control.load;
 
-import io.systole.control.Snapshot;
+import io.systole.control.view.Snapshot;
 import io.systole.model.LenientParser;
 
 /// The shares of CPU and memory, from 0 to 1, at which a host is full.

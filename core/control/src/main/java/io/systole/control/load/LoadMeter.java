@@ -1,7 +1,7 @@
 package io.systole.control.load;
 
-import io.systole.control.LoadReport;
-import io.systole.control.LoadReport.Amount;
+import io.systole.control.report.LoadReport;
+import io.systole.control.report.LoadReport.Amount;
 import io.systole.model.NodeName;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,9 +1,9 @@
 package io.systole.control.load;
 
-import io.systole.control.CibDocument;
-import io.systole.control.LoadReport;
-import io.systole.control.LoadReport.Amount;
-import io.systole.control.Snapshot;
+import io.systole.control.edit.CibDocument;
+import io.systole.control.report.LoadReport;
+import io.systole.control.report.LoadReport.Amount;
+import io.systole.control.view.Snapshot;
 import io.systole.model.NodeName;
 import io.systole.scheduler.observe.PrimitiveState;
 import java.util.ArrayList;

@@ -2,10 +2,10 @@ package io.systole.control.migration;
 
 import io.systole.cib.document.Element;
 import io.systole.cib.status.OperationHistories;
-import io.systole.control.CibDocument;
-import io.systole.control.Drain;
-import io.systole.control.Migration;
-import io.systole.control.Snapshot;
+import io.systole.control.edit.CibDocument;
+import io.systole.control.edit.Drain;
+import io.systole.control.edit.Migration;
+import io.systole.control.view.Snapshot;
 import io.systole.model.NodeName;
 import io.systole.scheduler.migrationhistory.HiddenOperation;
 import io.systole.scheduler.observe.RunningMigration;

@@ -1,7 +1,7 @@
 package io.systole.control.migration;
 
-import io.systole.control.MigrationProblem;
-import io.systole.control.MissedCheck;
+import io.systole.control.report.MigrationProblem;
+import io.systole.control.report.MissedCheck;
 import io.systole.model.NodeName;
 import java.util.Optional;
 

@@ -1,8 +1,8 @@
 package io.systole.control.migration;
 
 import io.systole.cib.status.RecordedMigration;
-import io.systole.control.MigrationProgress;
-import io.systole.control.Snapshot;
+import io.systole.control.report.MigrationProgress;
+import io.systole.control.view.Snapshot;
 import io.systole.model.LenientParser;
 import io.systole.scheduler.observe.RunningMigration;
 import java.time.Duration;

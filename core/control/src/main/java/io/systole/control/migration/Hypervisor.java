@@ -1,6 +1,6 @@
 package io.systole.control.migration;
 
-import io.systole.control.MigrationProgress;
+import io.systole.control.report.MigrationProgress;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;

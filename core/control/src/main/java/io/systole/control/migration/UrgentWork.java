@@ -1,6 +1,6 @@
 package io.systole.control.migration;
 
-import io.systole.control.Snapshot;
+import io.systole.control.view.Snapshot;
 import io.systole.model.InstanceName;
 import io.systole.model.Task;
 import io.systole.scheduler.observe.PrimitiveState;

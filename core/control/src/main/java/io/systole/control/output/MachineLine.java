@@ -1,6 +1,6 @@
 package io.systole.control.output;
 
-import io.systole.control.DomainTrouble;
+import io.systole.control.report.DomainTrouble;
 import io.systole.control.status.ClusterStatus;
 import io.systole.control.status.PlacedResource;
 import io.systole.control.status.PlacedResource.Migration;

@@ -1,16 +1,16 @@
 package io.systole.control.output;
 
-import io.systole.control.ClusterView;
-import io.systole.control.DomainTrouble;
-import io.systole.control.Snapshot;
-import io.systole.control.request.Names;
-import io.systole.control.request.OperatedCluster;
-import io.systole.control.request.Reasons;
-import io.systole.control.request.WhyReport;
+import io.systole.control.execution.OperatedCluster;
+import io.systole.control.report.DomainTrouble;
 import io.systole.control.text.Display;
 import io.systole.control.text.HostStateText;
+import io.systole.control.text.Names;
 import io.systole.control.text.WhyText;
 import io.systole.control.text.WrappedText;
+import io.systole.control.view.ClusterView;
+import io.systole.control.view.Snapshot;
+import io.systole.control.why.Reasons;
+import io.systole.control.why.WhyReport;
 import io.systole.model.NodeName;
 import java.util.List;
 import java.util.Optional;

@@ -1,10 +1,8 @@
 package io.systole.control.output;
 
-import io.systole.control.ClusterView;
-import io.systole.control.EditedDefinitions;
-import io.systole.control.HostState;
-import io.systole.control.ResourceRelease;
-import io.systole.control.Wish;
+import io.systole.control.edit.EditedDefinitions;
+import io.systole.control.edit.ResourceRelease;
+import io.systole.control.edit.Wish;
 import io.systole.control.load.HostLoad;
 import io.systole.control.status.ClusterStatus;
 import io.systole.control.status.HostStatus;
@@ -12,6 +10,8 @@ import io.systole.control.status.PlacedResource;
 import io.systole.control.text.HostStateText;
 import io.systole.control.text.MaintenanceText;
 import io.systole.control.text.ShutdownText;
+import io.systole.control.view.ClusterView;
+import io.systole.control.view.HostState;
 import io.systole.model.NodeName;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -1,8 +1,8 @@
 package io.systole.control.request;
 
-import io.systole.control.ClusterView;
-import io.systole.control.HostState;
-import io.systole.control.Snapshot;
+import io.systole.control.view.ClusterView;
+import io.systole.control.view.HostState;
+import io.systole.control.view.Snapshot;
 import io.systole.model.NodeName;
 import java.util.Comparator;
 import java.util.Optional;

@@ -1,24 +1,25 @@
 package io.systole.control.request;
 
 import io.systole.cib.document.Element;
-import io.systole.control.ActiveOnHost;
-import io.systole.control.CibDocument;
-import io.systole.control.Drain;
-import io.systole.control.ForcedMigrations;
-import io.systole.control.Migration;
-import io.systole.control.MigrationProblem;
-import io.systole.control.MissedCheck;
-import io.systole.control.OperatorWords;
-import io.systole.control.ResourceSettings;
-import io.systole.control.Snapshot;
-import io.systole.control.Wish;
+import io.systole.control.edit.ActiveOnHost;
+import io.systole.control.edit.CibDocument;
+import io.systole.control.edit.Drain;
+import io.systole.control.edit.Migration;
+import io.systole.control.edit.ResourceSettings;
+import io.systole.control.edit.Wish;
 import io.systole.control.migration.Abort;
 import io.systole.control.migration.Preflight;
+import io.systole.control.report.MigrationProblem;
+import io.systole.control.report.MissedCheck;
 import io.systole.control.text.Answers;
 import io.systole.control.text.Display;
 import io.systole.control.text.ImpactText;
+import io.systole.control.text.Names;
 import io.systole.control.text.WhyText;
 import io.systole.control.text.WrappedText;
+import io.systole.control.view.OperatorWords;
+import io.systole.control.view.Snapshot;
+import io.systole.control.workflow.ForcedMigrations;
 import io.systole.model.InstanceName;
 import io.systole.model.NodeName;
 import io.systole.scheduler.Schedule;
@@ -116,7 +117,7 @@ public record ChangePlan(Snapshot before, Element changed, Schedule schedule, Im
     }
 
     /// The cluster with the change, before its transition.
-    Snapshot after() {
+    public Snapshot after() {
         return before.with(changed);
     }
 
@@ -140,7 +141,7 @@ public record ChangePlan(Snapshot before, Element changed, Schedule schedule, Im
     }
 
     /// Doubts that keep a VM on a drained host until an operator acts.
-    List<Doubt> blockingDoubts() {
+    public List<Doubt> blockingDoubts() {
         return impact.doubts().stream()
                 .filter(it -> !it.endsByItself())
                 .filter(it ->
@@ -245,13 +246,13 @@ public record ChangePlan(Snapshot before, Element changed, Schedule schedule, Im
                 .or(() -> isForced || !request.isChecked() ? Optional.empty() : failedChecks());
     }
 
-    String withDefects(String refusal, Request.DrainHosts drain) {
+    public String withDefects(String refusal, Request.DrainHosts drain) {
         List<MigrationProblem> defects = drain.defects(this);
         return defects.isEmpty() ? refusal : refusal + "\n" + refusal(defects);
     }
 
     /// Of what the scheduler doesn't know: under the policy `pacemaker`, or from an earlier version of `systoled`.
-    Optional<String> failedChecks() {
+    public Optional<String> failedChecks() {
         return Optional.of(problems().stream().filter(MigrationProblem::blocks).toList())
                 .filter(it -> !it.isEmpty())
                 .map(ChangePlan::refusal);
@@ -289,7 +290,7 @@ public record ChangePlan(Snapshot before, Element changed, Schedule schedule, Im
                                                 && defect.host().equals(it.host())));
     }
 
-    Stream<String> postCopyWarnings() {
+    public Stream<String> postCopyWarnings() {
         return impact.live().stream()
                 .filter(it ->
                         Transfer.of(before.observe().parameters(it.resource(), it.from()))

@@ -1,10 +1,10 @@
 package io.systole.control.request;
 
 import io.systole.cib.document.Element;
-import io.systole.control.ClusterView;
-import io.systole.control.ResourceSettings;
-import io.systole.control.ServiceCheck;
-import io.systole.control.Snapshot;
+import io.systole.control.edit.ResourceSettings;
+import io.systole.control.view.ClusterView;
+import io.systole.control.view.Snapshot;
+import io.systole.control.workflow.ServiceCheck;
 import io.systole.model.NameList;
 import io.systole.model.NodeName;
 import io.systole.model.Policy;

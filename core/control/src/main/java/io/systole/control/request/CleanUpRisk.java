@@ -1,7 +1,8 @@
 package io.systole.control.request;
 
 import io.systole.cib.document.Element;
-import io.systole.control.Snapshot;
+import io.systole.control.text.Names;
+import io.systole.control.view.Snapshot;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;

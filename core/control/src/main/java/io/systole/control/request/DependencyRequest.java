@@ -2,8 +2,8 @@ package io.systole.control.request;
 
 import io.systole.cib.document.Element;
 import io.systole.cib.xml.CibReader;
-import io.systole.control.CibDocument;
-import io.systole.control.DependencyGraph;
+import io.systole.control.edit.CibDocument;
+import io.systole.control.edit.DependencyGraph;
 import java.util.List;
 import java.util.Optional;
 

@@ -1,28 +1,28 @@
 package io.systole.control.request;
 
 import io.systole.cib.document.Element;
-import io.systole.control.ActiveOnHost;
-import io.systole.control.ClusterView;
-import io.systole.control.Drain;
-import io.systole.control.HostState;
-import io.systole.control.Migration;
-import io.systole.control.Snapshot;
-import io.systole.control.Wish;
+import io.systole.control.edit.ActiveOnHost;
+import io.systole.control.edit.Drain;
+import io.systole.control.edit.Migration;
+import io.systole.control.edit.Wish;
 import io.systole.control.quorum.Shutdown;
 import io.systole.control.text.HostStateText;
 import io.systole.control.text.ShutdownText;
+import io.systole.control.view.ClusterView;
+import io.systole.control.view.HostState;
+import io.systole.control.view.Snapshot;
 import io.systole.model.NodeName;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
 /// How the drain of hosts, or its end, will turn out, and how far it has come.
-final class DrainOutlook {
+public final class DrainOutlook {
 
     private DrainOutlook() {}
 
     /// Why hosts will not get empty, if that is certain.
-    static Optional<String> obstacles(ChangePlan plan, List<NodeName> hosts) {
+    public static Optional<String> obstacles(ChangePlan plan, List<NodeName> hosts) {
         Snapshot cluster = plan.before().with(plan.changed());
         boolean mayStay =
                 !plan.impact().stays().isEmpty()
@@ -40,7 +40,7 @@ final class DrainOutlook {
     }
 
     /// About the hosts that can't be shut down when they are empty.
-    static List<String> quorum(ChangePlan plan, List<NodeName> hosts) {
+    public static List<String> quorum(ChangePlan plan, List<NodeName> hosts) {
         var notes = new ArrayList<String>();
         var view = ClusterView.unsettled(plan.before().with(plan.changed()));
         for (NodeName host : hosts) {

@@ -1,12 +1,13 @@
 package io.systole.control.request;
 
 import io.systole.cib.document.Element;
-import io.systole.control.ActiveOnHost;
-import io.systole.control.ClusterView;
-import io.systole.control.EditedDefinitions;
-import io.systole.control.ResourceSettings;
-import io.systole.control.Snapshot;
 import io.systole.control.definition.Definition;
+import io.systole.control.edit.ActiveOnHost;
+import io.systole.control.edit.EditedDefinitions;
+import io.systole.control.edit.ResourceSettings;
+import io.systole.control.view.ClusterView;
+import io.systole.control.view.Snapshot;
+import io.systole.control.vm.VmResources;
 import io.systole.model.NameList;
 import io.systole.model.Policy;
 import java.time.Instant;

@@ -1,8 +1,8 @@
 package io.systole.control.request;
 
 import io.systole.cib.document.Element;
-import io.systole.control.ClusterView;
-import io.systole.control.ResourceSettings;
+import io.systole.control.edit.ResourceSettings;
+import io.systole.control.view.ClusterView;
 import java.time.Instant;
 import java.util.Optional;
 

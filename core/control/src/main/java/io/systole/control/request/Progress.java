@@ -1,7 +1,7 @@
 package io.systole.control.request;
 
-import io.systole.control.ClusterView;
 import io.systole.control.text.HostStateText;
+import io.systole.control.view.ClusterView;
 import io.systole.scheduler.migrationhistory.Doubt;
 import java.util.Optional;
 

@@ -1,11 +1,11 @@
 package io.systole.control.request;
 
 import io.systole.cib.document.Element;
-import io.systole.control.ActiveOnHost;
-import io.systole.control.ClusterView;
-import io.systole.control.Migration;
-import io.systole.control.ResourceSettings;
-import io.systole.control.Restart;
+import io.systole.control.edit.ActiveOnHost;
+import io.systole.control.edit.Migration;
+import io.systole.control.edit.ResourceSettings;
+import io.systole.control.view.ClusterView;
+import io.systole.control.workflow.Restart;
 import io.systole.model.NodeName;
 import java.time.Instant;
 import java.util.Optional;

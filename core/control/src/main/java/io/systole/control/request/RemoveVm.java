@@ -1,14 +1,15 @@
 package io.systole.control.request;
 
 import io.systole.cib.document.Element;
-import io.systole.control.ActiveOnHost;
-import io.systole.control.CibDocument;
-import io.systole.control.ClusterView;
-import io.systole.control.Dependencies;
-import io.systole.control.References;
-import io.systole.control.ResourceRelease;
-import io.systole.control.ResourceSettings;
-import io.systole.control.TargetRole;
+import io.systole.control.edit.ActiveOnHost;
+import io.systole.control.edit.CibDocument;
+import io.systole.control.edit.Dependencies;
+import io.systole.control.edit.References;
+import io.systole.control.edit.ResourceRelease;
+import io.systole.control.edit.ResourceSettings;
+import io.systole.control.edit.TargetRole;
+import io.systole.control.text.Names;
+import io.systole.control.view.ClusterView;
 import io.systole.model.NameList;
 import io.systole.scheduler.explain.ResourceChange;
 import java.time.Instant;

@@ -1,7 +1,8 @@
 package io.systole.control.request;
 
-import io.systole.control.Restart;
-import io.systole.control.Snapshot;
+import io.systole.control.text.Names;
+import io.systole.control.view.Snapshot;
+import io.systole.control.workflow.Restart;
 import io.systole.model.InstanceName;
 import io.systole.model.NodeName;
 import io.systole.scheduler.Schedule;
@@ -13,7 +14,7 @@ import java.util.Optional;
 
 /// The impact of a stop that an operator asked for. To the scheduler it is a setting in the configuration, with advice to undo it,
 /// and it does not know yet what starts again after a restart.
-final class RequestedStop {
+public final class RequestedStop {
     private final String resource;
     private final List<String> parts;
     private final Optional<Schedule> next;
@@ -27,7 +28,7 @@ final class RequestedStop {
                         : Optional.empty();
     }
 
-    static ImpactReport of(Snapshot changed, String resource, ImpactReport impact) {
+    public static ImpactReport of(Snapshot changed, String resource, ImpactReport impact) {
         var stop = new RequestedStop(changed, resource);
         return new ImpactReport(
                 impact.impacts().stream().map(stop::asRequested).toList(),

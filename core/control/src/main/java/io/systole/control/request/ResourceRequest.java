@@ -1,7 +1,7 @@
 package io.systole.control.request;
 
 import io.systole.cib.document.Element;
-import io.systole.control.ResourceSettings;
+import io.systole.control.edit.ResourceSettings;
 
 /// A request about a single resource, which keeps the operator's reason.
 public sealed interface ResourceRequest extends Request

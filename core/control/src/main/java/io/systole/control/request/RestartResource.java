@@ -1,10 +1,10 @@
 package io.systole.control.request;
 
 import io.systole.cib.document.Element;
-import io.systole.control.ActiveOnHost;
-import io.systole.control.ClusterView;
-import io.systole.control.ResourceSettings;
-import io.systole.control.Restart;
+import io.systole.control.edit.ActiveOnHost;
+import io.systole.control.edit.ResourceSettings;
+import io.systole.control.view.ClusterView;
+import io.systole.control.workflow.Restart;
 import java.time.Instant;
 import java.util.Optional;
 

@@ -1,9 +1,9 @@
 package io.systole.control.request;
 
 import io.systole.cib.document.Element;
-import io.systole.control.CibDocument;
-import io.systole.control.ClusterView;
-import io.systole.control.EarlierConfiguration;
+import io.systole.control.edit.CibDocument;
+import io.systole.control.view.ClusterView;
+import io.systole.control.workflow.EarlierConfiguration;
 import java.time.Instant;
 import java.util.Optional;
 

@@ -1,10 +1,11 @@
 package io.systole.control.request;
 
 import io.systole.cib.document.Element;
-import io.systole.control.ActiveOnHost;
-import io.systole.control.ClusterView;
-import io.systole.control.ResourceSettings;
-import io.systole.control.TargetRole;
+import io.systole.control.edit.ActiveOnHost;
+import io.systole.control.edit.ResourceSettings;
+import io.systole.control.edit.TargetRole;
+import io.systole.control.text.Names;
+import io.systole.control.view.ClusterView;
 import java.time.Instant;
 import java.util.Optional;
 

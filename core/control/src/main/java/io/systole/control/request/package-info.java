@@ -1,6 +1,6 @@
-/// What an operator wants of a cluster: requests with their plans and progress.
+/// What an operator wants of a cluster. Each request has its change of the CIB, its effects and its progress.
 ///
-/// The same for a live cluster, a rehearsed one, the command line and the API.
+/// The requests are one sealed family, so Java requires them to share a package.
 @NullMarked
 package io.systole.control.request;
 

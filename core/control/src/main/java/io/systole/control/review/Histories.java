@@ -2,7 +2,7 @@ package io.systole.control.review;
 
 import io.systole.cib.document.Element;
 import io.systole.cib.status.OperationHistories;
-import io.systole.control.CibDocument;
+import io.systole.control.edit.CibDocument;
 import io.systole.control.history.PastOperation;
 import io.systole.model.NodeName;
 import io.systole.model.Task;

@@ -3,7 +3,7 @@ package io.systole.control.review;
 import io.systole.cib.document.Element;
 import io.systole.cib.secret.Secrets;
 import io.systole.cib.xml.CibReader;
-import io.systole.control.OperatorWords;
+import io.systole.control.view.OperatorWords;
 import io.systole.model.NodeName;
 import io.systole.model.Policy;
 import io.systole.model.Task;

@@ -2,7 +2,7 @@ package io.systole.control.review;
 
 import io.systole.cib.document.Element;
 import io.systole.cib.xml.CibReader;
-import io.systole.control.CibDocument;
+import io.systole.control.edit.CibDocument;
 import io.systole.control.history.NewOperations;
 import io.systole.control.history.PastOperation;
 import io.systole.model.NaturalOrder;

@@ -1,8 +1,8 @@
 package io.systole.control.status;
 
-import io.systole.control.ClusterView;
-import io.systole.control.HostState;
 import io.systole.control.text.HostStateText;
+import io.systole.control.view.ClusterView;
+import io.systole.control.view.HostState;
 import io.systole.model.NodeName;
 import io.systole.scheduler.observe.PrimitiveState;
 import java.util.LinkedHashMap;

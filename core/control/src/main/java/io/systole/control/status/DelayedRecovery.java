@@ -1,9 +1,9 @@
 package io.systole.control.status;
 
-import io.systole.control.CibDocument;
-import io.systole.control.Snapshot;
+import io.systole.control.edit.CibDocument;
 import io.systole.control.migration.Abort;
 import io.systole.control.migration.UrgentWork;
+import io.systole.control.view.Snapshot;
 import io.systole.model.NodeName;
 import io.systole.scheduler.observe.RunningMigration;
 import java.util.Comparator;

@@ -1,7 +1,7 @@
 package io.systole.control.status;
 
 import io.systole.cib.status.FailedCheck;
-import io.systole.control.DomainTrouble;
+import io.systole.control.report.DomainTrouble;
 import io.systole.control.status.Protection.Level;
 import java.util.List;
 import java.util.Optional;

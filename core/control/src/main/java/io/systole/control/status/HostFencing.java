@@ -1,12 +1,12 @@
 package io.systole.control.status;
 
 import io.systole.cib.document.Element;
-import io.systole.control.CibDocument;
 import io.systole.control.Cluster;
-import io.systole.control.FenceDevices;
-import io.systole.control.PastFencing;
-import io.systole.control.Reported;
-import io.systole.control.Snapshot;
+import io.systole.control.edit.CibDocument;
+import io.systole.control.report.PastFencing;
+import io.systole.control.report.Reported;
+import io.systole.control.view.FenceDevices;
+import io.systole.control.view.Snapshot;
 import io.systole.model.NodeName;
 import io.systole.scheduler.observe.PrimitiveState;
 import java.util.ArrayList;

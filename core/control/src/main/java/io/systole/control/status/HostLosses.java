@@ -1,11 +1,11 @@
 package io.systole.control.status;
 
-import io.systole.control.CibDocument;
-import io.systole.control.ClusterView;
-import io.systole.control.FenceDevices;
-import io.systole.control.Snapshot;
+import io.systole.control.edit.CibDocument;
 import io.systole.control.quorum.QuorumLoss;
 import io.systole.control.quorum.Votes;
+import io.systole.control.view.ClusterView;
+import io.systole.control.view.FenceDevices;
+import io.systole.control.view.Snapshot;
 import io.systole.model.NodeName;
 import io.systole.simulator.audit.LossTrial;
 import io.systole.simulator.audit.LossTrial.Reach;

@@ -1,12 +1,12 @@
 package io.systole.control.status;
 
 import io.systole.cib.document.Element;
-import io.systole.control.ClusterView;
-import io.systole.control.Drain;
-import io.systole.control.HostState;
+import io.systole.control.edit.Drain;
 import io.systole.control.quorum.Shutdown;
 import io.systole.control.text.HostStateText;
 import io.systole.control.text.ShutdownText;
+import io.systole.control.view.ClusterView;
+import io.systole.control.view.HostState;
 import io.systole.model.NodeName;
 import java.time.Instant;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.systole.control.status;
 
-import io.systole.control.ClusterView;
+import io.systole.control.view.ClusterView;
 import io.systole.model.NodeName;
 import io.systole.scheduler.observe.Observation;
 import java.util.List;

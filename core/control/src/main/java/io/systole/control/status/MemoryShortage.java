@@ -1,6 +1,6 @@
 package io.systole.control.status;
 
-import io.systole.control.Snapshot;
+import io.systole.control.view.Snapshot;
 import io.systole.model.NodeName;
 import java.util.ArrayList;
 import java.util.HashMap;

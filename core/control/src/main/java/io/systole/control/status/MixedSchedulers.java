@@ -1,7 +1,7 @@
 package io.systole.control.status;
 
-import io.systole.control.CibDocument;
-import io.systole.control.Snapshot;
+import io.systole.control.edit.CibDocument;
+import io.systole.control.view.Snapshot;
 import io.systole.model.NameList;
 import io.systole.model.NodeName;
 import io.systole.model.Policy;

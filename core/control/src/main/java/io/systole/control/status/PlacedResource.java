@@ -1,8 +1,8 @@
 package io.systole.control.status;
 
 import io.systole.cib.status.MigrationRoute;
-import io.systole.control.MigrationProgress;
-import io.systole.control.Wish;
+import io.systole.control.edit.Wish;
+import io.systole.control.report.MigrationProgress;
 import io.systole.model.NodeName;
 import java.time.Duration;
 import java.time.Instant;

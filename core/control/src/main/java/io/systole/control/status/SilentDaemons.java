@@ -1,9 +1,9 @@
 package io.systole.control.status;
 
-import io.systole.control.CibDocument;
-import io.systole.control.LoadReport;
-import io.systole.control.Snapshot;
-import io.systole.control.TaskFailure;
+import io.systole.control.edit.CibDocument;
+import io.systole.control.report.LoadReport;
+import io.systole.control.report.TaskFailure;
+import io.systole.control.view.Snapshot;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package io.systole.control.text;
 
-import io.systole.control.OperatorWords;
+import io.systole.control.view.OperatorWords;
 import io.systole.scheduler.explain.NodeChoice;
 import io.systole.scheduler.explain.Why;
 import io.systole.scheduler.explain.WhyNot;

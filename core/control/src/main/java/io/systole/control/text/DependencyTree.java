@@ -1,10 +1,10 @@
 package io.systole.control.text;
 
-import io.systole.control.Dependencies;
-import io.systole.control.Dependencies.Colocation;
-import io.systole.control.Dependencies.Kind;
-import io.systole.control.Dependencies.Ordering;
-import io.systole.control.DependencyGraph;
+import io.systole.control.edit.Dependencies;
+import io.systole.control.edit.Dependencies.Colocation;
+import io.systole.control.edit.Dependencies.Kind;
+import io.systole.control.edit.Dependencies.Ordering;
+import io.systole.control.edit.DependencyGraph;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashSet;

@@ -1,10 +1,10 @@
 package io.systole.control.text;
 
-import io.systole.control.ClusterView;
-import io.systole.control.Drain;
-import io.systole.control.HostState;
-import io.systole.control.MaintenanceRun;
-import io.systole.control.PastFencing;
+import io.systole.control.edit.Drain;
+import io.systole.control.report.PastFencing;
+import io.systole.control.view.ClusterView;
+import io.systole.control.view.HostState;
+import io.systole.control.workflow.MaintenanceRun;
 import io.systole.model.NodeName;
 import io.systole.scheduler.migrationhistory.Doubt;
 import io.systole.scheduler.observe.PrimitiveState;

@@ -1,12 +1,12 @@
 package io.systole.control.text;
 
 import io.systole.cib.document.Element;
-import io.systole.control.CibDocument;
-import io.systole.control.MaintenanceRun;
-import io.systole.control.MaintenanceRun.Remark;
-import io.systole.control.MaintenanceRun.State;
-import io.systole.control.RunTerms;
-import io.systole.control.Snapshot;
+import io.systole.control.edit.CibDocument;
+import io.systole.control.view.Snapshot;
+import io.systole.control.workflow.MaintenanceRun;
+import io.systole.control.workflow.MaintenanceRun.Remark;
+import io.systole.control.workflow.MaintenanceRun.State;
+import io.systole.control.workflow.RunTerms;
 import io.systole.model.NameList;
 import io.systole.model.NodeName;
 import java.time.Duration;

@@ -2,7 +2,7 @@ package io.systole.control.text;
 
 import static java.util.stream.Collectors.joining;
 
-import io.systole.control.OperatorWords;
+import io.systole.control.view.OperatorWords;
 import io.systole.scheduler.explain.Cause;
 import io.systole.scheduler.explain.NodeChoice;
 import io.systole.scheduler.explain.NodeRating;

@@ -1,7 +1,7 @@
 package io.systole.control.xen;
 
-import io.systole.control.DomainTrouble;
-import io.systole.control.DomainTrouble.Kind;
+import io.systole.control.report.DomainTrouble;
+import io.systole.control.report.DomainTrouble.Kind;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;

@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.systole.cib.document.Element;
 import io.systole.cib.xml.XmlTreeReader;
-import io.systole.control.FenceAction;
-import io.systole.control.PastFencing;
 import io.systole.control.history.HostEvent.Kind;
+import io.systole.control.report.FenceAction;
+import io.systole.control.report.PastFencing;
 import io.systole.model.NodeName;
 import java.io.StringReader;
 import java.time.Duration;

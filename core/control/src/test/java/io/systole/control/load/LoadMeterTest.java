@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.systole.control.LoadReport;
+import io.systole.control.report.LoadReport;
 import io.systole.model.NodeName;
 import java.time.Instant;
 import java.util.List;

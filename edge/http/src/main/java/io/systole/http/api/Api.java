@@ -1,8 +1,8 @@
 package io.systole.http.api;
 
 import io.systole.control.Cluster;
+import io.systole.control.execution.OperatedCluster;
 import io.systole.control.history.PastDocuments;
-import io.systole.control.request.OperatedCluster;
 import io.systole.http.api.Answer.Text;
 import io.systole.http.feed.ClusterFeed;
 import io.systole.model.NodeName;

@@ -1,9 +1,9 @@
 package io.systole.http.api;
 
-import io.systole.control.ClusterView;
-import io.systole.control.ResourceSettings;
 import io.systole.control.balance.BalanceMove;
 import io.systole.control.balance.BalancePlan;
+import io.systole.control.edit.ResourceSettings;
+import io.systole.control.view.ClusterView;
 import io.systole.http.api.Answer.Data;
 import io.systole.http.api.Route.Verb;
 import io.systole.http.feed.ClusterFeed;

@@ -1,14 +1,14 @@
 package io.systole.http.api;
 
 import io.systole.control.Cluster;
-import io.systole.control.Snapshot;
+import io.systole.control.execution.OperatedCluster;
+import io.systole.control.execution.Submission;
+import io.systole.control.execution.Submission.Checked;
+import io.systole.control.plan.RunPlan;
 import io.systole.control.request.ChangePlan;
-import io.systole.control.request.OperatedCluster;
 import io.systole.control.request.Progress;
 import io.systole.control.request.Request;
-import io.systole.control.request.RunPlan;
-import io.systole.control.request.Submission;
-import io.systole.control.request.Submission.Checked;
+import io.systole.control.view.Snapshot;
 import io.systole.http.feed.ClusterFeed;
 import io.systole.model.NodeName;
 import io.systole.scheduler.outage.ResourceImpact.Outage;

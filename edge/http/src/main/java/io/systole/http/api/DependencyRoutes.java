@@ -2,9 +2,9 @@ package io.systole.http.api;
 
 import io.systole.cib.document.Element;
 import io.systole.control.request.Depend;
-import io.systole.control.request.Names;
 import io.systole.control.request.Request;
 import io.systole.control.request.Separate;
+import io.systole.control.text.Names;
 import io.systole.http.api.Answer.Accepted;
 import io.systole.http.api.Changes.Outages;
 import io.systole.http.api.Route.Verb;

@@ -2,12 +2,12 @@ package io.systole.http.api;
 
 import io.systole.cib.document.Element;
 import io.systole.control.Cluster;
-import io.systole.control.FenceAction;
-import io.systole.control.FenceDevices;
-import io.systole.control.PastFencing;
-import io.systole.control.Reported;
-import io.systole.control.Snapshot;
+import io.systole.control.report.FenceAction;
+import io.systole.control.report.PastFencing;
+import io.systole.control.report.Reported;
 import io.systole.control.status.HostFencing;
+import io.systole.control.view.FenceDevices;
+import io.systole.control.view.Snapshot;
 import io.systole.http.api.Answer.Accepted;
 import io.systole.http.api.Answer.Data;
 import io.systole.http.api.Route.Verb;

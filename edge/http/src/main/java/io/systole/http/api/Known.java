@@ -1,8 +1,8 @@
 package io.systole.http.api;
 
 import io.systole.cib.document.Element;
-import io.systole.control.CibDocument;
-import io.systole.control.request.Names;
+import io.systole.control.edit.CibDocument;
+import io.systole.control.text.Names;
 import io.systole.model.NodeName;
 import java.util.List;
 

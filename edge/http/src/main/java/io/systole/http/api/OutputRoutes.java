@@ -1,7 +1,7 @@
 package io.systole.http.api;
 
-import io.systole.control.CibDocument;
-import io.systole.control.request.OperatedCluster;
+import io.systole.control.edit.CibDocument;
+import io.systole.control.execution.OperatedCluster;
 import io.systole.http.client.OutputRequest;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;

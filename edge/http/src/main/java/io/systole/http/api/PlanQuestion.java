@@ -1,15 +1,15 @@
 package io.systole.http.api;
 
 import io.systole.cib.document.Element;
+import io.systole.control.plan.Supposition;
 import io.systole.control.request.Depend;
-import io.systole.control.request.Names;
 import io.systole.control.request.RelocateResource;
 import io.systole.control.request.Request;
 import io.systole.control.request.RestartResource;
 import io.systole.control.request.Separate;
 import io.systole.control.request.StartResource;
 import io.systole.control.request.StopResource;
-import io.systole.control.request.Supposition;
+import io.systole.control.text.Names;
 import io.systole.model.NodeName;
 import java.util.ArrayList;
 import java.util.List;

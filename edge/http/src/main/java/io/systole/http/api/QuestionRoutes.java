@@ -1,11 +1,11 @@
 package io.systole.http.api;
 
 import io.systole.control.Cluster;
-import io.systole.control.DaemonReports;
-import io.systole.control.Drain;
-import io.systole.control.HostChecks;
-import io.systole.control.request.PlanReport;
-import io.systole.control.request.WhyReport;
+import io.systole.control.edit.Drain;
+import io.systole.control.plan.PlanReport;
+import io.systole.control.report.DaemonReports;
+import io.systole.control.report.HostChecks;
+import io.systole.control.why.WhyReport;
 import io.systole.http.api.Answer.Data;
 import io.systole.http.feed.ClusterFeed;
 import io.systole.http.feed.Picture;

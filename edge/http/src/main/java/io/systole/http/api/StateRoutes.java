@@ -1,6 +1,6 @@
 package io.systole.http.api;
 
-import io.systole.control.Dependencies;
+import io.systole.control.edit.Dependencies;
 import io.systole.control.quorum.Votes;
 import io.systole.control.status.ClusterStatus;
 import io.systole.control.status.PlacedResource;

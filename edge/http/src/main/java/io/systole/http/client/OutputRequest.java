@@ -1,8 +1,8 @@
 package io.systole.http.client;
 
+import io.systole.control.execution.OperatedCluster;
 import io.systole.control.output.AnsiColors;
 import io.systole.control.output.Query;
-import io.systole.control.request.OperatedCluster;
 import io.systole.control.text.Display;
 import io.systole.http.json.Json;
 import io.systole.model.Tool;

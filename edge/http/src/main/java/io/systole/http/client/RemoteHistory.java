@@ -2,8 +2,6 @@ package io.systole.http.client;
 
 import io.systole.cib.document.Element;
 import io.systole.cib.status.FailedCheck;
-import io.systole.control.PastFencing;
-import io.systole.control.Reported;
 import io.systole.control.history.ClusterHistory.Gap;
 import io.systole.control.history.ExplainedDecision;
 import io.systole.control.history.ExplainedDecision.ExplainedMovement;
@@ -14,6 +12,8 @@ import io.systole.control.history.Movement;
 import io.systole.control.history.Movement.Manner;
 import io.systole.control.history.Movement.Result;
 import io.systole.control.history.PastDecisions;
+import io.systole.control.report.PastFencing;
+import io.systole.control.report.Reported;
 import io.systole.control.secret.Disclosure;
 import io.systole.http.client.RemoteException.Reason;
 import io.systole.model.NodeName;

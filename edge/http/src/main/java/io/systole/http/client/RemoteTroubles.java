@@ -1,6 +1,6 @@
 package io.systole.http.client;
 
-import io.systole.control.DomainTrouble;
+import io.systole.control.report.DomainTrouble;
 import java.time.Duration;
 import java.util.List;
 

@@ -1,8 +1,8 @@
 package io.systole.http.feed;
 
-import io.systole.control.PastFencing;
-import io.systole.control.TaskFailure;
 import io.systole.control.load.HostLoad;
+import io.systole.control.report.PastFencing;
+import io.systole.control.report.TaskFailure;
 import io.systole.control.status.ClusterStatus;
 import io.systole.control.status.HostStatus;
 import io.systole.control.status.HostStatus.DrainStatus;

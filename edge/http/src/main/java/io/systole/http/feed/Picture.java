@@ -1,9 +1,9 @@
 package io.systole.http.feed;
 
 import io.systole.cib.document.Element;
-import io.systole.control.ClusterView;
-import io.systole.control.Snapshot;
 import io.systole.control.status.ClusterStatus;
+import io.systole.control.view.ClusterView;
+import io.systole.control.view.Snapshot;
 import io.systole.http.json.Json;
 import java.time.Instant;
 

@@ -1,9 +1,9 @@
 package io.systole.pacemaker.live;
 
 import io.systole.cib.document.Element;
-import io.systole.control.CibDocument;
-import io.systole.control.TaskFailure;
-import io.systole.control.TaskStatus;
+import io.systole.control.edit.CibDocument;
+import io.systole.control.report.TaskFailure;
+import io.systole.control.report.TaskStatus;
 import io.systole.model.NodeName;
 import io.systole.pacemaker.tools.PacemakerTools;
 import io.systole.pacemaker.tools.ToolException;

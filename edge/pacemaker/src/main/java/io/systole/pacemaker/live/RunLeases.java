@@ -1,6 +1,6 @@
 package io.systole.pacemaker.live;
 
-import io.systole.control.RunCommand;
+import io.systole.control.report.RunCommand;
 import io.systole.pacemaker.tools.PacemakerTools;
 import io.systole.pacemaker.tools.ToolException;
 import java.time.Instant;

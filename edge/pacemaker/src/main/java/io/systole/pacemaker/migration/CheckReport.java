@@ -2,9 +2,9 @@ package io.systole.pacemaker.migration;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.systole.control.MigrationProblem;
-import io.systole.control.MissedCheck.Reason;
 import io.systole.control.migration.CheckResult;
+import io.systole.control.report.MigrationProblem;
+import io.systole.control.report.MissedCheck.Reason;
 import io.systole.model.LenientParser;
 import io.systole.model.NodeName;
 import io.systole.pacemaker.tools.PacemakerTools;

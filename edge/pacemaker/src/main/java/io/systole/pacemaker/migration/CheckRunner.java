@@ -1,15 +1,15 @@
 package io.systole.pacemaker.migration;
 
 import io.systole.cib.document.Element;
-import io.systole.control.CibDocument;
-import io.systole.control.MissedCheck;
-import io.systole.control.MissedCheck.Reason;
-import io.systole.control.Snapshot;
-import io.systole.control.TaskStatus;
+import io.systole.control.edit.CibDocument;
 import io.systole.control.facts.DefectFinder;
 import io.systole.control.migration.CheckResult;
 import io.systole.control.migration.Hypervisor.Guest;
 import io.systole.control.migration.Preflight;
+import io.systole.control.report.MissedCheck;
+import io.systole.control.report.MissedCheck.Reason;
+import io.systole.control.report.TaskStatus;
+import io.systole.control.view.Snapshot;
 import io.systole.model.NodeName;
 import io.systole.pacemaker.facts.FactReporter;
 import io.systole.pacemaker.tools.PacemakerTools;

@@ -1,11 +1,11 @@
 package io.systole.pacemaker.migration;
 
 import io.systole.cib.status.MigrationReport;
-import io.systole.control.MigrationProgress;
-import io.systole.control.Snapshot;
-import io.systole.control.TaskStatus;
 import io.systole.control.migration.Hypervisor;
 import io.systole.control.migration.MigrationSupervisor;
+import io.systole.control.report.MigrationProgress;
+import io.systole.control.report.TaskStatus;
+import io.systole.control.view.Snapshot;
 import io.systole.model.NodeName;
 import io.systole.pacemaker.tools.PacemakerTools;
 import io.systole.pacemaker.tools.ToolException;

@@ -1,9 +1,9 @@
 package io.systole.pacemaker.migration;
 
-import io.systole.control.MigrationProblem;
-import io.systole.control.MissedCheck.Reason;
 import io.systole.control.migration.CheckResult;
 import io.systole.control.migration.Hypervisor.Guest;
+import io.systole.control.report.MigrationProblem;
+import io.systole.control.report.MissedCheck.Reason;
 import io.systole.model.NodeName;
 import io.systole.pacemaker.tools.RootHelper;
 import java.io.IOException;

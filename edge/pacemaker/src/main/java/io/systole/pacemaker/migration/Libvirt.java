@@ -1,7 +1,7 @@
 package io.systole.pacemaker.migration;
 
-import io.systole.control.MigrationProgress;
 import io.systole.control.migration.Hypervisor;
+import io.systole.control.report.MigrationProgress;
 import io.systole.pacemaker.tools.Programs;
 import io.systole.pacemaker.tools.ToolException;
 import java.nio.file.Path;

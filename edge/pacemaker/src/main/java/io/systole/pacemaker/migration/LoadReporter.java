@@ -1,11 +1,11 @@
 package io.systole.pacemaker.migration;
 
 import io.systole.cib.document.Element;
-import io.systole.control.CibDocument;
-import io.systole.control.LoadReport;
-import io.systole.control.Snapshot;
-import io.systole.control.TaskStatus;
+import io.systole.control.edit.CibDocument;
 import io.systole.control.load.LoadMeter;
+import io.systole.control.report.LoadReport;
+import io.systole.control.report.TaskStatus;
+import io.systole.control.view.Snapshot;
 import io.systole.model.NodeName;
 import io.systole.pacemaker.migration.DomainNames.Name;
 import io.systole.pacemaker.tools.PacemakerTools;

@@ -1,9 +1,9 @@
 package io.systole.pacemaker.migration;
 
-import io.systole.control.LoadReport.Amount;
-import io.systole.control.Snapshot;
 import io.systole.control.load.LoadMeter;
 import io.systole.control.load.LoadMeter.Counter;
+import io.systole.control.report.LoadReport.Amount;
+import io.systole.control.view.Snapshot;
 import io.systole.model.NodeName;
 import io.systole.pacemaker.migration.DomainNames.Name;
 import io.systole.pacemaker.tools.Programs;

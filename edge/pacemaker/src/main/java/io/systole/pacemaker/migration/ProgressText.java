@@ -1,6 +1,6 @@
 package io.systole.pacemaker.migration;
 
-import io.systole.control.MigrationProgress;
+import io.systole.control.report.MigrationProgress;
 import io.systole.model.LenientParser;
 import java.util.Locale;
 import java.util.Map;

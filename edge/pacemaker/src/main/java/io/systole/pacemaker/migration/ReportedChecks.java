@@ -1,11 +1,11 @@
 package io.systole.pacemaker.migration;
 
 import io.systole.cib.document.Element;
-import io.systole.control.CibDocument;
-import io.systole.control.HostChecks;
+import io.systole.control.edit.CibDocument;
 import io.systole.control.migration.CheckResult;
 import io.systole.control.migration.HostAnswer;
 import io.systole.control.migration.Preflight;
+import io.systole.control.report.HostChecks;
 import io.systole.model.NodeName;
 import io.systole.pacemaker.handover.Handover;
 import io.systole.pacemaker.tools.PacemakerTools;

@@ -3,7 +3,7 @@ package io.systole.pacemaker.migration;
 import io.systole.cib.document.Element;
 import io.systole.cib.status.OperationHistories;
 import io.systole.cib.status.RecordedMigration;
-import io.systole.control.MigrationProgress;
+import io.systole.control.report.MigrationProgress;
 import io.systole.pacemaker.tools.PacemakerTools;
 import io.systole.pacemaker.tools.ToolException;
 import java.time.Duration;

@@ -2,8 +2,8 @@ package io.systole.pacemaker.tools;
 
 import io.systole.cib.document.Element;
 import io.systole.cib.rule.DateText;
-import io.systole.control.FenceAction;
-import io.systole.control.PastFencing;
+import io.systole.control.report.FenceAction;
+import io.systole.control.report.PastFencing;
 import io.systole.model.NodeName;
 import java.time.Instant;
 import java.util.Optional;

@@ -1,8 +1,8 @@
 package io.systole.pacemaker.xen;
 
 import io.systole.cib.document.Element;
-import io.systole.control.DomainTrouble;
-import io.systole.control.TaskStatus;
+import io.systole.control.report.DomainTrouble;
+import io.systole.control.report.TaskStatus;
 import io.systole.control.xen.Domain;
 import io.systole.control.xen.Removal;
 import io.systole.control.xen.Sighting;

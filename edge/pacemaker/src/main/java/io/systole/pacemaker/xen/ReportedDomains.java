@@ -1,7 +1,7 @@
 package io.systole.pacemaker.xen;
 
 import io.systole.cib.document.Element;
-import io.systole.control.DomainTrouble;
+import io.systole.control.report.DomainTrouble;
 import io.systole.control.xen.Sighting;
 import io.systole.control.xen.XenProblems;
 import io.systole.control.xen.XenResources;

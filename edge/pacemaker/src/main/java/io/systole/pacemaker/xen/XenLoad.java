@@ -1,7 +1,7 @@
 package io.systole.pacemaker.xen;
 
-import io.systole.control.LoadReport;
 import io.systole.control.load.LoadMeter;
+import io.systole.control.report.LoadReport;
 import io.systole.control.xen.Domain;
 import java.io.IOException;
 import java.time.Instant;

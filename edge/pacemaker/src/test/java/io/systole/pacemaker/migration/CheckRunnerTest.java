@@ -6,13 +6,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.cib.document.Element;
 import io.systole.cib.xml.XmlTreeReader;
-import io.systole.control.DaemonReports;
-import io.systole.control.HostChecks;
-import io.systole.control.MissedCheck;
-import io.systole.control.Snapshot;
-import io.systole.control.TaskStatus;
+import io.systole.control.report.DaemonReports;
+import io.systole.control.report.HostChecks;
+import io.systole.control.report.MissedCheck;
+import io.systole.control.report.TaskStatus;
 import io.systole.control.request.ChangePlan;
 import io.systole.control.request.Request;
+import io.systole.control.view.Snapshot;
 import io.systole.model.NodeName;
 import io.systole.model.Policy;
 import io.systole.pacemaker.facts.FactReporter;

@@ -6,10 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.cib.xml.XmlTreeReader;
-import io.systole.control.LoadReport;
-import io.systole.control.Snapshot;
 import io.systole.control.load.HostLoad;
 import io.systole.control.load.Loads;
+import io.systole.control.report.LoadReport;
+import io.systole.control.view.Snapshot;
 import io.systole.model.NodeName;
 import io.systole.model.Policy;
 import io.systole.pacemaker.live.FailingTasks;

@@ -3,8 +3,8 @@ package io.systole.pacemaker.migration;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import io.systole.control.LoadReport;
 import io.systole.control.load.LoadMeter;
+import io.systole.control.report.LoadReport;
 import io.systole.pacemaker.tools.Programs;
 import io.systole.pacemaker.tools.ToolException;
 import java.io.IOException;

@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.cib.document.Element;
 import io.systole.cib.xml.XmlTreeReader;
-import io.systole.control.MigrationProblem;
-import io.systole.control.MissedCheck;
 import io.systole.control.migration.CheckResult;
+import io.systole.control.report.MigrationProblem;
+import io.systole.control.report.MissedCheck;
 import io.systole.pacemaker.tools.PacemakerTools;
 import io.systole.pacemaker.tools.Programs;
 import java.io.StringReader;

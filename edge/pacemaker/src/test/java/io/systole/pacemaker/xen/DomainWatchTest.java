@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.cib.document.Element;
 import io.systole.cib.xml.XmlTreeReader;
-import io.systole.control.DomainTrouble;
+import io.systole.control.report.DomainTrouble;
 import io.systole.model.NodeName;
 import io.systole.pacemaker.live.FailingTasks;
 import io.systole.pacemaker.tools.PacemakerTools;

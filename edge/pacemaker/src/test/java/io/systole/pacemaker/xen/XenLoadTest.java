@@ -3,8 +3,8 @@ package io.systole.pacemaker.xen;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import io.systole.control.LoadReport;
 import io.systole.control.load.LoadMeter;
+import io.systole.control.report.LoadReport;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.Map;

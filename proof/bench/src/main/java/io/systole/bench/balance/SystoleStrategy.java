@@ -1,10 +1,10 @@
 package io.systole.bench.balance;
 
-import io.systole.control.LoadReport;
 import io.systole.control.balance.AutoBalance;
 import io.systole.control.load.LoadLimits;
 import io.systole.control.load.LoadMeter;
 import io.systole.control.load.Loads;
+import io.systole.control.report.LoadReport;
 import io.systole.model.NodeName;
 import java.time.Instant;
 import java.util.HashMap;

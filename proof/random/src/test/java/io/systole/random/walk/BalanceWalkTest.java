@@ -5,12 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.cib.document.Element;
-import io.systole.control.ClusterView;
-import io.systole.control.FollowUp;
-import io.systole.control.ResourceSettings;
-import io.systole.control.Snapshot;
 import io.systole.control.balance.BalanceMove;
 import io.systole.control.balance.BalancePlan;
+import io.systole.control.edit.ResourceSettings;
+import io.systole.control.view.ClusterView;
+import io.systole.control.view.Snapshot;
+import io.systole.control.workflow.FollowUp;
 import io.systole.model.NodeName;
 import io.systole.model.Policy;
 import io.systole.rehearsal.RehearsedCluster;

@@ -2,8 +2,8 @@ package io.systole.random.walk;
 
 import io.systole.cib.document.Element;
 import io.systole.cib.status.FailedCheck;
-import io.systole.control.FailedChecks;
-import io.systole.control.Snapshot;
+import io.systole.control.view.Snapshot;
+import io.systole.control.workflow.FailedChecks;
 import io.systole.model.NodeName;
 import io.systole.model.Policy;
 import io.systole.rehearsal.RehearsedCluster;

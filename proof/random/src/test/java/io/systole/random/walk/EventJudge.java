@@ -1,10 +1,10 @@
 package io.systole.random.walk;
 
 import io.systole.cib.document.Element;
-import io.systole.control.FailedChecks;
 import io.systole.control.history.ClusterEvent;
 import io.systole.control.history.ClusterEvents;
 import io.systole.control.history.HostEvent;
+import io.systole.control.workflow.FailedChecks;
 import io.systole.model.NodeName;
 import io.systole.model.Task;
 import io.systole.rehearsal.AgentCall;

@@ -1,11 +1,11 @@
 package io.systole.random.walk;
 
-import io.systole.control.ClusterView;
-import io.systole.control.Snapshot;
 import io.systole.control.status.ClusterStatus;
 import io.systole.control.status.HostStatus;
 import io.systole.control.status.PlacedResource;
 import io.systole.control.status.Protection;
+import io.systole.control.view.ClusterView;
+import io.systole.control.view.Snapshot;
 import io.systole.model.InstanceName;
 import io.systole.model.NodeName;
 import io.systole.model.Policy;

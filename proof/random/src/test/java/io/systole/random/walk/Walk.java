@@ -1,6 +1,6 @@
 package io.systole.random.walk;
 
-import io.systole.control.Drain;
+import io.systole.control.edit.Drain;
 import io.systole.model.NodeName;
 import io.systole.model.Task;
 import io.systole.random.walk.Event.Kind;

@@ -1,0 +1,143 @@
+package io.systole.control.edit;
+
+import io.systole.cib.document.Edit;
+import io.systole.cib.document.Element;
+import io.systole.cib.secret.Secrets;
+import io.systole.control.secret.Disclosure;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/// What differs between two configurations, a line for each setting: `node xen1: standby = on (was off)`.
+public final class ConfigurationDifference {
+    /// @param text as it is shown, without what it belongs to
+    private record Setting(String text, String name, String value) {}
+
+    private final List<String> lines = new ArrayList<>();
+
+    private final Secrets secrets;
+    private final Disclosure disclosure;
+
+    private ConfigurationDifference(Secrets secrets, Disclosure disclosure) {
+        this.secrets = secrets;
+        this.disclosure = disclosure;
+    }
+
+    /// With secrets masked.
+    public static List<String> between(Element before, Element after) {
+        return between(before, after, Disclosure.MASKED);
+    }
+
+    public static List<String> between(Element before, Element after, Disclosure disclosure) {
+        if (CibDocument.isSame(before, after)) return List.of();
+        var difference = new ConfigurationDifference(Secrets.of(before, after), disclosure);
+        var old = things(before);
+        var now = things(after);
+        old.forEach((name, thing) -> {
+            if (!now.containsKey(name))
+                difference.lines.add(name + " removed" + difference.summary(thing));
+        });
+        now.forEach((name, thing) -> difference.compare(name, old.get(name), thing));
+        return List.copyOf(difference.lines);
+    }
+
+    /// Nodes, resources, constraints and so on, by what they are called.
+    private static Map<String, Element> things(Element document) {
+        var things = new LinkedHashMap<String, Element>();
+        for (Element section :
+                document.child("configuration").map(Element::children).orElse(List.of()))
+            for (Element thing : section.children()) {
+                if (thing.isComment()) continue;
+                String name = thing.attribute("uname", thing.id());
+                things.put(thing.name() + " " + name, thing);
+            }
+        return things;
+    }
+
+    private String shown(String name, String value) {
+        return disclosure == Disclosure.SHOWN ? value : secrets.masked(name, value);
+    }
+
+    private String shown(Setting setting) {
+        return shown(setting.name(), setting.value());
+    }
+
+    private String summary(Element thing) {
+        String attributes =
+                thing.attributes().entrySet().stream()
+                        .filter(attribute -> !isName(attribute.getKey()))
+                        .map(attribute ->
+                                attribute.getKey()
+                                        + "="
+                                        + shown(attribute.getKey(), attribute.getValue()))
+                        .collect(Collectors.joining(", "));
+        return attributes.isEmpty() ? "" : " (" + attributes + ")";
+    }
+
+    private static boolean isName(String attribute) {
+        return attribute.equals("id") || attribute.equals("uname");
+    }
+
+    private void compare(String name, @Nullable Element old, Element now) {
+        if (old == null) {
+            lines.add(name + " added" + summary(now));
+            return;
+        }
+        if (Edit.same(old, now)) return;
+        var before = settings(old);
+        var after = settings(now);
+        before.forEach((place, setting) -> {
+            if (!after.containsKey(place))
+                lines.add(
+                        "%s: %s removed (was %s)".formatted(name, setting.text(), shown(setting)));
+        });
+        after.forEach((place, setting) -> {
+            Optional<Setting> earlier = Optional.ofNullable(before.get(place));
+            if (earlier.filter(it -> it.value().equals(setting.value())).isPresent()) return;
+            lines.add(
+                    "%s: %s = %s%s"
+                            .formatted(
+                                    name,
+                                    setting.text(),
+                                    shown(setting),
+                                    earlier.map(it -> " (was " + shown(it) + ")").orElse("")));
+        });
+    }
+
+    private static Map<String, Setting> settings(Element thing) {
+        var settings = new LinkedHashMap<String, Setting>();
+        collect(thing, "", "", settings);
+        return settings;
+    }
+
+    /// @param place tells the settings apart
+    /// @param path  what is shown of the place
+    private static void collect(
+            Element element, String place, String path, Map<String, Setting> settings) {
+        if (element.is("nvpair") && element.attribute("name").isPresent()) {
+            String name = element.attribute("name", "");
+            settings.put(
+                    place + "=" + name,
+                    new Setting(path + name, name, element.attribute("value", "")));
+            return;
+        }
+        element.attributes()
+                .forEach((name, value) -> {
+                    if (!isName(name))
+                        settings.put(place + "@" + name, new Setting(path + name, name, value));
+                });
+        for (Element child : element.children()) {
+            if (child.isComment()) continue;
+            boolean isPlain = child.is("nvpair") || child.name().endsWith("_attributes");
+            collect(
+                    child,
+                    place + "/" + child.name() + " " + (child.is("nvpair") ? "" : child.id()),
+                    isPlain ? path : path + child.name() + " " + child.id() + " ",
+                    settings);
+        }
+    }
+}

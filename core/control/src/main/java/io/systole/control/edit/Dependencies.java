@@ -1,0 +1,217 @@
+package io.systole.control.edit;
+
+import io.systole.cib.Cib;
+import io.systole.cib.config.ConstraintDefinition;
+import io.systole.cib.config.ConstraintDefinition.ColocationDefinition;
+import io.systole.cib.config.ConstraintDefinition.OrderDefinition;
+import io.systole.cib.config.ResourceDefinition;
+import io.systole.cib.config.ResourceDefinition.PrimitiveDefinition;
+import io.systole.cib.config.ResourceSet;
+import io.systole.model.LenientParser;
+import io.systole.model.Score;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+
+/// What the configuration says about the order and the places of resources. Sets, tags and templates are resolved to pairs.
+public record Dependencies(List<Ordering> orderings, List<Colocation> colocations) {
+    public enum Kind {
+        MANDATORY,
+        OPTIONAL,
+        SERIALIZE
+    }
+
+    /// @param onMove      what happens to `then` while `first` moves, if that is configured
+    /// @param symmetrical whether the opposite actions are ordered the other way round
+    public record Ordering(
+            String id,
+            String first,
+            String then,
+            Kind kind,
+            Optional<String> onMove,
+            boolean symmetrical,
+            String firstAction,
+            String thenAction) {
+
+        /// The same as an ordering of starts, if it orders starts: symmetrical stops do.
+        public Optional<Ordering> ofStarts() {
+            if (has(Set.of("start", "promote"))) return Optional.of(this);
+            return isOfStops() && symmetrical
+                    ? Optional.of(
+                            new Ordering(
+                                    id,
+                                    /* first= */ then,
+                                    /* then= */ first,
+                                    kind,
+                                    onMove,
+                                    true,
+                                    "start",
+                                    "start"))
+                    : Optional.empty();
+        }
+
+        boolean isOfStops() {
+            return has(Set.of("stop", "demote"));
+        }
+
+        private boolean has(Set<String> actions) {
+            return kind != Kind.SERIALIZE
+                    && actions.contains(firstAction)
+                    && actions.contains(thenAction);
+        }
+    }
+
+    /// @param score `INFINITY`: only together; `-INFINITY`: never together
+    public record Colocation(String id, String resource, String with, String score) {
+        public Score points() {
+            return Score.parse(score).orElse(Score.ZERO);
+        }
+    }
+
+    /// The sets are the same one for a pair within a set.
+    private record Pair(String first, String then, ResourceSet firstSet, ResourceSet thenSet) {
+        /// A set may override its constraint for the pairs within it.
+        Optional<String> attribute(ConstraintDefinition constraint, String name) {
+            return firstSet.attribute(name)
+                    .filter(_ -> firstSet.equals(thenSet))
+                    .or(() -> constraint.attribute(name));
+        }
+    }
+
+    public static Dependencies of(Cib cib) {
+        var orderings = new ArrayList<Ordering>();
+        var colocations = new ArrayList<Colocation>();
+        Map<String, List<String>> aliases = aliases(cib);
+        for (ConstraintDefinition constraint : cib.configuration().constraints())
+            switch (constraint) {
+                case OrderDefinition order -> {
+                    for (Pair pair : pairs(order, sets(order, "first", "then", aliases)))
+                        orderings.add(ordering(order, pair));
+                }
+                case ColocationDefinition it -> {
+                    for (Pair pair : pairs(it, sets(it, "with-rsc", "rsc", aliases)))
+                        colocations.add(
+                                new Colocation(
+                                        it.id(),
+                                        pair.then(),
+                                        pair.first(),
+                                        pair.attribute(it, "score").orElse("0")));
+                }
+                case ConstraintDefinition.LocationDefinition _,
+                        ConstraintDefinition.TicketDefinition _ -> {}
+            }
+        return new Dependencies(List.copyOf(orderings), List.copyOf(colocations));
+    }
+
+    /// The orderings by which a resource starts after another.
+    public List<Ordering> starts() {
+        return orderings.stream().flatMap(it -> it.ofStarts().stream()).toList();
+    }
+
+    /// The colocations that keep resources apart.
+    public List<Colocation> separations() {
+        return colocations.stream().filter(it -> it.points().isNegative()).toList();
+    }
+
+    private static Ordering ordering(OrderDefinition order, Pair pair) {
+        Function<String, Optional<String>> attribute = name -> pair.attribute(order, name);
+        Kind kind =
+                switch (attribute.apply("kind").orElse("").toLowerCase(Locale.ROOT)) {
+                    case "optional" -> Kind.OPTIONAL;
+                    case "serialize" -> Kind.SERIALIZE;
+                    default ->
+                            attribute.apply("score").equals(Optional.of("0"))
+                                    ? Kind.OPTIONAL
+                                    : Kind.MANDATORY;
+                };
+        String action = order.attribute("first-action", "start");
+        return new Ordering(
+                order.id(),
+                pair.first(),
+                pair.then(),
+                kind,
+                order.attribute("on-move"),
+                kind != Kind.SERIALIZE
+                        && attribute.apply("symmetrical").flatMap(LenientParser::bool).orElse(true),
+                pair.firstSet().attribute("action", action),
+                pair.thenSet().attribute("action", order.attribute("then-action", action)));
+    }
+
+    /// The resources that each tag and each template stands for.
+    private static Map<String, List<String>> aliases(Cib cib) {
+        var aliases = new HashMap<String, List<String>>();
+        cib.configuration().tags().forEach(tag -> aliases.put(tag.id(), tag.references()));
+        cib.configuration().templates().forEach(id -> aliases.put(id, new ArrayList<>()));
+        for (ResourceDefinition resource : cib.resources().all().toList())
+            if (resource instanceof PrimitiveDefinition it)
+                it.template().map(aliases::get).ifPresent(users -> users.add(it.id()));
+        return aliases;
+    }
+
+    /// A constraint without sets counts as two of them.
+    private static List<ResourceSet> sets(
+            ConstraintDefinition constraint,
+            String first,
+            String then,
+            Map<String, List<String>> aliases) {
+        // The sets of a colocation are written the other way round: the last one comes first.
+        var sets =
+                new ArrayList<>(
+                        constraint instanceof ColocationDefinition
+                                ? constraint.sets().reversed()
+                                : constraint.sets());
+        if (sets.isEmpty())
+            for (String side : List.of(first, then))
+                sets.add(
+                        new ResourceSet(
+                                Map.of("sequential", "false"),
+                                constraint.attribute(side).stream().toList()));
+        sets.replaceAll(set ->
+                new ResourceSet(
+                        set.attributes(),
+                        set.members().stream()
+                                .flatMap(id -> aliases.getOrDefault(id, List.of(id)).stream())
+                                .toList()));
+        return sets;
+    }
+
+    private static List<Pair> pairs(ConstraintDefinition constraint, List<ResourceSet> sets) {
+        var pairs = new ArrayList<Pair>();
+        for (int i = 0; i < sets.size(); i++) {
+            ResourceSet set = sets.get(i);
+            List<String> members = set.members();
+            // Members that are kept apart are so from all others, not only from their neighbours.
+            boolean isApart =
+                    constraint instanceof ColocationDefinition
+                            && set.attribute("score", constraint.attribute("score", ""))
+                                    .startsWith("-");
+            if (isChain(set))
+                for (int j = 1; j < members.size(); j++)
+                    for (String earlier : members.subList(isApart ? 0 : j - 1, j))
+                        pairs.add(new Pair(earlier, members.get(j), set, set));
+            if (i > 0)
+                for (String one : end(sets.get(i - 1)))
+                    for (String other : beginning(set))
+                        pairs.add(new Pair(one, other, sets.get(i - 1), set));
+        }
+        return pairs;
+    }
+
+    private static boolean isChain(ResourceSet set) {
+        return set.attribute("sequential").flatMap(LenientParser::bool).orElse(true)
+                && !set.members().isEmpty();
+    }
+
+    private static List<String> end(ResourceSet set) {
+        return isChain(set) ? List.of(set.members().getLast()) : set.members();
+    }
+
+    private static List<String> beginning(ResourceSet set) {
+        return isChain(set) ? List.of(set.members().getFirst()) : set.members();
+    }
+}

@@ -1,0 +1,230 @@
+package io.systole.control.edit;
+
+import io.systole.cib.Cib;
+import io.systole.cib.config.ConstraintDefinition;
+import io.systole.cib.config.ResourceDefinition.BundleDefinition;
+import io.systole.cib.config.ResourceDefinition.GroupDefinition;
+import io.systole.cib.config.ResourceDefinition.PrimitiveDefinition;
+import io.systole.cib.config.ResourceTree;
+import io.systole.control.edit.Dependencies.Colocation;
+import io.systole.control.edit.Dependencies.Kind;
+import io.systole.control.edit.Dependencies.Ordering;
+import io.systole.model.LenientParser;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/// How primitives depend on each other, by constraints and by their places in groups. A bundle counts as one cloned primitive.
+public final class DependencyGraph {
+    /// What a link means for its resource.
+    public enum Effect {
+        STARTS_AFTER,
+        STOPS_BEFORE,
+        /// It can't start while the other is down.
+        WAITS,
+        /// It is restarted whenever the other is recovered.
+        RESTARTS,
+        /// A failure of the other can interrupt it.
+        MAY_STOP,
+        SHARES_HOST,
+        /// The cluster starts the other on a host before it starts this one there.
+        NEEDS_LOCALLY
+    }
+
+    /// @param cause the id of the constraint, or `group ID`
+    public record Link(String resource, String on, String cause, Set<Effect> effects) {}
+
+    private final Dependencies dependencies;
+    private final ResourceTree resources;
+    private final Map<String, List<Link>> links = new HashMap<>();
+
+    /// The constraints that any one of several resources satisfies, or any host of a site.
+    private final Set<String> loose = new HashSet<>();
+
+    public DependencyGraph(Cib cib) {
+        dependencies = Dependencies.of(cib);
+        resources = cib.resources();
+        resources
+                .all()
+                .forEach(it -> {
+                    if (it instanceof GroupDefinition group) add(group);
+                });
+        for (ConstraintDefinition it : cib.configuration().constraints())
+            if (!it.attribute("node-attribute", "#uname").equals("#uname")
+                    || it.sets().stream()
+                            .anyMatch(set ->
+                                    !LenientParser.isTrue(set.attribute("require-all", "true"))))
+                loose.add(it.id());
+        dependencies.orderings().forEach(this::add);
+        dependencies.colocations().forEach(this::add);
+    }
+
+    public Dependencies dependencies() {
+        return dependencies;
+    }
+
+    /// What the resource needs and what needs it, also through others, and what it is colocated with or kept from.
+    public Dependencies around(String resource) {
+        var needed = new HashSet<>(parts(resource));
+        needed.addAll(search(resource, Effect.STARTS_AFTER).keySet());
+        Set<String> needing = needing(resource);
+        return new Dependencies(
+                dependencies.starts().stream()
+                        .filter(it ->
+                                parts(it.then()).stream().anyMatch(needed::contains)
+                                        || parts(it.first()).stream().anyMatch(needing::contains))
+                        .toList(),
+                dependencies.colocations().stream()
+                        .filter(it ->
+                                overlap(resource, it.resource()) || overlap(resource, it.with()))
+                        .toList());
+    }
+
+    /// Its parts, and all that starts after them.
+    private Set<String> needing(String resource) {
+        Map<String, List<Link>> next =
+                links.values().stream()
+                        .flatMap(List::stream)
+                        .filter(it -> it.effects().contains(Effect.STARTS_AFTER))
+                        .collect(Collectors.groupingBy(Link::on));
+        var seen = new HashSet<>(parts(resource));
+        for (var open = new ArrayDeque<>(seen); !open.isEmpty(); )
+            next.getOrDefault(open.remove(), List.of()).stream()
+                    .map(Link::resource)
+                    .filter(seen::add)
+                    .forEach(open::add);
+        return seen;
+    }
+
+    public boolean isCloned(String resource) {
+        return resources.isCloned(resource);
+    }
+
+    /// Whether they are the same resource, or one is a part of the other.
+    public boolean overlap(String one, String other) {
+        return !Collections.disjoint(parts(one), parts(other));
+    }
+
+    /// Whether `then` can't start without `first`.
+    public boolean isBinding(Ordering ordering) {
+        return ordering.kind() == Kind.MANDATORY && !loose.contains(ordering.id());
+    }
+
+    /// Whether it is about hosts, and not about their racks or sites.
+    public boolean isOfHosts(Colocation colocation) {
+        return !loose.contains(colocation.id());
+    }
+
+    /// The shortest chain of links with this effect that leads from a part of one resource to a part of the other.
+    public Optional<List<Link>> path(String resource, String on, Effect effect) {
+        Map<String, Link> reachedBy = search(resource, effect);
+        return reachedBy.keySet().stream()
+                .filter(parts(on)::contains)
+                .findFirst()
+                .map(end -> {
+                    var path = new ArrayDeque<Link>();
+                    for (Link it = reachedBy.get(end);
+                            it != null;
+                            it = reachedBy.get(it.resource())) path.addFirst(it);
+                    return List.copyOf(path);
+                });
+    }
+
+    /// The primitives that the cluster starts on a host before a resource: the earlier members of its group, what it is colocated with,
+    /// and the clones that it is ordered after. Also what those need in turn.
+    public List<String> localNeeds(String resource) {
+        return search(resource, Effect.NEEDS_LOCALLY).keySet().stream()
+                .filter(it -> !isBundle(it))
+                .toList();
+    }
+
+    /// What links with this effect lead to, the nearest first, each with the last link of the way.
+    private Map<String, Link> search(String resource, Effect effect) {
+        var reachedBy = new LinkedHashMap<String, Link>();
+        var seen = new HashSet<>(parts(resource));
+        var open = new ArrayDeque<>(parts(resource));
+        while (!open.isEmpty())
+            for (Link link : links.getOrDefault(open.remove(), List.of()))
+                if (link.effects().contains(effect) && seen.add(link.on())) {
+                    reachedBy.put(link.on(), link);
+                    open.add(link.on());
+                }
+        return reachedBy;
+    }
+
+    private List<String> parts(String resource) {
+        return isBundle(resource)
+                ? List.of(resource)
+                : resources.primitives(resource).stream().map(PrimitiveDefinition::id).toList();
+    }
+
+    private boolean isBundle(String resource) {
+        return resources.find(resource).orElse(null) instanceof BundleDefinition;
+    }
+
+    private void add(GroupDefinition group) {
+        List<String> members = parts(group.id());
+        boolean isOrdered =
+                group.metaAttributes().stream()
+                        .flatMap(block -> block.pairs().stream())
+                        .noneMatch(it ->
+                                it.name().equals("ordered") && !LenientParser.isTrue(it.value()));
+        String cause = "group " + group.id();
+        for (int i = 1; i < members.size(); i++) {
+            link(
+                    members.get(i),
+                    members.get(i - 1),
+                    cause,
+                    isOrdered
+                            ? EnumSet.allOf(Effect.class)
+                            : EnumSet.of(
+                                    Effect.MAY_STOP, Effect.SHARES_HOST, Effect.NEEDS_LOCALLY));
+            link(members.get(i - 1), members.get(i), cause, EnumSet.of(Effect.SHARES_HOST));
+        }
+    }
+
+    private void add(Ordering written) {
+        if (isCloned(written.first()))
+            link(written.then(), written.first(), written.id(), EnumSet.of(Effect.NEEDS_LOCALLY));
+        Ordering it = written.ofStarts().orElse(written);
+        var effects = EnumSet.noneOf(Effect.class);
+        if (it.isOfStops() || it.symmetrical()) {
+            effects.add(Effect.STOPS_BEFORE);
+            if (it.kind() == Kind.MANDATORY) effects.add(Effect.MAY_STOP);
+        }
+        if (it.isOfStops()) link(it.first(), it.then(), it.id(), effects);
+        if (it.ofStarts().isEmpty()) return;
+        effects.add(Effect.STARTS_AFTER);
+        if (isBinding(it)) effects.add(Effect.WAITS);
+        // Which instances of a clone matter depends on the policy, and on where they run.
+        if (isBinding(it) && it.symmetrical() && !isCloned(it.first()))
+            effects.add(Effect.RESTARTS);
+        link(it.then(), it.first(), it.id(), effects);
+    }
+
+    private void add(Colocation it) {
+        if (!it.points().isNegative())
+            link(it.resource(), it.with(), it.id(), EnumSet.of(Effect.NEEDS_LOCALLY));
+        if (!it.points().isInfinity()) return;
+        link(it.resource(), it.with(), it.id(), EnumSet.of(Effect.MAY_STOP));
+        if (!isOfHosts(it) || isCloned(it.resource()) || isCloned(it.with())) return;
+        link(it.resource(), it.with(), it.id(), EnumSet.of(Effect.SHARES_HOST));
+        link(it.with(), it.resource(), it.id(), EnumSet.of(Effect.SHARES_HOST));
+    }
+
+    private void link(String resource, String on, String cause, Set<Effect> effects) {
+        for (String part : parts(resource))
+            for (String needed : parts(on))
+                links.computeIfAbsent(part, _ -> new ArrayList<>())
+                        .add(new Link(part, needed, cause, effects));
+    }
+}

@@ -1,0 +1,157 @@
+package io.systole.control.edit;
+
+import io.systole.cib.document.Element;
+import io.systole.model.LenientParser;
+import io.systole.model.NodeName;
+import io.systole.scheduler.migrationhistory.CancelledMigrations;
+import java.time.Instant;
+import java.time.format.DateTimeParseException;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/// Empties a host and refills it. Everything needed is in the document: the host's attribute `standby`, and
+/// `systole-drain` with the resources that ran there.
+public final class Drain {
+    /// `2026-01-05T08:00:00Z ran=web,db`
+    private static final String ATTRIBUTE = "systole-drain";
+
+    private static final String REASON = "systole-reason";
+
+    private static final String RAN = " ran=";
+
+    private Drain() {}
+
+    public static boolean isOn(Element document, NodeName host) {
+        return CibDocument.attribute(document, host, "standby")
+                .filter(LenientParser::isTrue)
+                .isPresent();
+    }
+
+    public static Element begin(Element document, NodeName host, Instant now) {
+        String note = now.truncatedTo(ChronoUnit.SECONDS) + ranText(movableOn(document, host));
+        return CibDocument.withAttribute(
+                CibDocument.withAttribute(withoutCancelled(document, host), host, ATTRIBUTE, note),
+                host,
+                "standby",
+                "on");
+    }
+
+    /// The VMs whose migration was cancelled during the drain.
+    public static List<String> cancelled(Element document, NodeName host) {
+        return CancelledMigrations.parse(
+                CibDocument.attribute(document, host, CancelledMigrations.ATTRIBUTE).orElse(""));
+    }
+
+    /// The VMs stay on the host until the drain is repeated.
+    public static Element cancel(Element document, NodeName host, List<String> vms) {
+        var all = new LinkedHashSet<>(cancelled(document, host));
+        all.addAll(vms);
+        return CibDocument.withAttribute(
+                document, host, CancelledMigrations.ATTRIBUTE, String.join(",", all));
+    }
+
+    public static Element withoutCancelled(Element document, NodeName host) {
+        return CibDocument.withoutAttribute(document, host, CancelledMigrations.ATTRIBUTE);
+    }
+
+    /// Stores the reason for the drain, to be shown in the status.
+    public static Element because(Element document, NodeName host, String reason) {
+        return CibDocument.withAttribute(document, host, REASON, reason);
+    }
+
+    public static Element withoutReason(Element document, NodeName host) {
+        return CibDocument.withoutAttribute(document, host, REASON);
+    }
+
+    /// The reason for the drain, if one was given.
+    public static Optional<String> reason(Element document, NodeName host) {
+        return CibDocument.attribute(document, host, REASON);
+    }
+
+    /// Ends the standby. The resources that ran there stay on the hosts where they are now.
+    public static Element endAlone(Element document, NodeName host) {
+        return withoutNote(CibDocument.withAttribute(document, host, "standby", "off"), host);
+    }
+
+    /// Ends the standby, and moves the resources back that ran there.
+    public static Element end(Element document, NodeName host, Instant now) {
+        Element changed = CibDocument.withAttribute(document, host, "standby", "off");
+        var active = ActiveOnHost.in(document);
+        var there = new ArrayList<>(movable(document, active.on(host)));
+        // A pending probe or migration makes a resource count as active on its old host, too.
+        for (NodeName other : CibDocument.hosts(document).keySet())
+            if (!other.equals(host)) there.removeAll(movable(document, active.on(other)));
+        for (String resource : ran(document, host))
+            if (!there.contains(resource))
+                changed = TemporaryRule.added(changed, resource, host, now);
+        return changed;
+    }
+
+    /// Whether the drain has ended, but resources may still be on their way back.
+    public static boolean isReturning(Element document, NodeName host) {
+        return !isOn(document, host)
+                && (CibDocument.attribute(document, host, ATTRIBUTE).isPresent()
+                        || !cancelled(document, host).isEmpty());
+    }
+
+    public static Element withoutNote(Element document, NodeName host) {
+        return withoutReason(
+                CibDocument.withoutAttribute(withoutCancelled(document, host), host, ATTRIBUTE),
+                host);
+    }
+
+    /// When the drain began, if it was noted.
+    public static Optional<Instant> since(Element document, NodeName host) {
+        return CibDocument.attribute(document, host, ATTRIBUTE)
+                .flatMap(note -> {
+                    try {
+                        return Optional.of(Instant.parse(note.split(" ", 2)[0]));
+                    } catch (DateTimeParseException malformed) {
+                        return Optional.empty();
+                    }
+                });
+    }
+
+    /// The resources that ran there when the drain began.
+    public static List<String> ran(Element document, NodeName host) {
+        List<String> noted = parseRan(CibDocument.attribute(document, host, ATTRIBUTE).orElse(""));
+        if (noted.isEmpty()) return noted;
+        // A rule for a resource that has been removed since would be invalid.
+        var configured = new HashSet<>(ResourceSettings.ids(document));
+        return noted.stream().filter(configured::contains).toList();
+    }
+
+    /// The resources as text, for the end of an attribute's value.
+    public static String ranText(List<String> resources) {
+        return resources.isEmpty() ? "" : RAN + String.join(",", resources);
+    }
+
+    public static List<String> parseRan(String note) {
+        String[] parts = note.split(RAN, 2);
+        return parts.length < 2 ? List.of() : List.of(parts[1].split(","));
+    }
+
+    /// The resources on the host that can be moved on their own: primitives and groups, but no clones and no
+    /// fence devices.
+    public static List<String> movableOn(Element document, NodeName host) {
+        return movable(document, ActiveOnHost.on(document, host));
+    }
+
+    private static List<String> movable(Element document, Set<String> active) {
+        return ResourceSettings.movable(document)
+                .filter(it ->
+                        it.is("group")
+                                ? it.children("primitive")
+                                        .map(Element::id)
+                                        .anyMatch(active::contains)
+                                : active.contains(it.id()))
+                .map(Element::id)
+                .distinct()
+                .toList();
+    }
+}

@@ -1,0 +1,81 @@
+package io.systole.control.edit;
+
+import io.systole.cib.document.Element;
+import io.systole.cib.status.OperationHistories;
+import io.systole.model.LenientParser;
+import io.systole.model.NameList;
+import io.systole.model.Task;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Optional;
+
+/// The VMs whose definition has been edited since their start. A migration erases the record of a start, so each has a note, which
+/// `FollowUp` removes when it sees a later start.
+public final class EditedDefinitions {
+    /// Stays, and puts the edit into the history of the configuration.
+    private static final String EDITED = "definition-edited";
+
+    /// The time of the edit, in seconds since 1970.
+    private static final String NOTE = "systole-edited";
+
+    private EditedDefinitions() {}
+
+    public static Element noted(Element document, String vm, Instant now) {
+        Element changed =
+                ResourceSettings.with(
+                        document, vm, EDITED, now.truncatedTo(ChronoUnit.SECONDS).toString());
+        return ResourceSettings.with(changed, vm, NOTE, Long.toString(now.getEpochSecond()));
+    }
+
+    /// Those that still run with the former definition.
+    public static List<String> awaitingRestart(Element document) {
+        List<String> edited = withNote(document, false);
+        if (edited.isEmpty()) return edited;
+        var active = ActiveOnHost.in(document);
+        var hosts = CibDocument.hosts(document).keySet();
+        return edited.stream()
+                .filter(vm -> hosts.stream().anyMatch(it -> active.on(it).contains(vm)))
+                .toList();
+    }
+
+    /// For `status`.
+    public static Optional<String> reminder(Element document) {
+        List<String> vms = awaitingRestart(document);
+        if (vms.isEmpty()) return Optional.empty();
+        return Optional.of(
+                "The definition of %s has changed since the start. To apply it: systole restart %s"
+                        .formatted(NameList.and(vms), vms.size() == 1 ? vms.getFirst() : "VM"));
+    }
+
+    /// The document without a note that is obsolete.
+    public static Optional<Element> due(Element document) {
+        return withNote(document, true).stream()
+                .findFirst()
+                .map(it -> ResourceSettings.without(document, it, NOTE));
+    }
+
+    private static List<String> withNote(Element document, boolean hasStarted) {
+        List<Element> noted =
+                ResourceSettings.all(document)
+                        .filter(it -> ResourceSettings.value(it, NOTE).isPresent())
+                        .toList();
+        if (noted.isEmpty()) return List.of();
+        var histories = OperationHistories.of(document);
+        return noted.stream()
+                .filter(it -> hasStarted(histories, it) == hasStarted)
+                .map(Element::id)
+                .toList();
+    }
+
+    private static boolean hasStarted(OperationHistories histories, Element vm) {
+        long edited =
+                LenientParser.integer(ResourceSettings.value(vm, NOTE).orElseThrow()).orElse(0);
+        return histories.nodes().stream()
+                .flatMap(host -> histories.entries(host, vm.id()).stream())
+                .anyMatch(it ->
+                        it.task().equals(Task.START)
+                                && it.succeeded()
+                                && it.lastChange() >= edited);
+    }
+}

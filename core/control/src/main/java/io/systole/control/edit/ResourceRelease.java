@@ -1,0 +1,112 @@
+package io.systole.control.edit;
+
+import io.systole.cib.document.Edit;
+import io.systole.cib.document.Element;
+import io.systole.model.NodeName;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// Removes a resource without stopping it.
+///
+/// Both schedulers stop a removed resource for as long as a host has its history, even one that was unmanaged, and they probe a
+/// configured one whose history is erased. So `stop-orphan-resources` is switched off in the change that removes it, and restored when
+/// the hosts have forgotten it. Each state in between is safe for any length of time.
+public final class ResourceRelease {
+    /// The cluster option that lists the resources.
+    private static final String NOTE = "systole-removing";
+
+    /// The administrator's value of the option, if there was one.
+    private static final String FORMER = "systole-removing-restore";
+
+    private ResourceRelease() {}
+
+    public static Element begin(Element document, String resource) {
+        String option = option(document);
+        Element changed = References.removed(document, resource);
+        var former = CibDocument.option(document, option);
+        if (resources(document).isEmpty() && former.isPresent())
+            changed = CibDocument.withOption(changed, FORMER, former.get());
+        var all =
+                Stream.concat(resources(document).stream(), Stream.of(resource))
+                        .distinct()
+                        .toList();
+        return withOption(
+                CibDocument.withOption(changed, NOTE, String.join(" ", all)), option, "false");
+    }
+
+    /// Those whose removal is not complete.
+    public static List<String> resources(Element document) {
+        return CibDocument.option(document, NOTE).stream()
+                .flatMap(it -> Stream.of(it.split(" ")))
+                .toList();
+    }
+
+    /// For `status`.
+    public static Optional<String> reminder(Element document) {
+        return resources(document).stream()
+                .filter(it -> ResourceSettings.find(document, it).isEmpty())
+                .findFirst()
+                .map(it ->
+                        "The removal of %1$s is not complete. To complete it: systole remove %1$s"
+                                .formatted(it));
+    }
+
+    /// The online hosts that have a history of a resource that is not configured.
+    public static List<NodeName> remembering(Element document, String resource) {
+        if (ResourceSettings.find(document, resource).isPresent()) return List.of();
+        return CibDocument.hosts(document).keySet().stream()
+                .filter(host -> CibDocument.isOnline(document, host))
+                .filter(host ->
+                        CibDocument.nodeState(document, host).stream()
+                                .flatMap(it -> it.children("lrm"))
+                                .flatMap(it -> it.children("lrm_resources"))
+                                .flatMap(it -> it.children("lrm_resource"))
+                                .anyMatch(it -> it.id().equals(resource)))
+                .toList();
+    }
+
+    /// To be used only when no host remembers any of the resources.
+    public static Element end(Element document) {
+        String option = option(document);
+        Element restored =
+                CibDocument.option(document, FORMER)
+                        .map(it -> withOption(document, option, it))
+                        .orElseGet(() -> withoutOption(document, option));
+        return withoutOption(withoutOption(restored, NOTE), FORMER);
+    }
+
+    /// Pacemaker 3 has a second name for it, which takes precedence.
+    private static String option(Element document) {
+        String newer = "stop-removed-resources";
+        return CibDocument.option(document, newer).isPresent() ? newer : "stop-orphan-resources";
+    }
+
+    private static Element withOption(Element document, String name, String value) {
+        return CibDocument.option(document, name).isEmpty()
+                ? CibDocument.withOption(document, name, value)
+                : CibDocument.changingSection(
+                        document,
+                        "crm_config",
+                        sets ->
+                                Edit.existingChild(
+                                        sets,
+                                        set -> Edit.withoutPair(set, name) != set,
+                                        set ->
+                                                Edit.existingChild(
+                                                        set,
+                                                        it -> it.attribute("name", "").equals(name),
+                                                        it -> it.with("value", value))));
+    }
+
+    private static Element withoutOption(Element document, String name) {
+        return CibDocument.changingSection(
+                document,
+                "crm_config",
+                sets ->
+                        sets.withChildren(
+                                sets.children().stream()
+                                        .map(it -> Edit.withoutPair(it, name))
+                                        .toList()));
+    }
+}

@@ -1,0 +1,184 @@
+package io.systole.control.edit;
+
+import io.systole.cib.document.Edit;
+import io.systole.cib.document.Element;
+import io.systole.model.LenientParser;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
+/// Reads and changes the meta-attributes of a resource, as `crm_resource --meta` does.
+public final class ResourceSettings {
+    private static final Set<String> RESOURCES =
+            Set.of("primitive", "group", "clone", "master", "bundle");
+
+    private static final String REASON = "systole-reason";
+
+    private static final String MANAGED = "is-managed";
+
+    private ResourceSettings() {}
+
+    // ---- The reason for the latest request.
+
+    /// The reason that an operator gave for the latest request about the resource.
+    public static Optional<String> reason(Element document, String resource) {
+        return value(document, resource, REASON);
+    }
+
+    public static Element because(Element document, String resource, String reason) {
+        return with(document, resource, REASON, reason);
+    }
+
+    public static Element withoutReason(Element document, String resource) {
+        return without(document, resource, REASON);
+    }
+
+    // ---- Whether the cluster manages a resource.
+
+    public static boolean isManaged(Element document, String resource) {
+        return value(document, resource, MANAGED).map(LenientParser::isTrue).orElse(true);
+    }
+
+    public static Element managed(Element document, String resource, boolean isManaged) {
+        return isManaged
+                ? without(document, resource, MANAGED)
+                : with(document, resource, MANAGED, "false");
+    }
+
+    // ---- Any setting.
+
+    /// The value in the resource itself. Groups, templates and defaults may have one too.
+    public static Optional<String> value(Element document, String resource, String name) {
+        return find(document, resource).flatMap(it -> value(it, name));
+    }
+
+    static Optional<String> value(Element resource, String name) {
+        return blocks(resource)
+                .flatMap(block -> block.children("nvpair"))
+                .filter(pair -> pair.attribute("name", "").equals(name))
+                .flatMap(pair -> pair.attribute("value").stream())
+                .findFirst();
+    }
+
+    /// Sets a parameter of a resource's agent.
+    public static Element withParameter(
+            Element document, String resource, String name, String value) {
+        return changing(
+                document,
+                resource,
+                element ->
+                        Edit.child(
+                                element,
+                                block ->
+                                        block.is("instance_attributes")
+                                                && block.attribute("id-ref").isEmpty(),
+                                Element.of(
+                                        "instance_attributes",
+                                        "id",
+                                        element.id() + "-instance_attributes"),
+                                block -> Edit.pair(block, name, value)));
+    }
+
+    public static Element with(Element document, String resource, String name, String value) {
+        return changing(
+                without(document, resource, name),
+                resource,
+                element ->
+                        Edit.child(
+                                element,
+                                ResourceSettings::appliesAlways,
+                                Element.of(
+                                        "meta_attributes", "id", element.id() + "-meta_attributes"),
+                                block -> Edit.pair(block, name, value)));
+    }
+
+    public static Element without(Element document, String resource, String name) {
+        if (value(document, resource, name).isEmpty()) return document;
+        return changing(
+                document,
+                resource,
+                element ->
+                        element.withChildren(
+                                element.children().stream()
+                                        .map(child ->
+                                                appliesAlways(child)
+                                                        ? Edit.withoutPair(child, name)
+                                                        : child)
+                                        .toList()));
+    }
+
+    private static Stream<Element> blocks(Element resource) {
+        return resource.children().stream().filter(ResourceSettings::appliesAlways);
+    }
+
+    /// A block with a rule may apply only at times, and a reference belongs to another resource.
+    private static boolean appliesAlways(Element block) {
+        return block.is("meta_attributes")
+                && block.child("rule").isEmpty()
+                && block.attribute("id-ref").isEmpty();
+    }
+
+    // ---- The element of a resource.
+
+    /// The ids of all resources, those in groups and clones included.
+    public static List<String> ids(Element document) {
+        return all(document).map(Element::id).toList();
+    }
+
+    /// What can be moved on its own: primitives and groups, but not members of groups and fence devices.
+    public static Stream<Element> movable(Element document) {
+        return CibDocument.entries(document, "resources")
+                .filter(it -> it.is("primitive") || it.is("group"))
+                .filter(it -> !it.attribute("class", "").equals("stonith"));
+    }
+
+    /// The ids of the primitives that a resource consists of.
+    public static List<String> primitives(Element document, String resource) {
+        return find(document, resource).stream()
+                .flatMap(Element::everything)
+                .filter(element -> element.is("primitive"))
+                .map(Element::id)
+                .toList();
+    }
+
+    public static Optional<Element> find(Element document, String resource) {
+        return all(document).filter(element -> element.id().equals(resource)).findFirst();
+    }
+
+    /// The elements of all resources, those in groups and clones included.
+    public static Stream<Element> all(Element document) {
+        return document
+                .child("configuration")
+                .flatMap(configuration -> configuration.child("resources"))
+                .stream()
+                .flatMap(ResourceSettings::below);
+    }
+
+    private static Stream<Element> below(Element parent) {
+        return parent.children().stream()
+                .filter(child -> RESOURCES.contains(child.name()))
+                .flatMap(resource -> Stream.concat(Stream.of(resource), below(resource)));
+    }
+
+    public static Element changing(
+            Element document, String resource, UnaryOperator<Element> change) {
+        return CibDocument.changingSection(
+                document, "resources", section -> changingBelow(section, resource, change));
+    }
+
+    private static Element changingBelow(
+            Element parent, String resource, UnaryOperator<Element> change) {
+        List<Element> changed = new ArrayList<>(parent.children().size());
+        for (Element child : parent.children())
+            changed.add(
+                    !RESOURCES.contains(child.name())
+                            ? child
+                            : child.id().equals(resource)
+                                    ? change.apply(child)
+                                    : changingBelow(child, resource, change));
+        return changed.equals(parent.children()) ? parent : parent.withChildren(changed);
+    }
+}

@@ -1,0 +1,98 @@
+package io.systole.control.edit;
+
+import io.systole.cib.config.RequestedLocation;
+import io.systole.cib.document.Edit;
+import io.systole.cib.document.Element;
+import io.systole.model.NodeName;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/// A location rule that moves a resource to a host once, and expires by itself. It has the ids and the form of
+/// a rule by `crm_resource --move --lifetime`, so all tools know it.
+/// Its score distinguishes it from a rule that an administrator made with that tool: that is a [Wish], and stays.
+public final class TemporaryRule {
+    private static final Duration LIFETIME = Duration.ofMinutes(30);
+    private static final String PREFIX = RequestedLocation.PREFER;
+
+    private static final String SCORE = RequestedLocation.MOVE_SCORE;
+
+    private TemporaryRule() {}
+
+    /// Unless an administrator has tied the resource to a host with that tool.
+    public static Element added(Element document, String resource, NodeName host, Instant now) {
+        boolean isPinned =
+                Wish.of(document, resource, now).stream()
+                        .anyMatch(wish -> wish.kind() == Wish.Kind.PIN);
+        if (isPinned) return document;
+        Element constraint =
+                Element.of("rsc_location", "id", PREFIX + resource, "rsc", resource)
+                        .adding(
+                                LocationRule.of(
+                                        LocationRule.Ids.ofPreference(resource),
+                                        SCORE,
+                                        host,
+                                        now.plus(LIFETIME)));
+        return CibDocument.changingSection(
+                document,
+                "constraints",
+                list -> Edit.childWithId(list, constraint, _ -> constraint));
+    }
+
+    public static Element removed(Element document, String resource) {
+        return CibDocument.changingSection(
+                document,
+                "constraints",
+                list ->
+                        Edit.without(
+                                list, rule -> rule.id().equals(PREFIX + resource) && isOurs(rule)));
+    }
+
+    /// Where the rule moves the resource, if there is one.
+    public static Optional<NodeName> target(Element document, String resource) {
+        return constraints(document).stream()
+                .filter(rule -> rule.id().equals(PREFIX + resource) && isOurs(rule))
+                .findFirst()
+                .flatMap(LocationRule::host);
+    }
+
+    /// Whether the rule has no effect any more.
+    public static boolean isExpired(Element document, String resource, Instant now) {
+        return constraints(document).stream()
+                .filter(rule -> rule.id().equals(PREFIX + resource))
+                .flatMap(rule -> LocationRule.end(rule).stream())
+                .noneMatch(now::isBefore);
+    }
+
+    /// When the rule was made.
+    public static Optional<Instant> since(Element document, String resource) {
+        return constraints(document).stream()
+                .filter(rule -> rule.id().equals(PREFIX + resource))
+                .flatMap(rule -> LocationRule.end(rule).stream())
+                .findFirst()
+                .map(end -> end.minus(LIFETIME));
+    }
+
+    /// The resources that have such a rule.
+    public static List<String> resources(Element document) {
+        return constraints(document).stream()
+                .filter(rule -> rule.id().startsWith(PREFIX) && isOurs(rule))
+                .map(rule -> rule.attribute("rsc", ""))
+                .toList();
+    }
+
+    static boolean isOurs(Element constraint) {
+        return constraint
+                .child("rule")
+                .filter(rule -> rule.attribute("score", "").equals(SCORE))
+                .isPresent();
+    }
+
+    static List<Element> constraints(Element document) {
+        return document.child("configuration")
+                .flatMap(configuration -> configuration.child("constraints"))
+                .map(Element::children)
+                .orElse(List.of());
+    }
+}

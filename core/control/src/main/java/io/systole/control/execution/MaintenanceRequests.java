@@ -1,0 +1,143 @@
+package io.systole.control.execution;
+
+import io.systole.cib.document.Element;
+import io.systole.control.edit.Drain;
+import io.systole.control.plan.RunPlan;
+import io.systole.control.request.ChangePlan;
+import io.systole.control.text.HostStateText;
+import io.systole.control.text.MaintenanceText;
+import io.systole.control.text.ShutdownText;
+import io.systole.control.view.HostState;
+import io.systole.control.view.Snapshot;
+import io.systole.control.workflow.LiveReturn;
+import io.systole.control.workflow.MaintenanceRun;
+import io.systole.control.workflow.MaintenanceRun.State;
+import io.systole.control.workflow.RunTerms;
+import io.systole.model.NodeName;
+import io.systole.scheduler.Schedule;
+import io.systole.simulator.remedy.Advisor;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+
+/// Starts and controls a maintenance run. Each method returns the reason if the request was refused.
+public final class MaintenanceRequests {
+    public static final String NO_RUN = "No maintenance run is in progress.";
+
+    private final OperatedCluster cluster;
+
+    private final Optional<String> reason;
+
+    /// @param reason of what is requested, noted for each host until its turn is over
+    public MaintenanceRequests(OperatedCluster cluster, Optional<String> reason) {
+        this.cluster = cluster;
+        this.reason = reason;
+    }
+
+    /// Empties these hosts one after the other, and refills each after the work on it. All interruptions are accepted.
+    public Optional<String> run(List<NodeName> hosts, boolean isForced) {
+        return run(hosts, document -> isForced ? RunTerms.forced(document) : document);
+    }
+
+    /// The same, but the run pauses before an interruption that is not in this plan.
+    public Optional<String> run(RunPlan accepted, RunTerms terms) {
+        return run(
+                accepted.turns().stream().map(RunPlan.Turn::host).toList(),
+                document -> noted(document, accepted, terms));
+    }
+
+    private Optional<String> run(List<NodeName> hosts, UnaryOperator<Element> note) {
+        return objection()
+                .or(() ->
+                        change(it -> because(note.apply(MaintenanceRun.begin(it, hosts)), hosts)));
+    }
+
+    /// Why no run can begin.
+    public Optional<String> objection() {
+        return MaintenanceRun.current(cluster.document())
+                .map(_ -> "Another maintenance run is under way.");
+    }
+
+    private Element noted(Element run, RunPlan accepted, RunTerms terms) {
+        return terms.in(accepted.acceptedIn(run), cluster.cluster().reports().checks());
+    }
+
+    private Element because(Element document, List<NodeName> hosts) {
+        Element changed = document;
+        if (reason.isPresent())
+            for (NodeName host : hosts) changed = Drain.because(changed, host, reason.get());
+        return changed;
+    }
+
+    /// What an operator may do to a run that is open.
+    public enum Action {
+        PAUSE,
+        /// Leaves out the current host.
+        SKIP,
+        /// Leaves out all remaining hosts.
+        ABORT;
+
+        private Element in(Snapshot cluster) {
+            Element document = cluster.document();
+            return switch (this) {
+                case PAUSE -> MaintenanceRun.paused(document);
+                case SKIP ->
+                        LiveReturn.only(cluster, MaintenanceRun.skipped(document, cluster.now()));
+                case ABORT -> MaintenanceRun.aborted(document);
+            };
+        }
+    }
+
+    public Optional<String> make(Action action) {
+        return changeRun(document -> action.in(cluster.snapshot().with(document)));
+    }
+
+    /// What the action would do, without the hosts that follow.
+    public ChangePlan plan(Action action) {
+        Snapshot now = cluster.snapshot();
+        Element changed = action.in(now);
+        Schedule schedule = now.with(changed).schedule();
+        return new ChangePlan(now, changed, schedule, Advisor.impact(schedule));
+    }
+
+    /// Refused if the run waits for consent.
+    public Optional<String> resume() {
+        return MaintenanceText.unaccepted(cluster.document())
+                .or(() -> changeRun(MaintenanceRun::resumed));
+    }
+
+    public Optional<String> resume(RunPlan accepted, RunTerms terms) {
+        return changeRun(document -> noted(MaintenanceRun.resumed(document), accepted, terms));
+    }
+
+    private Optional<String> changeRun(UnaryOperator<Element> request) {
+        return MaintenanceRun.of(cluster.document()).isEmpty()
+                ? Optional.of(NO_RUN)
+                : change(it -> because(request.apply(it), MaintenanceRun.remaining(it)));
+    }
+
+    private Optional<String> change(UnaryOperator<Element> request) {
+        return cluster.change(request).map(refusal -> "Refused: " + refusal + ".");
+    }
+
+    /// The progress of the run, a line for each host.
+    public List<String> status() {
+        Snapshot now = cluster.snapshot();
+        var run = MaintenanceRun.of(now.document());
+        if (run.isEmpty()) return List.of(NO_RUN);
+        var lines = new ArrayList<String>();
+        run.forEach((host, state) -> {
+            lines.add(MaintenanceText.host(now, host, state));
+            if (state == State.DRAINING
+                    && cluster.view().host(host) instanceof HostState.Blocked blocked)
+                lines.add(HostStateText.blocked(host, blocked));
+            if (!state.isOver()
+                    && cluster.view().host(host) instanceof HostState.Empty
+                    && !cluster.view().shutdown(host).isHarmless())
+                lines.add(ShutdownText.ofEmpty(host, cluster.view().shutdown(host)));
+        });
+        MaintenanceText.next(now).ifPresent(lines::add);
+        return lines;
+    }
+}

@@ -1,0 +1,173 @@
+package io.systole.control.execution;
+
+import io.systole.cib.document.Element;
+import io.systole.control.Cluster;
+import io.systole.control.edit.CibDocument;
+import io.systole.control.history.ClusterEvent;
+import io.systole.control.history.ClusterEvents;
+import io.systole.control.status.ClusterStatus;
+import io.systole.control.view.ClusterView;
+import io.systole.control.view.Snapshot;
+import io.systole.control.workflow.FailedChecks;
+import io.systole.control.workflow.FollowUp;
+import io.systole.model.Policy;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+
+/// A cluster with its events and the decisions of the scheduler.
+///
+/// The cluster may report changes from any thread. Everything else is for one thread.
+public final class OperatedCluster {
+    /// Something that has happened, as a sentence.
+    public record Event(Instant at, String sentence, Optional<ClusterEvent> source) {}
+
+    /// How long a view is reused after the time for the next decision. In a large cluster a decision may take seconds.
+    private static final Duration LONGEST_VIEW = Duration.ofSeconds(10);
+
+    private final Cluster cluster;
+    private final ClusterTime time;
+    private final Function<Optional<Policy>, Policy> policy;
+    private final Optional<String> user;
+    private final List<Event> events = new ArrayList<>();
+
+    private Optional<ClusterView> view = Optional.empty();
+
+    /// @param policy takes the policy that the document names, and returns the one to use
+    public OperatedCluster(
+            Cluster cluster, ClusterTime time, Function<Optional<Policy>, Policy> policy) {
+        this(cluster, time, policy, Optional.empty());
+        var messages = new ClusterEvents(cluster.document(), time.instant());
+        cluster.watch(document -> changed(messages, document));
+    }
+
+    private OperatedCluster(
+            Cluster cluster,
+            ClusterTime time,
+            Function<Optional<Policy>, Policy> policy,
+            Optional<String> user) {
+        this.cluster = cluster;
+        this.time = time;
+        this.policy = policy;
+        this.user = user;
+    }
+
+    /// For a single request of a user: without events.
+    public static OperatedCluster briefly(
+            Cluster cluster,
+            ClusterTime time,
+            Function<Optional<Policy>, Policy> policy,
+            String user) {
+        return new OperatedCluster(cluster, time, policy, Optional.of(user));
+    }
+
+    // ---- Events.
+
+    private synchronized void changed(ClusterEvents messages, Element document) {
+        for (ClusterEvent event : messages.after(document, time.instant()))
+            events.add(new Event(time.instant(), event.message(), Optional.of(event)));
+    }
+
+    public synchronized void announce(String sentence) {
+        events.add(new Event(time.instant(), sentence, Optional.empty()));
+    }
+
+    /// All events after the first `known` ones.
+    public synchronized List<Event> eventsAfter(int known) {
+        return List.copyOf(events.subList(known, events.size()));
+    }
+
+    // ---- State.
+
+    public Instant now() {
+        return time.instant();
+    }
+
+    /// Waits a short time.
+    public void pause() throws InterruptedException {
+        time.pause();
+    }
+
+    /// For what is no change of the document, such as fencing.
+    public Cluster cluster() {
+        return cluster;
+    }
+
+    public Element document() {
+        return cluster.document();
+    }
+
+    /// The cluster as it is now.
+    public Snapshot snapshot() {
+        return new Snapshot(cluster.document(), now(), policy, cluster.reports());
+    }
+
+    public ClusterStatus status() {
+        return status(view());
+    }
+
+    /// At the moment of this view, however the cluster has changed since.
+    public ClusterStatus status(ClusterView present) {
+        return ClusterStatus.of(snapshot().with(present.document()), present, cluster.migrations())
+                .with(cluster.domainTroubles());
+    }
+
+    /// Computed again only if the cluster has changed or the next decision is due.
+    public ClusterView view() {
+        Snapshot present = snapshot();
+        boolean isPresent =
+                view.filter(it -> it.document() == present.document())
+                        .filter(it -> it.snapshot().reports().equals(present.reports()))
+                        .filter(it -> !isOutdated(it))
+                        .isPresent();
+        if (!isPresent) view = Optional.of(ClusterView.of(present));
+        return view.orElseThrow();
+    }
+
+    private boolean isOutdated(ClusterView old) {
+        return old.outdated().filter(now()::isAfter).isPresent()
+                && now().isAfter(old.now().plus(LONGEST_VIEW));
+    }
+
+    // ---- Changes.
+
+    /// @return why it was refused, if it was
+    public Optional<String> change(UnaryOperator<Element> request) {
+        Element document = document();
+        return change(document, request.apply(document));
+    }
+
+    /// @return why it was refused, if it was
+    public Optional<String> change(Element basis, Element changed) {
+        return user.map(it -> cluster.change(basis, changed, it))
+                .orElseGet(() -> cluster.change(basis, changed));
+    }
+
+    /// Ends the report of a failed check. To be called after a clean-up, because a history would bring the note back.
+    ///
+    /// @return why it was refused, if it was
+    public Optional<String> dismissFailedChecks(String resource) {
+        for (int attempt = 1; ; attempt++) {
+            Element basis = document();
+            Element changed = FailedChecks.without(basis, resource);
+            if (CibDocument.isSame(basis, changed)) return Optional.empty();
+            // The clean-up itself changes the configuration: Pacemaker sets last-lrm-refresh.
+            Optional<String> refusal = change(basis, changed);
+            if (refusal.isEmpty() || attempt == Submission.ATTEMPTS) return refusal;
+        }
+    }
+
+    /// Makes the next change that is due after a request.
+    ///
+    /// @return whether a change was made
+    public boolean followUp() {
+        ClusterView now = view();
+        return FollowUp.due(now)
+                .map(changed -> change(now.document(), changed).isEmpty())
+                .orElse(false);
+    }
+}

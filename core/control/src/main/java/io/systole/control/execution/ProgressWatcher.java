@@ -1,0 +1,146 @@
+package io.systole.control.execution;
+
+import io.systole.cib.status.FailedCheck;
+import io.systole.control.edit.CibDocument;
+import io.systole.control.execution.OperatedCluster.Event;
+import io.systole.control.history.ClusterEvent;
+import io.systole.control.report.DomainTrouble;
+import io.systole.control.request.Progress;
+import io.systole.control.text.WaitingText;
+import io.systole.control.view.ClusterView;
+import io.systole.control.workflow.FailedChecks;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/// Waits until a goal is reached. Meanwhile it reports events, and makes the changes that are due after a request.
+public final class ProgressWatcher {
+    /// After so long without news it reports what is waited for.
+    private static final Duration LONGEST_SILENCE = Duration.ofSeconds(20);
+
+    private final OperatedCluster cluster;
+    private final Consumer<Event> news;
+    private final RequestScope scope = new RequestScope();
+    private final Map<String, FailedCheck> failedChecks = new LinkedHashMap<>();
+    private final Set<String> restarted = new HashSet<>();
+    private int reported;
+    private Instant lastNews;
+    private String awaited = "";
+    private List<DomainTrouble> troubles = List.of();
+
+    /// @param news gets the events from now on, as far as they are in [#scope]
+    public ProgressWatcher(OperatedCluster cluster, Consumer<Event> news) {
+        this.cluster = cluster;
+        this.news = news;
+        this.lastNews = cluster.now();
+        this.reported = cluster.eventsAfter(0).size();
+    }
+
+    public RequestScope scope() {
+        return scope;
+    }
+
+    /// @param latest when to give up
+    /// @return under way only if the time was up
+    public Progress until(Function<ClusterView, Progress> goal, Instant latest)
+            throws InterruptedException {
+        String lastNote = "";
+        String reportedNote = "";
+        lastNews = cluster.now();
+        while (true) {
+            boolean isChanged = cluster.followUp();
+            ClusterView view = cluster.view();
+            Progress progress =
+                    CibDocument.isAnyHostOnline(view.document())
+                            ? goal.apply(view)
+                            : Progress.notJoined();
+            if (progress instanceof Progress.UnderWay(var note)) {
+                if (!note.isEmpty() && !note.equals(reportedNote)) {
+                    cluster.announce(note);
+                    reportedNote = note;
+                }
+                lastNote = note;
+            }
+            reportTroubles();
+            reportNews();
+            boolean isOver = !isChanged && !(progress instanceof Progress.UnderWay);
+            if (isOver) return progress;
+            if (cluster.now().isAfter(latest)) return new Progress.UnderWay(lastNote);
+            if (lastNote.isEmpty()) breakSilence();
+            cluster.pause();
+        }
+    }
+
+    /// The same, and until the VMs that have moved are checked. A Xen guest is checked only by its first monitor.
+    public Progress untilChecked(Function<ClusterView, Progress> goal, Instant latest)
+            throws InterruptedException {
+        return until(
+                view -> {
+                    Progress progress = goal.apply(view);
+                    boolean isReached =
+                            progress instanceof Progress.Done
+                                    || progress instanceof Progress.MustStayOn;
+                    return isReached && FailedChecks.isAnyAwaited(view, scope.resources())
+                            ? new Progress.UnderWay("")
+                            : progress;
+                },
+                latest);
+    }
+
+    /// A sentence for each VM whose check has failed meanwhile, unless it has passed since without a restart.
+    ///
+    /// @param withEarlier also for the VMs of the request that were unhealthy before
+    public List<String> failedChecks(boolean withEarlier) {
+        var sentences = new LinkedHashMap<String, String>();
+        for (FailedCheck it : failedChecks.values())
+            if (restarted.contains(it.resource()))
+                sentences.put(
+                        it.resource(),
+                        "%s was restarted after it became unhealthy: %s."
+                                .formatted(it.resource(), it.because()));
+        for (FailedCheck it : cluster.view().snapshot().observe().failedChecks())
+            if (failedChecks.containsKey(it.resource())
+                    || (withEarlier && scope.resources().contains(it.resource())))
+                sentences.put(it.resource(), it.describe() + ". " + it.advice());
+        return List.copyOf(sentences.values());
+    }
+
+    private void follow(ClusterEvent event) {
+        if (event instanceof ClusterEvent.CheckFailed(var check))
+            failedChecks.put(check.resource(), check);
+        if (event instanceof ClusterEvent.Started(var vm, _)
+                && failedChecks.containsKey(vm)
+                && failedChecks.get(vm).occasion() != FailedCheck.Occasion.START) restarted.add(vm);
+    }
+
+    private void reportTroubles() {
+        List<DomainTrouble> known = troubles;
+        troubles = cluster.cluster().domainTroubles();
+        for (DomainTrouble it : troubles) if (!known.contains(it)) cluster.announce(it.sentence());
+    }
+
+    private void reportNews() {
+        var events = cluster.eventsAfter(reported);
+        reported += events.size();
+        for (Event event : events)
+            if (event.source().map(scope::follow).orElse(true)) {
+                lastNews = cluster.now();
+                event.source().ifPresent(this::follow);
+                news.accept(event);
+            }
+    }
+
+    private void breakSilence() {
+        if (cluster.now().isBefore(lastNews.plus(LONGEST_SILENCE))) return;
+        lastNews = cluster.now();
+        String now = WaitingText.of(cluster.view()).orElse(awaited);
+        if (!now.equals(awaited)) cluster.announce(now);
+        awaited = now;
+    }
+}

@@ -1,0 +1,79 @@
+package io.systole.control.execution;
+
+import io.systole.cib.document.Element;
+import io.systole.control.edit.Drain;
+import io.systole.control.history.ClusterEvent;
+import io.systole.control.request.ChangePlan;
+import io.systole.control.request.DependencyRequest;
+import io.systole.control.request.Request;
+import io.systole.control.request.ResourceRequest;
+import io.systole.control.request.RestoreConfiguration;
+import io.systole.control.request.VmRequest;
+import io.systole.control.text.Names;
+import io.systole.model.InstanceName;
+import io.systole.model.NodeName;
+import io.systole.scheduler.Schedule;
+import io.systole.scheduler.explain.ResourceChange;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/// The resources whose events a command reports: those that it names or affects, and those that come to or leave its hosts.
+/// Until it is given any, all.
+public final class RequestScope {
+    private record Change(String resource, ResourceChange.Verb verb, Optional<NodeName> to) {}
+
+    private final Set<String> resources = new HashSet<>();
+    private final Set<NodeName> hosts = new HashSet<>();
+
+    public void add(Request request, Element document) {
+        switch (request) {
+            case Request.DrainHosts it -> add(it.hosts(), document);
+            case Request.UndrainHosts it -> add(it.hosts(), document);
+            case ResourceRequest it -> resources.addAll(Names.parts(document, it.resource()));
+            case DependencyRequest it -> resources.addAll(it.resources());
+            case VmRequest it -> resources.addAll(it.resources());
+            case RestoreConfiguration _ -> {}
+        }
+    }
+
+    /// With what has left them in a drain that is under way.
+    private void add(List<NodeName> more, Element document) {
+        add(more);
+        for (NodeName host : more)
+            Drain.ran(document, host).forEach(it -> resources.addAll(Names.parts(document, it)));
+    }
+
+    Set<String> resources() {
+        return Collections.unmodifiableSet(resources);
+    }
+
+    public void add(List<NodeName> more) {
+        hosts.addAll(more);
+    }
+
+    /// What the plan changes, except what happens without it, too.
+    public void add(ChangePlan plan) {
+        var anyway = new HashSet<>(changes(plan.before().schedule()));
+        for (Change change : changes(plan.schedule()))
+            if (!anyway.contains(change)) resources.add(InstanceName.base(change.resource()));
+        plan.outages().forEach(it -> resources.add(InstanceName.base(it.resource())));
+    }
+
+    private static List<Change> changes(Schedule schedule) {
+        return schedule.explanation().summary().changes().stream()
+                .map(it -> new Change(it.resource(), it.verb(), it.to()))
+                .toList();
+    }
+
+    /// To be given the events in their order. Those of hosts concern every command.
+    boolean follow(ClusterEvent event) {
+        if (!(event instanceof ClusterEvent.OfResource it)) return true;
+        if (resources.isEmpty() && hosts.isEmpty()) return true;
+        String resource = InstanceName.base(it.resource());
+        if (it.hosts().stream().anyMatch(hosts::contains)) resources.add(resource);
+        return resources.contains(resource);
+    }
+}

@@ -1,0 +1,72 @@
+package io.systole.control.plan;
+
+import io.systole.control.request.ChangePlan.Verdict;
+import io.systole.control.status.ClusterStatus;
+import io.systole.control.view.Snapshot;
+import io.systole.model.NodeName;
+import java.util.List;
+import java.util.Optional;
+
+/// What would follow from a supposition, with a timetable: the plan as the API reports it.
+///
+/// @param takes     estimated seconds until all is done
+/// @param refusals  why dependencies or separations can't be changed as supposed, as sentences
+/// @param cancelled what a drain that ends has not moved yet, and no longer moves
+/// @param pinned    what leaves the host to which it is pinned
+/// @param notes     what else the operator should know, as sentences
+/// @param command   what does the same, if it can be done
+/// @param after     the cluster when all is done
+public record PlanReport(
+        Verdict verdict,
+        String summary,
+        long takes,
+        List<PlannedStep> steps,
+        List<PlannedOutage> outages,
+        List<Blocker> blockers,
+        List<String> refusals,
+        List<String> cancelled,
+        List<String> pinned,
+        List<String> notes,
+        Optional<String> command,
+        ClusterStatus after) {
+
+    public enum Manner {
+        LIVE,
+        RESTART,
+        START,
+        STOP
+    }
+
+    /// @param starts estimated seconds from the beginning
+    /// @param takes  estimated seconds
+    /// @param fails  as supposed: it runs on where it is, unless an outage follows. A later step reports the next attempt
+    /// @param reason sentences, each the reason of the one before
+    public record PlannedStep(
+            String vm,
+            Optional<NodeName> from,
+            Optional<NodeName> to,
+            Manner how,
+            long starts,
+            long takes,
+            boolean fails,
+            List<String> reason) {}
+
+    /// @param seconds estimated; none if it stays down
+    public record PlannedOutage(
+            String vm,
+            NodeName from,
+            Optional<NodeName> to,
+            Optional<Long> seconds,
+            String reason,
+            List<String> remedies) {}
+
+    /// A resource that stays where it is although it should leave.
+    ///
+    /// @param kind equal for reasons of the same kind; only to be compared
+    public record Blocker(
+            String vm, NodeName host, String reason, List<String> remedies, String kind) {}
+
+    public static PlanReport of(Snapshot cluster, Supposition what) {
+        return new PlanMaker(cluster, what).make();
+    }
+}

@@ -1,0 +1,137 @@
+package io.systole.control.plan;
+
+import io.systole.control.plan.PlanReport.Manner;
+import io.systole.control.plan.PlanReport.PlannedOutage;
+import io.systole.control.plan.PlanReport.PlannedStep;
+import io.systole.control.plan.Timetable.TimedStep;
+import io.systole.control.view.OperatorWords;
+import io.systole.control.view.Snapshot;
+import io.systole.model.NodeName;
+import io.systole.model.Task;
+import io.systole.model.TaskName;
+import io.systole.scheduler.Schedule;
+import io.systole.scheduler.explain.Why;
+import io.systole.scheduler.outage.Fix;
+import io.systole.scheduler.outage.ImpactReport;
+import io.systole.scheduler.outage.ResourceImpact.Outage;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/// What a transition moves and interrupts, with times from the beginning of the whole plan.
+record PlannedTransition(List<PlannedStep> steps, List<PlannedOutage> outages, Duration ends) {
+    /// @param resources those that are reported
+    /// @param failing   resources whose live migration fails, which ends the transition
+    static PlannedTransition of(
+            Schedule schedule,
+            ImpactReport impact,
+            Snapshot cluster,
+            Duration begins,
+            Set<String> resources,
+            Set<String> failing) {
+        var timetable = Timetable.of(schedule.graph(), new UsualDurations(schedule));
+        var byResource = new LinkedHashMap<String, List<TimedStep>>();
+        for (TimedStep step : timetable.steps())
+            if (resources.contains(step.resource()))
+                byResource.computeIfAbsent(step.resource(), _ -> new ArrayList<>()).add(step);
+
+        var steps = new ArrayList<PlannedStep>();
+        byResource.forEach((resource, its) ->
+                step(
+                                resource,
+                                its,
+                                schedule.explanation().why(resource),
+                                cluster,
+                                begins,
+                                failing.contains(resource))
+                        .ifPresent(steps::add));
+        List<PlannedOutage> outages =
+                impact.outages().stream()
+                        .map(outage ->
+                                outage(
+                                        outage,
+                                        byResource.getOrDefault(outage.resource(), List.of())))
+                        .toList();
+        Duration ends =
+                steps.stream()
+                        .filter(PlannedStep::fails)
+                        .map(step -> Duration.ofSeconds(step.starts() + step.takes()))
+                        .findFirst()
+                        .orElse(begins.plus(timetable.takes()));
+        return new PlannedTransition(List.copyOf(steps), outages, ends);
+    }
+
+    private static Optional<PlannedStep> step(
+            String resource,
+            List<TimedStep> its,
+            List<Why> reasons,
+            Snapshot cluster,
+            Duration begins,
+            boolean isFailing) {
+        Optional<TimedStep> departure = find(its, Task.MIGRATE_TO);
+        Optional<TimedStep> arrival = find(its, Task.MIGRATE_FROM);
+        Optional<TimedStep> stop = find(its, Task.STOP);
+        Optional<TimedStep> start = find(its, Task.START);
+        boolean isLive = departure.isPresent() || arrival.isPresent();
+        Optional<TimedStep> first = isLive ? departure.or(() -> arrival) : stop.or(() -> start);
+        Optional<TimedStep> last = isLive ? arrival.or(() -> departure) : start.or(() -> stop);
+        if (first.isEmpty() || last.isEmpty()) return Optional.empty();
+        Manner how =
+                isLive
+                        ? Manner.LIVE
+                        : stop.isEmpty()
+                                ? Manner.START
+                                : start.isEmpty() ? Manner.STOP : Manner.RESTART;
+        boolean fails = isLive && isFailing;
+        // The simulator begins with it.
+        Duration starts = fails ? begins : begins.plus(first.get().begins());
+        return Optional.of(
+                new PlannedStep(
+                        resource,
+                        isLive
+                                ? route(first.get(), "migrate_source")
+                                : stop.map(PlannedTransition::host),
+                        isLive
+                                ? route(first.get(), "migrate_target")
+                                : start.map(PlannedTransition::host),
+                        how,
+                        starts.toSeconds(),
+                        last.get().ends().minus(first.get().begins()).toSeconds(),
+                        fails,
+                        reasons.stream()
+                                .findFirst()
+                                .map(OperatorWords.of(cluster)::motives)
+                                .orElse(List.of())));
+    }
+
+    private static Optional<TimedStep> find(List<TimedStep> steps, TaskName task) {
+        return steps.stream().filter(step -> step.is(task)).findFirst();
+    }
+
+    private static Optional<NodeName> route(TimedStep migration, String end) {
+        return migration.step().meta(end).map(NodeName::new);
+    }
+
+    private static NodeName host(TimedStep step) {
+        return new NodeName(step.step().target().orElseThrow().name());
+    }
+
+    private static PlannedOutage outage(Outage outage, List<TimedStep> its) {
+        Optional<Duration> began = find(its, Task.STOP).map(TimedStep::begins);
+        Optional<Long> seconds =
+                outage.to()
+                        .flatMap(_ -> find(its, Task.START))
+                        .map(start -> start.ends().minus(began.orElse(Duration.ZERO)).toSeconds());
+        return new PlannedOutage(
+                outage.resource(),
+                outage.from(),
+                outage.to(),
+                seconds,
+                outage.promotedOn().map(it -> "the promoted role moves to " + it + "; ").orElse("")
+                        + outage.because(),
+                Fix.sentences(outage.avoidableBy()));
+    }
+}

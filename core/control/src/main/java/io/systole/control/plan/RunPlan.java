@@ -1,0 +1,170 @@
+package io.systole.control.plan;
+
+import io.systole.cib.document.Element;
+import io.systole.control.edit.CibDocument;
+import io.systole.control.edit.Drain;
+import io.systole.control.edit.Migration;
+import io.systole.control.report.MissedCheck;
+import io.systole.control.request.ChangePlan;
+import io.systole.control.request.ChangePlan.OverriddenPin;
+import io.systole.control.request.ChangePlan.Verdict;
+import io.systole.control.request.DrainOutlook;
+import io.systole.control.request.Request;
+import io.systole.control.text.Display;
+import io.systole.control.view.Snapshot;
+import io.systole.control.workflow.MaintenanceRun;
+import io.systole.control.workflow.RunTerms;
+import io.systole.model.InstanceName;
+import io.systole.model.NodeName;
+import io.systole.scheduler.outage.ResourceImpact.Outage;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// The plan of a maintenance run. Each host is planned from the simulated state that the hosts before it leave.
+///
+/// @param isForced the operator overrides the pre-flight checks for its drains
+public record RunPlan(List<Turn> turns, boolean isForced) {
+    public record Turn(NodeName host, ChangePlan drain, ChangePlan refill) {
+        private Stream<String> interrupted() {
+            return Stream.of(drain, refill)
+                    .flatMap(it -> it.outages().stream())
+                    .map(Outage::resource);
+        }
+    }
+
+    /// Of a new run.
+    public static RunPlan of(Snapshot cluster, List<NodeName> hosts, boolean isForced) {
+        var turns = new ArrayList<Turn>();
+        Snapshot state = cluster;
+        for (NodeName host : hosts) {
+            if (!turns.isEmpty()) state = after(turns.getLast().refill(), turns.getLast().host());
+            ChangePlan drain =
+                    ChangePlan.of(state, Request.drain(host), Optional.empty(), isForced);
+            turns.add(new Turn(host, drain, refill(state.with(drain.changed()), host)));
+        }
+        return new RunPlan(List.copyOf(turns), isForced);
+    }
+
+    /// Of the hosts whose turn has not begun. The current host is assumed to come back.
+    public static RunPlan ofRest(Snapshot cluster) {
+        Optional<NodeName> current = MaintenanceRun.current(cluster.document());
+        var hosts = new ArrayList<>(MaintenanceRun.remaining(cluster.document()));
+        current.ifPresent(hosts::remove);
+        boolean isForced = RunTerms.isForced(cluster.document());
+        if (hosts.isEmpty()) return new RunPlan(List.of(), isForced);
+        if (current.isEmpty()) return of(cluster.atRest(), hosts, isForced);
+        NodeName host = current.get();
+        Snapshot back =
+                CibDocument.isOnline(cluster.document(), host) ? cluster : cluster.withJoined(host);
+        return of(after(refill(back, host), host), hosts, isForced);
+    }
+
+    private static ChangePlan refill(Snapshot draining, NodeName host) {
+        return ChangePlan.of(draining.atRest(), new Request.UndrainHosts(List.of(host), false));
+    }
+
+    private static Snapshot after(ChangePlan refill, NodeName host) {
+        Snapshot refilled = refill.before().with(refill.changed()).atRest();
+        Element document = refilled.document();
+        for (String resource : Drain.ran(document, host))
+            document = Migration.end(document, resource);
+        return refilled.with(Drain.endAlone(document, host)).atRest();
+    }
+
+    public Verdict verdict() {
+        return turns.stream()
+                .flatMap(it -> Stream.of(it.drain().verdict(), it.refill().verdict()))
+                .max(Comparator.naturalOrder())
+                .orElse(Verdict.NOTHING);
+    }
+
+    /// Why the run would get stuck at one of its hosts.
+    public Optional<String> obstacle() {
+        return turns.stream()
+                .flatMap(it -> obstacle(it.drain(), List.of(it.host())).stream())
+                .findFirst();
+    }
+
+    private Optional<String> obstacle(ChangePlan drain, List<NodeName> host) {
+        return DrainOutlook.obstacles(drain, host)
+                .map(it -> drain.withDefects(it, new Request.DrainHosts(host, Optional.empty())))
+                .or(() -> isForced ? Optional.empty() : drain.failedChecks())
+                .or(() -> DrainOutlook.quorum(drain, host).stream().findFirst());
+    }
+
+    public List<String> lines(Display display) {
+        var lines = new ArrayList<String>();
+        for (Turn turn : turns) {
+            lines.add(turn.host() + ": " + turn.drain().text(display).stripTrailing());
+            if (!turn.refill().outages().isEmpty())
+                lines.add(
+                        "%s, when it is back: %s"
+                                .formatted(turn.host(), turn.refill().text(display).strip()));
+        }
+        long outages = turns.stream().flatMap(Turn::interrupted).count();
+        if (turns.size() > 1 && outages > 1) lines.add("In total: %d outages.".formatted(outages));
+        turns.stream()
+                .flatMap(it -> it.drain().problems().stream())
+                .distinct()
+                .forEach(it -> lines.add(it.sentence()));
+        turns.stream().flatMap(it -> it.drain().postCopyWarnings()).distinct().forEach(lines::add);
+        var missed = turns.stream().flatMap(it -> it.drain().missedChecks().stream()).toList();
+        MissedCheck.warnings(missed).forEach(it -> lines.add(it.sentence()));
+        for (Turn turn : turns)
+            turn.drain().overriddenPins().forEach(it -> lines.add(it.describe()));
+        return lines;
+    }
+
+    public List<PlanReport> reports() {
+        return turns.stream()
+                .map(it ->
+                        PlanReport.of(
+                                it.drain().before(), Supposition.of(Request.drain(it.host()))))
+                .toList();
+    }
+
+    // ---- Consent.
+
+    /// The resources that would be interrupted, without those that the run in this document has consent for.
+    public List<String> interrupted(Element run) {
+        return turns.stream()
+                .flatMap(turn ->
+                        turn.interrupted()
+                                .filter(it -> !isAccepted(run, turn, InstanceName.base(it))))
+                .distinct()
+                .toList();
+    }
+
+    /// Likewise.
+    public List<OverriddenPin> overriddenPins(Element run) {
+        return turns.stream()
+                .flatMap(turn ->
+                        turn.drain().overriddenPins().stream()
+                                .filter(it -> !isAccepted(run, turn, word(it))))
+                .toList();
+    }
+
+    private static boolean isAccepted(Element run, Turn turn, String name) {
+        return RunTerms.accepted(run, turn.host()).contains(name);
+    }
+
+    private static String word(OverriddenPin pin) {
+        return "pin:" + pin.resource();
+    }
+
+    /// Notes the operator's consent to this plan.
+    public Element acceptedIn(Element run) {
+        Element changed = isForced ? RunTerms.forced(run) : run;
+        for (Turn turn : turns) {
+            var names =
+                    Stream.concat(
+                            turn.interrupted().map(InstanceName::base),
+                            turn.drain().overriddenPins().stream().map(RunPlan::word));
+            changed = RunTerms.accepting(changed, turn.host(), names.toList());
+        }
+        return changed;
+    }
+}

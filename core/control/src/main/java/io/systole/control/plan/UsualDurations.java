@@ -1,0 +1,51 @@
+package io.systole.control.plan;
+
+import io.systole.cib.status.HistoryEntry;
+import io.systole.cib.status.NodeState;
+import io.systole.cib.status.ResourceHistory;
+import io.systole.model.Task;
+import io.systole.model.TaskName;
+import io.systole.scheduler.Schedule;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+
+/// How long operations take: as long as the hosts have recorded of the last one, or else an estimate.
+final class UsualDurations {
+    private static final Duration MIGRATION = Duration.ofSeconds(30);
+    private static final Duration START = Duration.ofSeconds(15);
+    private static final Duration STOP = Duration.ofSeconds(25);
+    private static final Duration SERVICE = Duration.ofSeconds(2);
+    private static final Duration SHORT = Duration.ofSeconds(1);
+
+    private record Operation(String resource, TaskName task) {}
+
+    private final Map<Operation, Duration> recorded = new HashMap<>();
+    private final Set<String> machines;
+
+    UsualDurations(Schedule plan) {
+        machines = new HashSet<>(plan.explanation().observation().configured().machines());
+        for (NodeState node : plan.input().cib().status().nodes())
+            node.resources().forEach(this::read);
+    }
+
+    private void read(ResourceHistory history) {
+        for (HistoryEntry entry : history.entries())
+            if (entry.succeeded() && entry.duration().isPositive())
+                recorded.merge(
+                        new Operation(history.id(), entry.task()),
+                        entry.duration(),
+                        (one, other) -> one.compareTo(other) > 0 ? one : other);
+    }
+
+    Duration of(String resource, TaskName task) {
+        Duration known = recorded.get(new Operation(resource, task));
+        if (known != null) return known;
+        if (task.equals(Task.MIGRATE_TO)) return MIGRATION;
+        if (!task.equals(Task.START) && !task.equals(Task.STOP)) return SHORT;
+        if (!machines.contains(resource)) return SERVICE;
+        return task.equals(Task.START) ? START : STOP;
+    }
+}

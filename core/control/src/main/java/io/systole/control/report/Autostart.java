@@ -1,0 +1,28 @@
+package io.systole.control.report;
+
+import io.systole.model.Commands;
+import io.systole.model.NodeName;
+
+/// A host starts a VM by itself when it boots.
+///
+/// @param file the link or definition that makes it do so
+public record Autostart(String resource, NodeName host, String file) {
+
+    private boolean isXen() {
+        return file.startsWith("/etc/xen/");
+    }
+
+    public String sentence() {
+        return "%s starts %s at each boot, by %s, wherever else it runs."
+                .formatted(host, resource, isXen() ? "xendomains" : "libvirt's autostart");
+    }
+
+    /// To be run on the host.
+    public String command() {
+        return isXen()
+                ? "systemctl disable xendomains"
+                : Commands.of("virsh autostart --disable {0}")
+                        .with(file.replaceAll(".*/|\\.xml$", ""))
+                        .pacemaker();
+    }
+}

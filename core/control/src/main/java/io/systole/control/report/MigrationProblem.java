@@ -1,0 +1,81 @@
+package io.systole.control.report;
+
+import io.systole.cib.status.HostFact;
+import io.systole.model.NodeName;
+import java.util.Optional;
+
+/// What a check has found against migrating a VM to a host.
+///
+/// @param subject the file, bridge, name or error
+public record MigrationProblem(String resource, NodeName host, Kind kind, String subject) {
+    public enum Kind {
+        DEFINITION_MISSING,
+        /// The definition on the host names another domain.
+        OTHER_NAME,
+        FILE_MISSING,
+        BRIDGE_MISSING,
+        DEFINITION_DIFFERS,
+        BRIDGE_DOWN,
+        UNREACHABLE
+    }
+
+    public static MigrationProblem of(NodeName host, HostFact.Unfit fact) {
+        return new MigrationProblem(
+                fact.resource(), host, Kind.valueOf(fact.defect().name()), fact.subject());
+    }
+
+    /// Whether the migration is certain to fail or to do harm.
+    public boolean blocks() {
+        return asFact().isPresent();
+    }
+
+    /// Present if it blocks.
+    public Optional<HostFact.Unfit> asFact() {
+        return switch (kind) {
+            case DEFINITION_MISSING, OTHER_NAME, FILE_MISSING, BRIDGE_MISSING ->
+                    Optional.of(
+                            new HostFact.Unfit(
+                                    resource, HostFact.Defect.valueOf(kind.name()), subject));
+            case DEFINITION_DIFFERS, BRIDGE_DOWN, UNREACHABLE -> Optional.empty();
+        };
+    }
+
+    public String sentence() {
+        return (blocks() ? "%s can't migrate to %s: %s." : "%s may not work on %s: %s.")
+                .formatted(
+                        resource,
+                        host,
+                        switch (kind) {
+                            case DEFINITION_MISSING, OTHER_NAME, FILE_MISSING, BRIDGE_MISSING ->
+                                    asFact().orElseThrow().describe("there");
+                            case DEFINITION_DIFFERS ->
+                                    "its definition there differs from that on %s"
+                                            .formatted(subject);
+                            case BRIDGE_DOWN ->
+                                    "its bridge %s is down there, or has no uplink"
+                                            .formatted(subject);
+                            case UNREACHABLE ->
+                                    "the connection for migrations fails (%s)".formatted(subject);
+                        });
+    }
+
+    /// What would happen, and what to do.
+    public String advice() {
+        return switch (kind) {
+            case DEFINITION_MISSING, OTHER_NAME ->
+                    "The cluster would lose sight of the guest there. Copy the definition to %s. `systole edit %s --sync` does that."
+                            .formatted(host, resource);
+            case FILE_MISSING ->
+                    "Make the file available on %s, or remove it from the VM.".formatted(host);
+            case BRIDGE_MISSING -> "Create the bridge on %s.".formatted(host);
+            case DEFINITION_DIFFERS ->
+                    "The next start there would use the other definition. Make the files equal. `systole edit %s --sync` does that."
+                            .formatted(resource);
+            case BRIDGE_DOWN ->
+                    "The guest would arrive without a network. Check `bridge link` on %s."
+                            .formatted(host);
+            case UNREACHABLE ->
+                    "Root on each host must reach the hypervisor of the others without a prompt.";
+        };
+    }
+}

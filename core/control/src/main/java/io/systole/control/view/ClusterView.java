@@ -1,0 +1,311 @@
+package io.systole.control.view;
+
+import io.systole.cib.document.Element;
+import io.systole.control.edit.CibDocument;
+import io.systole.control.edit.Drain;
+import io.systole.control.edit.ResourceSettings;
+import io.systole.control.edit.TemporaryRule;
+import io.systole.control.quorum.Shutdown;
+import io.systole.model.InstanceName;
+import io.systole.model.LenientParser;
+import io.systole.model.NodeName;
+import io.systole.model.Policy;
+import io.systole.scheduler.LiveScheduler;
+import io.systole.scheduler.Schedule;
+import io.systole.scheduler.migrationhistory.Doubt;
+import io.systole.scheduler.migrationhistory.MigrationState;
+import io.systole.scheduler.observe.PrimitiveState;
+import io.systole.scheduler.outage.Fix;
+import io.systole.scheduler.outage.HeldResource;
+import io.systole.simulator.remedy.Advisor;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.function.Function;
+
+/// A document, and what the scheduler decides for it.
+///
+/// A resource or a host may be settled while others are not, so that one long migration does not hold up all requests.
+///
+/// @param isSettled no operation is pending, and the scheduler has nothing to do
+/// @param nextTry   when the scheduler will retry something by itself
+/// @param outdated  when time alone may change the answers
+/// @param stays     resources that should leave their node, but are held there
+/// @param skippedMoves   moves that are not made for a mere preference
+/// @param outlook   what an unsettled cluster has yet to do
+public record ClusterView(
+        Snapshot snapshot,
+        boolean isSettled,
+        Optional<Instant> nextTry,
+        Optional<Instant> outdated,
+        List<HeldResource> stays,
+        List<Schedule.Skipped> skippedMoves,
+        Outlook outlook) {
+
+    private static final String FEATURE_SET = "3.19.0";
+
+    /// @param fallback the policy if the document names none
+    public static ClusterView of(Element document, Instant now, Policy fallback) {
+        return of(new Snapshot(document, now, named -> named.orElse(fallback)));
+    }
+
+    public static ClusterView of(Snapshot snapshot) {
+        return of(snapshot, Advisor::stays);
+    }
+
+    /// Quicker, as no remedies are tried for what stays.
+    public static ClusterView withoutAdvice(Snapshot snapshot) {
+        return of(snapshot, Schedule::stays);
+    }
+
+    private static ClusterView of(Snapshot snapshot, Function<Schedule, List<HeldResource>> stays) {
+        Element document = snapshot.document();
+
+        if (!CibDocument.isAnyHostOnline(document)) return unsettled(snapshot);
+        var outlook = new Outlook(snapshot, stays);
+        if (snapshot.active().isAnyOperationPending()) return unsettled(snapshot, outlook);
+        var decision =
+                LiveScheduler.decide(
+                        snapshot.cib(), snapshot.now(), snapshot.policy(), 1, FEATURE_SET);
+        Optional<Instant> recheck =
+                decision.graph()
+                        .header("recheck-by")
+                        .map(text -> Instant.ofEpochSecond(LenientParser.integer(text).orElse(0)));
+        return new ClusterView(
+                snapshot,
+                !decision.graph().hasWork(),
+                decision.schedule().nextRetry(),
+                recheck,
+                decision.graph().hasWork()
+                        ? decision.schedule().stays()
+                        : stays.apply(decision.schedule()),
+                decision.schedule().skippedMoves(),
+                outlook);
+    }
+
+    /// Without asking the scheduler.
+    public static ClusterView unsettled(Snapshot snapshot) {
+        return unsettled(snapshot, Outlook.UNKNOWN);
+    }
+
+    private static ClusterView unsettled(Snapshot snapshot, Outlook outlook) {
+        return new ClusterView(
+                snapshot, false, Optional.empty(), Optional.empty(), List.of(), List.of(), outlook);
+    }
+
+    /// Of a simulated cluster, which keeps the histories of migrations.
+    public static ClusterView atRest(Snapshot snapshot) {
+        Schedule schedule = snapshot.schedule();
+        return new ClusterView(
+                snapshot,
+                !schedule.graph().hasWork(),
+                schedule.nextRetry(),
+                Optional.empty(),
+                Advisor.stays(schedule),
+                schedule.skippedMoves(),
+                Outlook.UNKNOWN);
+    }
+
+    public Element document() {
+        return snapshot.document();
+    }
+
+    public Instant now() {
+        return snapshot.now();
+    }
+
+    /// Nothing is under way or due for any part of the resource.
+    public boolean isSettled(String resource) {
+        if (isSettled) return true;
+        List<String> parts = ResourceSettings.primitives(document(), resource);
+        return parts.stream().noneMatch(snapshot.active()::isBusy)
+                && outlook.work().filter(it -> parts.stream().noneMatch(it::concerns)).isPresent();
+    }
+
+    /// Nothing is under way or due on the host.
+    public boolean isSettled(NodeName host) {
+        return isSettled
+                || (!snapshot.active().isBusy(host)
+                        && outlook.work().filter(it -> !it.concerns(host)).isPresent());
+    }
+
+    /// Whether the scheduler will retry something by itself. To be asked for what is settled.
+    public boolean awaitsRetry() {
+        return nextTryAtRest().isPresent();
+    }
+
+    private Optional<Instant> nextTryAtRest() {
+        return isSettled ? nextTry : outlook.nextTry();
+    }
+
+    /// Whether the document can be changed without harm to what is under way.
+    ///
+    /// Each change ends the transition. Queued migrations would then wait for the longest running one, and Pacemaker's
+    /// rules restart a VM whose migration is half done if they choose another host for it.
+    public boolean allowsChange() {
+        return isSettled
+                || (snapshot.policy() == Policy.CONTINUITY
+                        && outlook.work().filter(it -> !it.hasQueuedMigration()).isPresent());
+    }
+
+    /// Whether the quorum holds without this host, and without those that may have been told before that they may go.
+    public Shutdown shutdown(NodeName host) {
+        Element document = document();
+        List<NodeName> hosts = snapshot.clusterNodes();
+        boolean isAllStopped =
+                snapshot.hosts().stream().allMatch(it -> snapshot.active().on(it).isEmpty());
+        if (isAllStopped || !hosts.contains(host) || !CibDocument.isMember(document, host))
+            return new Shutdown.Harmless(false);
+        List<NodeName> others =
+                hosts.stream()
+                        .filter(other -> !other.equals(host) && mayGoBefore(other, host))
+                        .toList();
+        return Shutdown.of(host, others, snapshot.votes(), snapshot.quorumLoss());
+    }
+
+    /// The earlier drain keeps its permission. Where the order is not known, each must reckon with the other.
+    private boolean mayGoBefore(NodeName other, NodeName host) {
+        Element document = document();
+        if (!CibDocument.isOnline(document, other) || CibDocument.isShuttingDown(document, other))
+            return true;
+        boolean isLater =
+                Drain.since(document, other)
+                        .flatMap(its -> Drain.since(document, host).map(its::isAfter))
+                        .orElse(false);
+        return Drain.isOn(document, other) && !isLater;
+    }
+
+    public HostState host(NodeName host) {
+        Element document = document();
+        if (CibDocument.hasLeft(document, host)) return new HostState.Off();
+        if (!CibDocument.isOnline(document, host)) return new HostState.Lost();
+        SortedSet<String> active = snapshot.active().on(host);
+        if (CibDocument.isShuttingDown(document, host) && !Drain.isOn(document, host))
+            return new HostState.ShuttingDown(Drain.movableOn(document, host));
+        if (Drain.isReturning(document, host)) {
+            var missing = new ArrayList<>(Drain.ran(document, host));
+            missing.removeIf(resource -> TemporaryRule.target(document, resource).isEmpty());
+            return missing.isEmpty() ? new HostState.Active() : new HostState.Refilling(missing);
+        }
+        if (!Drain.isOn(document, host)) return new HostState.Active();
+
+        if (!isSettled(host)) return new HostState.Draining(List.copyOf(active));
+        List<PrimitiveState> there =
+                snapshot.observe().primitives().stream()
+                        .filter(it -> it.nodes().contains(host))
+                        .toList();
+        var remaining = new ArrayList<HostState.Remaining>();
+        for (PrimitiveState state : snapshot.observe().primitives())
+            if (isInDoubtOn(host, state)) remaining.add(inDoubt(state));
+        for (String resource : active)
+            if (remaining.stream().noneMatch(it -> it.resource().equals(resource)))
+                remaining.add(remaining(resource, host, there));
+        if (active.isEmpty())
+            for (PrimitiveState state : there)
+                if (state.failed() && !state.managed())
+                    remaining.add(unrecovered(state.id(), host));
+        List<String> exhausted =
+                there.stream()
+                        .filter(PrimitiveState::hasUsedUpAttempts)
+                        .map(PrimitiveState::id)
+                        .toList();
+        return remaining.isEmpty()
+                ? new HostState.Empty()
+                : new HostState.Blocked(remaining, nextTryAtRest(), exhausted);
+    }
+
+    /// The drain of a host is not over while a VM that has left it can't be found on its target.
+    private boolean isInDoubtOn(NodeName host, PrimitiveState state) {
+        MigrationState migration = state.migration();
+        if (!migration.isInDoubt() && state.doubt().isEmpty()) return false;
+        return state.nodes().contains(host)
+                || migration.route().filter(it -> it.target().equals(host)).isPresent()
+                || state.doubt().filter(it -> it.concerns(host)).isPresent();
+    }
+
+    /// The doubts about the parts of a resource.
+    public List<Doubt> doubts(String resource) {
+        return parts(resource).stream().flatMap(it -> it.doubt().stream()).toList();
+    }
+
+    /// The primitives that a resource consists of.
+    public List<PrimitiveState> parts(String resource) {
+        List<String> parts = ResourceSettings.primitives(document(), resource);
+        return snapshot.observe().primitives().stream()
+                .filter(it -> parts.contains(it.id()))
+                .toList();
+    }
+
+    /// It may run there whatever the host has answered.
+    private static HostState.Remaining inDoubt(PrimitiveState state) {
+        String because = state.doubt().map(Doubt::because).orElseGet(state.migration()::describe);
+        return new HostState.Remaining(
+                state.id(),
+                because,
+                state.doubt().map(Doubt::remedy).orElse(""),
+                List.of(),
+                because,
+                state.doubt());
+    }
+
+    /// It is dead, but counts as running until its host leaves: only then would its dependents be stopped.
+    private static HostState.Remaining unrecovered(String resource, NodeName host) {
+        String because = "it has failed there, and the cluster may not recover it";
+        return new HostState.Remaining(
+                resource,
+                because,
+                "systole cleanup %s %s".formatted(resource, host),
+                List.of(),
+                because);
+    }
+
+    private HostState.Remaining remaining(
+            String resource, NodeName host, List<PrimitiveState> there) {
+        String id = InstanceName.base(resource);
+        Optional<PrimitiveState> state =
+                there.stream().filter(it -> it.id().equals(id)).findFirst();
+        if (Drain.cancelled(document(), host).contains(id)) {
+            String cancelled = "its migration was cancelled";
+            return new HostState.Remaining(
+                    resource, cancelled, "systole drain " + host, List.of(), cancelled);
+        }
+        var blocked = state.flatMap(PrimitiveState::blockedMigration);
+        if (blocked.isPresent())
+            return new HostState.Remaining(
+                    resource,
+                    blocked.get().because(),
+                    blocked.get().remedy(id),
+                    List.of(),
+                    "blocked");
+        var failures = state.map(PrimitiveState::failedMigrations).orElse(List.of());
+        String because =
+                state.filter(it -> !it.managed()).isPresent()
+                        ? "the cluster may not act on it"
+                        : "the scheduler leaves it there";
+        return (isSettled ? stays : outlook.stays())
+                .stream()
+                        .filter(stay ->
+                                stay.node().equals(host)
+                                        && InstanceName.base(stay.resource()).equals(id))
+                        .map(stay ->
+                                new HostState.Remaining(
+                                        resource,
+                                        stay.because(),
+                                        stay.remedies().stream()
+                                                .findFirst()
+                                                .map(Fix::brief)
+                                                .orElse(""),
+                                        failures,
+                                        stay.kind()))
+                        .findFirst()
+                        .orElseGet(() ->
+                                new HostState.Remaining(
+                                        resource,
+                                        because,
+                                        "`systole why %s` shows the details".formatted(id),
+                                        failures,
+                                        because));
+    }
+}

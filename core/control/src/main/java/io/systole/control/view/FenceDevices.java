@@ -1,0 +1,164 @@
+package io.systole.control.view;
+
+import io.systole.cib.document.Element;
+import io.systole.control.edit.CibDocument;
+import io.systole.control.edit.ResourceSettings;
+import io.systole.control.edit.TargetRole;
+import io.systole.model.Interval;
+import io.systole.model.LenientParser;
+import io.systole.model.NodeName;
+import io.systole.model.PacemakerVersion;
+import io.systole.scheduler.Scheduler;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiPredicate;
+import java.util.regex.Pattern;
+import java.util.regex.PatternSyntaxException;
+import java.util.stream.Stream;
+
+/// Which fence devices can reach which hosts, by their configuration.
+public final class FenceDevices {
+    private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(60);
+
+    private FenceDevices() {}
+
+    /// The devices in the configuration, by their ids.
+    public static List<String> all(Element document) {
+        return devices(document).stream().map(Element::id).toList();
+    }
+
+    /// The devices that are configured for the host. One without a list of hosts is asked by the cluster, and counts for all.
+    public static List<String> reaching(Element document, NodeName host) {
+        return devices(document).stream()
+                .filter(device -> isConfiguredFor(device, host))
+                .filter(device -> !isWatchdog(device) || hasWatchdog(document))
+                .filter(device -> !TargetRole.isStopped(document, device.id()))
+                .map(Element::id)
+                .toList();
+    }
+
+    /// The devices without a list of hosts: only they themselves know which hosts they reach.
+    public static List<String> withoutHostList(Element document) {
+        return devices(document).stream()
+                .filter(device -> !isWatchdog(device))
+                .filter(device ->
+                        parameter(device, "pcmk_host_list").isEmpty()
+                                && parameter(device, "pcmk_host_map").isEmpty())
+                .map(Element::id)
+                .toList();
+    }
+
+    /// A host from which a device is banned does not use it. Standby does not matter.
+    public static BiPredicate<String, NodeName> bans(Snapshot cluster) {
+        var bans = Scheduler.fenceDeviceBans(cluster.cib(), cluster.now());
+        return (device, host) -> bans.getOrDefault(device, List.of()).contains(host);
+    }
+
+    /// The levels of the fencing topology for the host. All devices of one level must work.
+    public static List<List<String>> levels(Element document, NodeName host) {
+        return section(document, "fencing-topology")
+                .filter(level -> isFor(level, document, host))
+                .map(level -> List.of(level.attribute("devices", "").split(",")))
+                .toList();
+    }
+
+    private static boolean isFor(Element level, Element document, NodeName host) {
+        try {
+            return host.isSame(level.attribute("target", ""))
+                    || level.attribute("target-pattern")
+                            .filter(it -> Pattern.compile(it).matcher(host.value()).find())
+                            .isPresent()
+                    || level.attribute("target-attribute")
+                            .flatMap(name -> CibDocument.attribute(document, host, name))
+                            .filter(level.attribute("target-value", "")::equals)
+                            .isPresent();
+        } catch (PatternSyntaxException matchesNothing) {
+            return false;
+        }
+    }
+
+    /// Whether a lost host resets itself, by SBD's watchdog.
+    public static boolean hasWatchdog(Element document) {
+        return CibDocument.option(document, "have-watchdog")
+                        .filter(LenientParser::isTrue)
+                        .isPresent()
+                && option(document, "fencing-watchdog-timeout", "stonith-watchdog-timeout")
+                        .filter(time -> time.matches(".*[1-9].*"))
+                        .isPresent();
+    }
+
+    /// Whether the watchdog fences each host without a device. A `fence_watchdog` device confines it to its own hosts.
+    public static boolean hasImplicitWatchdog(Element document) {
+        return hasWatchdog(document)
+                && devices(document).stream().noneMatch(FenceDevices::isWatchdog);
+    }
+
+    private static boolean isWatchdog(Element device) {
+        return device.attribute("type", "").equals("fence_watchdog");
+    }
+
+    /// The time that the cluster gives a device without a timeout of its own.
+    public static Duration timeout(Element document) {
+        return option(document, "fencing-timeout", "stonith-timeout")
+                .flatMap(Interval::parse)
+                .map(Interval::toDuration)
+                .filter(Duration::isPositive)
+                .orElse(DEFAULT_TIMEOUT);
+    }
+
+    /// The new name counts only if the cluster's Pacemaker knows it.
+    private static Optional<String> option(Element document, String name, String oldName) {
+        var version =
+                CibDocument.option(document, "dc-version")
+                        .flatMap(PacemakerVersion::parse)
+                        .orElse(PacemakerVersion.NEWEST);
+        return CibDocument.option(document, version.nameInsteadOf(name).orElse(name))
+                .or(() -> CibDocument.option(document, oldName));
+    }
+
+    private static List<Element> devices(Element document) {
+        return ResourceSettings.all(document)
+                .map(resource -> withTemplate(document, resource))
+                .filter(resource -> resource.attribute("class", "").equals("stonith"))
+                .toList();
+    }
+
+    private static Element withTemplate(Element document, Element resource) {
+        return resource.attribute("template")
+                .flatMap(id ->
+                        section(document, "resources").filter(it -> it.id().equals(id)).findFirst())
+                .map(template ->
+                        resource.with("class", template.attribute("class", ""))
+                                .with("type", template.attribute("type", ""))
+                                .withChildren(
+                                        Stream.concat(
+                                                        resource.children().stream(),
+                                                        template.children().stream())
+                                                .toList()))
+                .orElse(resource);
+    }
+
+    private static Stream<Element> section(Element document, String name) {
+        return document.children("configuration")
+                .flatMap(it -> it.children(name))
+                .flatMap(it -> it.children().stream());
+    }
+
+    private static boolean isConfiguredFor(Element device, NodeName host) {
+        Optional<String> list = parameter(device, "pcmk_host_list");
+        Optional<String> map = parameter(device, "pcmk_host_map");
+        if (list.isEmpty() && map.isEmpty()) return true;
+        String names = list.orElse("") + " " + map.orElse("").replaceAll("[:=][^;,\\s]*", " ");
+        return Arrays.stream(names.split("[\\s,;]+")).anyMatch(host::isSame);
+    }
+
+    private static Optional<String> parameter(Element device, String name) {
+        return device.children("instance_attributes")
+                .flatMap(block -> block.children("nvpair"))
+                .filter(pair -> pair.attribute("name", "").equals(name))
+                .flatMap(pair -> pair.attribute("value").stream())
+                .findFirst();
+    }
+}

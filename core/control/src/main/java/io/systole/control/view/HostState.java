@@ -1,0 +1,85 @@
+package io.systole.control.view;
+
+import io.systole.scheduler.migrationhistory.Doubt;
+import io.systole.scheduler.observe.PrimitiveState;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/// The state of a host, for an operator.
+public sealed interface HostState {
+    /// It can run resources.
+    record Active() implements HostState {}
+
+    /// It can run resources again, and these are still on their way back.
+    record Refilling(List<String> missing) implements HostState {}
+
+    /// Pacemaker is stopping there without a drain, for example for a reboot.
+    record ShuttingDown(List<String> remaining) implements HostState {}
+
+    record Draining(List<String> remaining) implements HostState {}
+
+    /// It can't be emptied at present.
+    ///
+    /// @param nextTry when the scheduler retries by itself
+    /// @param exhausted the VMs among them that have used up their `migration-attempts`
+    record Blocked(List<Remaining> remaining, Optional<Instant> nextTry, List<String> exhausted)
+            implements HostState {
+        /// Whether a command that waits for the host should keep waiting.
+        public boolean isWorthWaitingFor() {
+            return nextTry.isPresent() && exhausted.isEmpty();
+        }
+
+        /// Whether a migration has failed that will be tried again.
+        public boolean awaitsRetry() {
+            return nextTry.isPresent()
+                    && remaining.stream().anyMatch(it -> !it.failures().isEmpty());
+        }
+
+        /// Whether nothing but doubts keep the host from being empty.
+        public boolean isInDoubt() {
+            return remaining.stream().allMatch(it -> it.doubt().isPresent());
+        }
+
+        /// Whether a migration may still be copying.
+        public boolean awaitsMigration() {
+            return remaining.stream()
+                    .flatMap(it -> it.doubt().stream())
+                    .anyMatch(Doubt::endsByItself);
+        }
+
+        /// `web, db`
+        public String names() {
+            return String.join(", ", remaining.stream().map(Remaining::resource).toList());
+        }
+    }
+
+    /// @param because why it does not leave, without a subject
+    /// @param remedy  what would allow it to leave; may be empty
+    record Remaining(
+            String resource,
+            String because,
+            String remedy,
+            List<PrimitiveState.FailedMigration> failures,
+            String kind,
+            Optional<Doubt> doubt) {
+        Remaining(
+                String resource,
+                String because,
+                String remedy,
+                List<PrimitiveState.FailedMigration> failures,
+                String kind) {
+            this(resource, because, remedy, failures, kind, Optional.empty());
+        }
+    }
+
+    /// Nothing runs there. Pacemaker must be stopped before the host is powered off, or the other hosts fence
+    /// it.
+    record Empty() implements HostState {}
+
+    /// It has left the cluster in an orderly way, or was fenced.
+    record Off() implements HostState {}
+
+    /// It has disappeared without leaving the cluster, or was never seen.
+    record Lost() implements HostState {}
+}

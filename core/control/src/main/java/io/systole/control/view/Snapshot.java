@@ -1,0 +1,195 @@
+package io.systole.control.view;
+
+import io.systole.cib.Cib;
+import io.systole.cib.config.Sbd;
+import io.systole.cib.document.Element;
+import io.systole.cib.status.OperationHistories;
+import io.systole.cib.xml.CibReader;
+import io.systole.control.edit.ActiveOnHost;
+import io.systole.control.edit.CibDocument;
+import io.systole.control.quorum.QuorumLoss;
+import io.systole.control.quorum.Votes;
+import io.systole.control.report.DaemonReports;
+import io.systole.control.report.FenceAction;
+import io.systole.control.report.PastFencing;
+import io.systole.control.report.SchedulerNotice;
+import io.systole.model.NodeName;
+import io.systole.model.Policy;
+import io.systole.scheduler.Schedule;
+import io.systole.scheduler.Scheduler;
+import io.systole.scheduler.observe.Observation;
+import io.systole.simulator.Modification;
+import io.systole.simulator.Simulation;
+import io.systole.simulator.TransitionForecast;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/// A cluster's document at a moment, and the scheduler's answers about it. The document is read once, on first use.
+public final class Snapshot {
+
+    private final Element document;
+    private final Instant now;
+    private final Function<Optional<Policy>, Policy> choice;
+    private final DaemonReports reports;
+    private @Nullable Cib cib;
+    private @Nullable Policy policy;
+    private @Nullable Observation observation;
+    private @Nullable ActiveOnHost active;
+
+    /// @param choice takes the policy that the document names, and returns the one to use
+    public Snapshot(
+            Element document,
+            Instant now,
+            Function<Optional<Policy>, Policy> choice,
+            DaemonReports reports) {
+        this.document = document;
+        this.now = now;
+        this.choice = choice;
+        this.reports = reports;
+    }
+
+    /// Of a document alone.
+    public Snapshot(Element document, Instant now, Function<Optional<Policy>, Policy> choice) {
+        this(document, now, choice, DaemonReports.NONE);
+    }
+
+    public Element document() {
+        return document;
+    }
+
+    public Instant now() {
+        return now;
+    }
+
+    public Function<Optional<Policy>, Policy> choice() {
+        return choice;
+    }
+
+    public DaemonReports reports() {
+        return reports;
+    }
+
+    public synchronized Cib cib() {
+        if (cib == null) cib = CibReader.understand(document);
+        return cib;
+    }
+
+    /// The same cluster with another document.
+    public Snapshot with(Element changed) {
+        return new Snapshot(changed, now, choice, reports);
+    }
+
+    /// The same cluster with newer reports.
+    public Snapshot with(DaemonReports newer) {
+        return new Snapshot(document, now, choice, newer);
+    }
+
+    /// Without those of hosts that are gone by this document.
+    public Optional<Votes> votes() {
+        var gone =
+                clusterNodes().stream()
+                        .filter(host -> !CibDocument.isMember(document, host))
+                        .toList();
+        return reports.votes().map(votes -> votes.without(gone));
+    }
+
+    /// The fencing after which a host is down, or the failed attempt that leaves it lost.
+    public Optional<PastFencing> fencing(NodeName host) {
+        if (CibDocument.isOnline(document, host)) return Optional.empty();
+        boolean isDown = CibDocument.hasLeft(document, host);
+        // Fencing erases the histories of a host. One that has them has been back since.
+        if (isDown
+                && CibDocument.nodeState(document, host)
+                        .flatMap(state -> state.child("lrm"))
+                        .isPresent()) return Optional.empty();
+        return reports.fencings().stream()
+                .filter(it -> it.host().equals(host) && it.action() != FenceAction.ON)
+                .filter(it -> it.worked() || !isDown)
+                .findFirst()
+                .filter(it -> it.worked() == isDown);
+    }
+
+    /// After the transitions that are due, of which one may make way for the next.
+    public Snapshot atRest() {
+        return at(new TransitionForecast(schedule()).last());
+    }
+
+    /// The cluster from which a later plan starts.
+    Snapshot at(Schedule plan) {
+        return plan.input().cib() == cib() ? this : with(plan.input().cib().root());
+    }
+
+    public QuorumLoss quorumLoss() {
+        if (Sbd.of(document) == Sbd.WATCHDOG_ONLY) return QuorumLoss.RESET;
+        return QuorumLoss.named(observe().option("no-quorum-policy").orElse(""));
+    }
+
+    /// The state as the scheduler sees it.
+    public synchronized Observation observe() {
+        if (observation == null) observation = Scheduler.observe(cib(), now, policy());
+        return observation;
+    }
+
+    synchronized ActiveOnHost active() {
+        if (active == null)
+            active = new ActiveOnHost(document, new OperationHistories(cib().status()));
+        return active;
+    }
+
+    /// The hosts that have a vote.
+    public List<NodeName> clusterNodes() {
+        return List.copyOf(CibDocument.clusterNodes(document).keySet());
+    }
+
+    /// With remote nodes.
+    public List<NodeName> hosts() {
+        return List.copyOf(CibDocument.hosts(document).keySet());
+    }
+
+    /// The names of all resources.
+    public List<String> resources() {
+        return observe().resources();
+    }
+
+    public synchronized Policy policy() {
+        if (policy == null)
+            policy =
+                    SchedulerNotice.in(document).stream().anyMatch(SchedulerNotice::isStockDeciding)
+                            ? Policy.PACEMAKER
+                            : choice.apply(Scheduler.policyOf(cib(), now));
+        return policy;
+    }
+
+    public Schedule schedule() {
+        return Scheduler.scheduleLive(cib(), now, policy());
+    }
+
+    /// What would be decided if the host were lost.
+    public Schedule scheduleWithout(NodeName host) {
+        return Simulation.schedule(
+                cib(), List.of(new Modification.NodeFail(host.value())), policy(), now);
+    }
+
+    /// As if these hosts were lost.
+    public Snapshot withLost(List<NodeName> hosts) {
+        var losses =
+                hosts.stream()
+                        .<Modification>map(host -> new Modification.NodeFail(host.value()))
+                        .toList();
+        return with(Simulation.modified(cib(), losses, now).root());
+    }
+
+    /// As if this host had joined the cluster.
+    public Snapshot withJoined(NodeName host) {
+        List<Modification> join = List.of(new Modification.NodeUp(host.value()));
+        return with(Simulation.modified(cib(), join, now).root());
+    }
+
+    /// After the transition that is due, as if it were carried out now.
+    public Snapshot afterTransition() {
+        return with(Simulation.after(schedule()).root());
+    }
+}

@@ -1,0 +1,21 @@
+package io.systole.control.vm;
+
+import io.systole.control.definition.Definition;
+import io.systole.model.NodeName;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// A VM that is to be added.
+///
+/// @param file       where the hosts have its definition
+/// @param host       where its guest runs already
+/// @param storage    the resources that provide its disks or its definition
+/// @param parameters of its agent, beside the usual ones
+public record NewVm(
+        String id,
+        Definition definition,
+        String file,
+        Optional<NodeName> host,
+        List<String> storage,
+        Map<String, String> parameters) {}

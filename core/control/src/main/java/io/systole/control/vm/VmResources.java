@@ -1,0 +1,268 @@
+package io.systole.control.vm;
+
+import io.systole.cib.document.Edit;
+import io.systole.cib.document.Element;
+import io.systole.control.definition.Definition;
+import io.systole.control.definition.Definition.Kind;
+import io.systole.control.edit.CibDocument;
+import io.systole.control.edit.Dependencies;
+import io.systole.control.edit.ResourceSettings;
+import io.systole.control.migration.Hypervisor.Guest;
+import io.systole.control.migration.Preflight;
+import io.systole.control.view.Snapshot;
+import io.systole.model.LenientParser;
+import io.systole.model.MemoryAttributes;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
+/// Writes the resources and constraints of VMs in the manner of a cluster's other VMs. For one change of the configuration.
+public final class VmResources {
+    /// The parameters that say how the agents reach another host.
+    private static final List<String> TRANSPORT =
+            List.of(
+                    "migration_transport",
+                    "migration_user",
+                    "migration_network_suffix",
+                    "remoteuri",
+                    "migrateuri",
+                    "node_ip_attribute");
+
+    /// The utilization attributes that VirtualDomain sets by itself.
+    private static final List<String> AUTOSET = List.of("cpu", "hv_memory", "host_memory");
+
+    private final Snapshot cluster;
+    private final List<Guest> guests;
+    private final UnaryOperator<String> unusedId;
+
+    public VmResources(Snapshot cluster) {
+        this.cluster = cluster;
+        this.guests = Preflight.defined(cluster, cluster.hosts().getFirst());
+        this.unusedId = CibDocument.unusedIds(cluster.document());
+    }
+
+    public boolean isTaken(String id) {
+        return !CibDocument.unusedIds(cluster.document()).apply(id).equals(id)
+                || cluster.hosts().stream().anyMatch(it -> it.isSame(id));
+    }
+
+    /// Where most of the other VMs have their definitions, except in the directories that the hypervisors manage.
+    public String directory(Kind kind) {
+        return commonest(
+                        others(kind)
+                                .map(it ->
+                                        it.getOrDefault(kind.parameter, "")
+                                                .replaceFirst("/[^/]*$", ""))
+                                .filter(it ->
+                                        it.startsWith("/")
+                                                && !it.matches(
+                                                        "/etc/(libvirt/qemu|xen/auto)(/.*)?")))
+                .orElse(kind.usualDirectory);
+    }
+
+    private Stream<Map<String, String>> others(Kind kind) {
+        return guests.stream()
+                .filter(it -> it.isXen() == (kind == Kind.XEN))
+                .map(Guest::parameters);
+    }
+
+    private static <T> Optional<T> commonest(Stream<T> values) {
+        List<T> all = values.toList();
+        return all.stream()
+                .distinct()
+                .max(Comparator.comparingInt(it -> Collections.frequency(all, it)));
+    }
+
+    public Map<String, String> parameters(NewVm vm) {
+        Kind kind = vm.definition().kind();
+        var parameters = new LinkedHashMap<>(Map.of(kind.parameter, vm.file()));
+        if (kind == Kind.XEN) parameters.put("name", vm.definition().name());
+        else parameters.put("hypervisor", "qemu:///system");
+        parameters.putAll(
+                commonest(others(kind).map(VmResources::transport).filter(it -> !it.isEmpty()))
+                        .orElse(
+                                kind == Kind.XEN
+                                        ? Map.of()
+                                        : Map.of("migration_transport", "ssh")));
+        List<String> options =
+                others(kind).map(it -> it.getOrDefault("migrate_options", "")).distinct().toList();
+        // Not those that `doctor` warns of, or that belong to local disks.
+        if (options.size() == 1
+                && !options.getFirst().matches("|.*(postcopy|--p2p|--copy-storage).*"))
+            parameters.put("migrate_options", options.getFirst());
+        // With a placement strategy, no host can run a VM that needs what the hosts don't declare.
+        if (kind == Kind.LIBVIRT && isCounted())
+            for (String name : AUTOSET)
+                if (!utilizationNames().contains(name))
+                    parameters.put("autoset_utilization_" + name, "false");
+        parameters.putAll(vm.parameters());
+        return parameters;
+    }
+
+    private static Map<String, String> transport(Map<String, String> parameters) {
+        var transport = new LinkedHashMap<>(parameters);
+        transport.keySet().retainAll(TRANSPORT);
+        return transport;
+    }
+
+    private boolean isCounted() {
+        return !cluster.observe().option("placement-strategy").orElse("default").equals("default")
+                || capacities().findAny().isPresent();
+    }
+
+    private Stream<String> capacities() {
+        return CibDocument.entries(cluster.document(), "nodes")
+                .flatMap(it -> it.children("utilization"))
+                .flatMap(it -> it.children("nvpair"))
+                .map(it -> it.attribute("name", ""));
+    }
+
+    private List<String> utilizationNames() {
+        return isCounted() ? capacities().distinct().toList() : List.of("cpu", "hv_memory");
+    }
+
+    private static Optional<String> utilization(String name, Definition definition) {
+        if (MemoryAttributes.NAMES.contains(name))
+            return Optional.of(Long.toString(definition.memory()));
+        return Optional.of(Integer.toString(definition.cpus())).filter(_ -> name.equals("cpu"));
+    }
+
+    public Element adding(Element document, NewVm vm) {
+        String id = vm.id();
+        var meta = new LinkedHashMap<>(Map.of("allow-migrate", "true"));
+        meta.put("on-change", "keep");
+        if (!hasDefaultStickiness()) meta.put("resource-stickiness", "100");
+        var utilization = new LinkedHashMap<String, String>();
+        for (String name : utilizationNames())
+            utilization(name, vm.definition()).ifPresent(it -> utilization.put(name, it));
+        // Enough to copy the memory three times over a gigabit link.
+        long migration = 120 + 30 * (vm.definition().memory() / 1024);
+        Element operations =
+                Element.of("operations")
+                        .adding(operation(id, "start", 0, 120))
+                        .adding(operation(id, "stop", 0, 180))
+                        .adding(operation(id, "monitor", 30, 60))
+                        .adding(operation(id, "migrate_to", 0, migration))
+                        .adding(operation(id, "migrate_from", 0, 120));
+        Element primitive =
+                Element.of(
+                                "primitive",
+                                "id",
+                                id,
+                                "class",
+                                "ocf",
+                                "provider",
+                                "heartbeat",
+                                "type",
+                                vm.definition().kind().agent)
+                        .adding(block("instance_attributes", id, parameters(vm)))
+                        .adding(block("meta_attributes", id, meta))
+                        .adding(operations)
+                        .adding(block("utilization", id, utilization));
+        return withStorage(
+                CibDocument.changingSection(document, "resources", it -> it.adding(primitive)),
+                id,
+                vm.storage());
+    }
+
+    private boolean hasDefaultStickiness() {
+        return cluster.cib().configuration().resourceDefaults().stream()
+                .flatMap(it -> it.pairs().stream())
+                .anyMatch(it -> it.name().equals("resource-stickiness") && !it.value().equals("0"));
+    }
+
+    /// With the new size, except where the agent would set it back to that of the running guest.
+    public Element resized(Element document, String vm, Definition definition) {
+        Map<String, String> parameters =
+                cluster.observe().parameters(vm, cluster.hosts().getFirst());
+        UnaryOperator<Element> resize =
+                pair -> {
+                    String name = pair.attribute("name", "");
+                    boolean isAutoset =
+                            definition.kind() == Kind.LIBVIRT
+                                    && AUTOSET.contains(name)
+                                    && LenientParser.isTrue(
+                                            parameters.getOrDefault(
+                                                    "autoset_utilization_" + name, "true"));
+                    return utilization(name, definition)
+                            .filter(_ -> !isAutoset)
+                            .map(it -> pair.with("value", it))
+                            .orElse(pair);
+                };
+        return ResourceSettings.changing(
+                document,
+                vm,
+                primitive ->
+                        Edit.existingChild(
+                                primitive,
+                                it -> it.is("utilization"),
+                                block ->
+                                        block.withChildren(
+                                                block.children().stream().map(resize).toList())));
+    }
+
+    /// With the orderings and colocations that it lacks.
+    public Element withStorage(Element document, String vm, List<String> storage) {
+        var known = Dependencies.of(cluster.cib());
+        var constraints = new ArrayList<Element>();
+        for (String needed : storage) {
+            if (known.orderings().stream()
+                    .noneMatch(it -> it.first().equals(needed) && it.then().equals(vm)))
+                constraints.add(
+                        Element.of(
+                                "rsc_order",
+                                "id",
+                                unusedId.apply("order-" + needed + "-" + vm),
+                                "first",
+                                needed,
+                                "then",
+                                vm,
+                                "kind",
+                                "Mandatory"));
+            if (known.colocations().stream()
+                    .noneMatch(it -> it.with().equals(needed) && it.resource().equals(vm)))
+                constraints.add(
+                        Element.of(
+                                "rsc_colocation",
+                                "id",
+                                unusedId.apply("colocation-" + vm + "-" + needed),
+                                "rsc",
+                                vm,
+                                "with-rsc",
+                                needed,
+                                "score",
+                                "INFINITY"));
+        }
+        return CibDocument.changingConstraints(
+                document,
+                it ->
+                        it.withChildren(
+                                Stream.concat(it.children().stream(), constraints.stream())
+                                        .toList()));
+    }
+
+    private Element operation(String vm, String name, int interval, long timeout) {
+        String id = unusedId.apply("%s-%s-interval-%ds".formatted(vm, name, interval));
+        return Element.of(
+                "op", "id", id, "name", name, "interval", interval + "s", "timeout", timeout + "s");
+    }
+
+    private Element block(String kind, String vm, Map<String, String> pairs) {
+        String id = unusedId.apply(vm + "-" + kind);
+        return Element.of(kind, "id", id)
+                .withChildren(
+                        pairs.entrySet().stream()
+                                .map(it ->
+                                        Element.pair(
+                                                unusedId.apply(id + "-" + it.getKey()),
+                                                it.getKey(),
+                                                it.getValue()))
+                                .toList());
+    }
+}

@@ -1,0 +1,39 @@
+package io.systole.control.why;
+
+import io.systole.control.text.Answers;
+import io.systole.control.view.OperatorWords;
+import io.systole.control.view.Snapshot;
+import io.systole.model.NodeName;
+import io.systole.simulator.remedy.Advised;
+import io.systole.simulator.remedy.Advisor;
+import io.systole.simulator.remedy.Goal;
+import java.util.List;
+import java.util.Optional;
+
+/// Explains where the resources of a live cluster are.
+public final class Reasons {
+    private Reasons() {}
+
+    /// Why a resource is on its host, how the hosts compare, and what would change it.
+    public static Answers why(Snapshot cluster, String resource) {
+        var advisor = Advisor.of(cluster.schedule());
+        var words = OperatorWords.of(cluster);
+        var whys =
+                advisor.why(resource).stream()
+                        .map(it ->
+                                words.failedFencing(it.answer()).isEmpty()
+                                        ? it
+                                        : new Advised<>(
+                                                it.answer(),
+                                                advisor.advise(
+                                                        new Goal.RunsUnfenced(
+                                                                it.answer().outcome().name()))))
+                        .toList();
+        return new Answers(whys, List.of(), advisor.choices(resource), Optional.empty(), words);
+    }
+
+    public static Answers whyNot(Snapshot cluster, String resource, NodeName host) {
+        return Answers.whyNot(
+                Advisor.of(cluster.schedule()).whyNot(resource, host), OperatorWords.of(cluster));
+    }
+}

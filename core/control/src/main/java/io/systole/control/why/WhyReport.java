@@ -1,0 +1,88 @@
+package io.systole.control.why;
+
+import io.systole.control.report.DomainTrouble;
+import io.systole.control.text.Answers;
+import io.systole.control.text.HostStateText;
+import io.systole.control.view.ClusterView;
+import io.systole.control.view.OperatorWords;
+import io.systole.control.view.Snapshot;
+import io.systole.model.NodeName;
+import io.systole.scheduler.explain.NodeRating;
+import io.systole.scheduler.explain.Why;
+import io.systole.simulator.remedy.Advice;
+import java.util.List;
+import java.util.stream.Stream;
+
+/// The answer to "why?" or "why not there?", as the API reports it.
+///
+/// @param thing   the host or resource that was asked about
+/// @param because sentences, each the reason of the one before
+/// @param advice  what would change it, as sentences
+/// @param hosts   how the hosts compare for the resource
+public record WhyReport(
+        String thing,
+        String answer,
+        List<String> because,
+        List<String> advice,
+        List<ComparedHost> hosts) {
+
+    /// @param possible whether the resource could run there, and only prefers another host
+    public record ComparedHost(
+            NodeName name, boolean chosen, boolean possible, String score, List<String> reasons) {
+        private static ComparedHost of(NodeRating rating, OperatorWords words) {
+            return new ComparedHost(
+                    rating.node(),
+                    rating.chosen(),
+                    rating.isPossible(),
+                    rating.score().toString(),
+                    words.sentences(rating.obstacles()));
+        }
+    }
+
+    public static WhyReport of(ClusterView view, NodeName host) {
+        return new WhyReport(
+                host.value(), HostStateText.why(view, host), List.of(), List.of(), List.of());
+    }
+
+    /// The same with those of the troubles that concern it.
+    public WhyReport with(List<DomainTrouble> troubles) {
+        var sentences = DomainTrouble.about(thing, troubles).stream().map(DomainTrouble::sentence);
+        return new WhyReport(
+                thing, answer, because, Stream.concat(sentences, advice.stream()).toList(), hosts);
+    }
+
+    /// For a group or clone, about all that belongs to it.
+    public static List<WhyReport> of(Snapshot cluster, String resource) {
+        Answers answers = Reasons.why(cluster, resource);
+        return answers.whys().stream().map(it -> of(it.answer(), it.advice(), answers)).toList();
+    }
+
+    private static WhyReport of(Why why, Advice advice, Answers answers) {
+        var words = answers.words();
+        var hosts =
+                answers.choice(why.resource()).stream()
+                        .flatMap(choice -> choice.answer().standings().stream())
+                        .map(rating -> ComparedHost.of(rating, words))
+                        .toList();
+        return new WhyReport(
+                why.resource(),
+                words.what(why),
+                words.sentences(why.causes()),
+                advice.sentences(),
+                hosts);
+    }
+
+    /// Empty if there is no such resource or host.
+    public static List<WhyReport> whyNot(Snapshot cluster, String resource, NodeName host) {
+        Answers answers = Reasons.whyNot(cluster, resource, host);
+        return answers.whyNots().stream()
+                .map(it ->
+                        new WhyReport(
+                                it.answer().resource(),
+                                it.answer().describe(),
+                                answers.words().sentences(it.answer().obstacles()),
+                                it.advice().sentences(),
+                                List.of()))
+                .toList();
+    }
+}

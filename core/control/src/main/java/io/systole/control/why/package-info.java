@@ -1,0 +1,5 @@
+/// The answers to `why` and `why-not` for a live cluster.
+@NullMarked
+package io.systole.control.why;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,45 @@
+package io.systole.control.workflow;
+
+import io.systole.cib.document.Edit;
+import io.systole.cib.document.Element;
+import io.systole.cib.status.FailedCheck;
+import io.systole.control.edit.CibDocument;
+import io.systole.control.edit.TemporaryRule;
+import io.systole.model.NodeName;
+import java.util.List;
+import java.util.Optional;
+
+/// Brings back an earlier configuration. What operators have under way is no configuration, and stays as it is: drains and
+/// maintenance runs of the present continue, and those of the past don't begin again. The same holds for failed checks.
+public final class EarlierConfiguration {
+    private static final List<String> UNDER_WAY =
+            List.of("standby", "systole-drain", "systole-reason", "systole-run");
+
+    private EarlierConfiguration() {}
+
+    public static Element restored(Element present, Element earlier) {
+        Element changed =
+                Edit.existingChild(
+                        present,
+                        child -> child.is("configuration"),
+                        now -> earlier.child("configuration").orElse(now));
+        for (String resource : TemporaryRule.resources(changed))
+            changed = TemporaryRule.removed(changed, resource);
+        for (String resource : Restart.resources(changed)) changed = Restart.end(changed, resource);
+        for (FailedCheck old : FailedChecks.noted(changed))
+            changed = FailedChecks.without(changed, old.resource());
+        for (FailedCheck now : FailedChecks.noted(present))
+            changed = FailedChecks.with(changed, now);
+        for (NodeName host : CibDocument.hosts(changed).keySet())
+            for (String name : UNDER_WAY) changed = withPresent(changed, present, host, name);
+        return changed;
+    }
+
+    private static Element withPresent(
+            Element changed, Element present, NodeName host, String name) {
+        Optional<String> now = CibDocument.attribute(present, host, name);
+        if (now.equals(CibDocument.attribute(changed, host, name))) return changed;
+        return now.map(value -> CibDocument.withAttribute(changed, host, name, value))
+                .orElseGet(() -> CibDocument.withoutAttribute(changed, host, name));
+    }
+}

@@ -1,0 +1,111 @@
+package io.systole.control.workflow;
+
+import io.systole.cib.document.Element;
+import io.systole.control.edit.CibDocument;
+import io.systole.control.edit.Drain;
+import io.systole.control.edit.Migration;
+import io.systole.control.report.MigrationProblem;
+import io.systole.control.view.ClusterView;
+import io.systole.control.view.Snapshot;
+import io.systole.model.NodeName;
+import io.systole.scheduler.migrationhistory.UnfitHosts;
+import io.systole.scheduler.observe.PrimitiveState;
+import io.systole.scheduler.outage.HeldResource;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/// What `--force` notes on a host: the VMs that may leave it for a host that has reported a defect. The note ends with their requests.
+public final class ForcedMigrations {
+    private ForcedMigrations() {}
+
+    /// The defects that keep these VMs from the hosts, or from any host in service if none is named.
+    public static List<MigrationProblem> obstacles(
+            Snapshot cluster, Collection<String> vms, List<NodeName> targets) {
+        var problems = new ArrayList<MigrationProblem>();
+        for (String vm : vms)
+            cluster.observe()
+                    .unfitTargets(vm)
+                    .forEach((host, defects) -> {
+                        if (targets.isEmpty()
+                                ? !Drain.isOn(cluster.document(), host)
+                                : targets.contains(host))
+                            defects.forEach(it -> problems.add(MigrationProblem.of(host, it)));
+                    });
+        return problems;
+    }
+
+    /// The defects of other hosts because of which VMs may stay on these.
+    public static List<MigrationProblem> ofDrain(
+            Snapshot draining, List<HeldResource> stays, List<NodeName> hosts) {
+        var held =
+                stays.stream()
+                        .filter(it -> hosts.contains(it.node()))
+                        .map(HeldResource::resource)
+                        .toList();
+        return obstacles(draining, held, List.of());
+    }
+
+    /// The document in which these problems no longer count.
+    public static Element overriding(Snapshot cluster, List<MigrationProblem> problems) {
+        return noted(
+                cluster,
+                problems.stream().map(MigrationProblem::resource).collect(Collectors.toSet()));
+    }
+
+    public static Element noted(Snapshot cluster, Collection<String> vms) {
+        Element document = cluster.document();
+        for (PrimitiveState vm : cluster.observe().primitives())
+            if (vms.contains(vm.id()))
+                for (NodeName host : vm.nodes()) {
+                    var all = new LinkedHashSet<>(on(document, host));
+                    all.add(vm.id());
+                    document = with(document, host, all);
+                }
+        return document;
+    }
+
+    static boolean exist(Element document) {
+        return CibDocument.clusterNodes(document).keySet().stream()
+                .anyMatch(it -> !on(document, it).isEmpty());
+    }
+
+    /// The document without the notes of requests that have ended, if there are any.
+    static Optional<Element> due(ClusterView view) {
+        return Optional.of(withoutEnded(view, view.document()))
+                .filter(it -> it != view.document() && view.allowsChange());
+    }
+
+    /// @param changed the view's document, perhaps without a request
+    static Element withoutEnded(ClusterView view, Element changed) {
+        Element document = changed;
+        for (NodeName host : view.snapshot().clusterNodes()) {
+            List<String> vms = on(changed, host);
+            if (!vms.isEmpty()
+                    && vms.stream().noneMatch(it -> isAskedToLeave(view, changed, it, host)))
+                document = CibDocument.withoutTraceOf(document, host, UnfitHosts.FORCED);
+        }
+        return document;
+    }
+
+    private static boolean isAskedToLeave(
+            ClusterView view, Element document, String vm, NodeName host) {
+        return view.parts(vm).stream().anyMatch(it -> it.nodes().contains(host))
+                && (Drain.isOn(document, host)
+                        || view.snapshot().clusterNodes().stream()
+                                .anyMatch(it -> Migration.isRequested(document, vm, it)));
+    }
+
+    private static List<String> on(Element document, NodeName host) {
+        return CibDocument.attribute(document, host, UnfitHosts.FORCED)
+                .map(it -> List.of(it.split(",")))
+                .orElse(List.of());
+    }
+
+    private static Element with(Element document, NodeName host, Collection<String> vms) {
+        return CibDocument.withAttribute(document, host, UnfitHosts.FORCED, String.join(",", vms));
+    }
+}

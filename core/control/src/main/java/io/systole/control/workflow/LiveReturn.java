@@ -1,0 +1,59 @@
+package io.systole.control.workflow;
+
+import io.systole.cib.document.Element;
+import io.systole.control.edit.ResourceSettings;
+import io.systole.control.edit.TemporaryRule;
+import io.systole.control.view.Snapshot;
+import io.systole.scheduler.observe.PrimitiveState;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/// After a drain only that is brought back which can come without an interruption.
+public final class LiveReturn {
+    private LiveReturn() {}
+
+    /// The changed document without those of its new temporary rules that would interrupt something.
+    public static Element only(Snapshot before, Element changed) {
+        var called = new ArrayList<>(TemporaryRule.resources(changed));
+        called.removeIf(resource ->
+                TemporaryRule.target(before.document(), resource)
+                        .equals(TemporaryRule.target(changed, resource)));
+        if (called.isEmpty()) return changed;
+        // The plan alone is not enough: a move may become possible only later, when a clone has set
+        // an attribute there.
+        Set<String> cold =
+                before.observe().primitives().stream()
+                        .filter(it -> !it.migratable() && !it.nodes().isEmpty())
+                        .map(PrimitiveState::id)
+                        .collect(Collectors.toSet());
+        Element document = changed;
+        List<String> left = containing(changed, called, cold);
+        do {
+            for (String resource : left) document = TemporaryRule.removed(document, resource);
+            called.removeAll(left);
+            left =
+                    called.isEmpty()
+                            ? List.of()
+                            : containing(changed, called, interrupting(before.with(document)));
+        } while (!left.isEmpty());
+        return document;
+    }
+
+    /// The primitives at which the interruptions of the plan begin.
+    private static Set<String> interrupting(Snapshot cluster) {
+        return cluster.schedule().impact().planned().stream()
+                .map(outage -> outage.root().resource())
+                .collect(Collectors.toSet());
+    }
+
+    private static List<String> containing(
+            Element document, List<String> resources, Set<String> primitives) {
+        return resources.stream()
+                .filter(resource ->
+                        ResourceSettings.primitives(document, resource).stream()
+                                .anyMatch(primitives::contains))
+                .toList();
+    }
+}

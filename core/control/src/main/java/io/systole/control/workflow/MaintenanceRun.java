@@ -1,0 +1,388 @@
+package io.systole.control.workflow;
+
+import io.systole.cib.document.Element;
+import io.systole.control.edit.CibDocument;
+import io.systole.control.edit.Drain;
+import io.systole.control.edit.ResourceSettings;
+import io.systole.control.edit.TemporaryRule;
+import io.systole.control.quorum.Shutdown;
+import io.systole.control.report.RunCommand;
+import io.systole.control.view.ClusterView;
+import io.systole.control.view.HostState;
+import io.systole.control.view.Snapshot;
+import io.systole.model.NodeName;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
+/// Maintenance of several hosts, one after the other: each is emptied, worked on and refilled. An attribute of
+/// each host records the progress, so that any process can continue the run.
+public final class MaintenanceRun {
+    /// The word with the boot id of a host that is to reboot.
+    private static final String BOOT = "boot";
+
+    /// When the reboot began, in seconds since the epoch.
+    private static final String SINCE = "since";
+
+    /// The interruptions for which the run has paused before this host.
+    private static final String UNACCEPTED = "unaccepted";
+
+    /// The progress of the run with one host.
+    public enum State {
+        WAITING,
+        /// Like `WAITING`, but the run continues only after it is resumed.
+        PAUSED,
+        DRAINING,
+        /// The host is empty and can be worked on.
+        WORKING,
+        RETURNING,
+        DONE,
+        SKIPPED;
+
+        public boolean isOver() {
+            return this == DONE || this == SKIPPED;
+        }
+
+        private boolean isUnderWay() {
+            return this == DRAINING || this == WORKING || this == RETURNING;
+        }
+
+        @Override
+        public String toString() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
+
+    /// What the state of a host does not show. It stands behind it: `1:working failed ran=web`.
+    public enum Remark {
+        /// The work on the host has failed.
+        FAILED,
+        /// The work on the host was interrupted.
+        INTERRUPTED,
+        /// The run was aborted before the host's turn was over.
+        ABORTED;
+
+        @Override
+        public String toString() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
+
+    private MaintenanceRun() {}
+
+    /// With `INTERRUPTED` for an empty host whose command is gone.
+    public static List<Remark> remarks(Snapshot cluster, NodeName host) {
+        Element document = cluster.document();
+        boolean isLeftAlone = awaitsWork(document, host) && isInterrupted(cluster);
+        return Stream.of(Remark.values())
+                .filter(it -> has(document, host, it) || (it == Remark.INTERRUPTED && isLeftAlone))
+                .toList();
+    }
+
+    private static boolean has(Element document, NodeName host, Remark remark) {
+        return value(document, host, remark.toString()).isPresent();
+    }
+
+    public static Element remarked(Element document, NodeName host, Remark remark) {
+        return of(document).containsKey(host)
+                ? noting(document, host, it -> it.with(remark.toString(), ""))
+                : document;
+    }
+
+    /// Whether the command of the run is gone, and the run can't end without one.
+    public static boolean isInterrupted(Snapshot cluster) {
+        Element document = cluster.document();
+        if (cluster.reports().runCommand() != RunCommand.GONE
+                || !RunTerms.of(document).hasCommand()) return false;
+        Optional<NodeName> current = current(document);
+        if (current.filter(host -> has(document, host, Remark.FAILED)).isPresent()) return false;
+        return of(document).containsValue(State.WAITING)
+                || of(document).containsValue(State.DRAINING)
+                || current.filter(host -> awaitsWork(document, host)).isPresent();
+    }
+
+    private static boolean awaitsWork(Element document, NodeName host) {
+        return of(document).get(host) == State.WORKING && formerBoot(document, host).isEmpty();
+    }
+
+    /// The host is refilled by itself once it is back with another boot id than this one.
+    public static Element awaitingBoot(
+            Element document, NodeName host, String presentBoot, Instant now) {
+        if (of(document).get(host) != State.WORKING) return document;
+        return noting(
+                working(document, host),
+                host,
+                it -> it.with(BOOT, presentBoot).with(SINCE, Long.toString(now.getEpochSecond())));
+    }
+
+    /// The boot id that the host must lose, unless its work has failed.
+    public static Optional<String> formerBoot(Element document, NodeName host) {
+        return has(document, host, Remark.FAILED) ? Optional.empty() : value(document, host, BOOT);
+    }
+
+    public static Optional<Instant> rebootBegan(Element document, NodeName host) {
+        return formerBoot(document, host)
+                .flatMap(_ -> value(document, host, SINCE))
+                .filter(it -> it.matches("\\d{1,12}"))
+                .map(it -> Instant.ofEpochSecond(Long.parseLong(it)));
+    }
+
+    /// What the drain of the host would interrupt without consent, if the run has paused for that.
+    public static List<String> unaccepted(Element document, NodeName host) {
+        return RunNote.of(document, host).flatMap(it -> it.list(UNACCEPTED)).orElse(List.of());
+    }
+
+    /// Whether the host is in the cluster with another boot id than this one.
+    public static boolean hasRebooted(Snapshot cluster, NodeName host, String formerBoot) {
+        return CibDocument.hasJoined(cluster.document(), host)
+                && cluster.reports()
+                        .checks()
+                        .boot(host)
+                        .filter(it -> !it.equals(formerBoot))
+                        .isPresent();
+    }
+
+    /// The work on the host begins once more.
+    public static Element working(Element document, NodeName host) {
+        return of(document).get(host) == State.WORKING
+                ? with(document, host, State.WORKING)
+                : document;
+    }
+
+    /// The hosts of the current or last run, in its order.
+    public static SequencedMap<NodeName, State> of(Element document) {
+        var states = new LinkedHashMap<NodeName, State>();
+        CibDocument.hosts(document).keySet().stream()
+                .flatMap(host -> RunNote.of(document, host).map(it -> Map.entry(host, it)).stream())
+                .filter(it -> it.getValue().position() > 0)
+                .sorted(Comparator.comparingInt(it -> it.getValue().position()))
+                .forEach(it -> states.put(it.getKey(), it.getValue().state()));
+        return states;
+    }
+
+    /// The hosts whose turn is not over.
+    public static List<NodeName> remaining(Element document) {
+        return of(document).entrySet().stream()
+                .filter(host -> !host.getValue().isOver())
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    private static Optional<String> value(Element document, NodeName host, String word) {
+        return RunNote.of(document, host).flatMap(it -> it.value(word));
+    }
+
+    static Element noting(Element document, NodeName host, UnaryOperator<RunNote> change) {
+        return RunNote.of(document, host)
+                .map(it -> change.apply(it).in(document, host))
+                .orElse(document);
+    }
+
+    private static List<String> ran(Element document, NodeName host) {
+        return RunNote.of(document, host).map(RunNote::ran).orElse(List.of());
+    }
+
+    public static Element begin(Element document, List<NodeName> hosts) {
+        Element changed = document;
+        for (NodeName host : CibDocument.hosts(document).keySet()) {
+            int position = hosts.indexOf(host) + 1;
+            State state = position > 0 ? State.WAITING : State.SKIPPED;
+            List<String> there = Drain.movableOn(document, host);
+            changed = new RunNote(position, state, List.of(), there).in(changed, host);
+        }
+        return changed;
+    }
+
+    /// The end of the run leaves the resource where it is then.
+    public static Element withoutReturn(Element document, String resource) {
+        Element changed = document;
+        for (NodeName host : CibDocument.hosts(document).keySet()) {
+            var others = new ArrayList<>(ran(document, host));
+            if (others.remove(resource)) changed = noting(changed, host, it -> it.withRan(others));
+        }
+        return changed;
+    }
+
+    private static Element with(Element document, NodeName host, State state) {
+        Predicate<String> isKept =
+                word ->
+                        word.equals(Remark.ABORTED.toString())
+                                ? state != State.DONE
+                                : RunTerms.WORDS.contains(word) && !state.isOver();
+        return noting(document, host, it -> it.with(state).keeping(isKept));
+    }
+
+    private static Element replacing(Element document, State old, State state) {
+        Element changed = document;
+        for (Map.Entry<NodeName, State> host : of(document).entrySet())
+            if (host.getValue() == old) changed = with(changed, host.getKey(), state);
+        return changed;
+    }
+
+    /// Whether there are hosts to come, or something that is wanted back after the last one.
+    static boolean isOpen(Element document) {
+        return !of(document).values().stream().allMatch(State::isOver)
+                || CibDocument.hosts(document).keySet().stream()
+                        .anyMatch(host -> !ran(document, host).isEmpty());
+    }
+
+    /// The host that is being emptied, worked on or refilled.
+    public static Optional<NodeName> current(Element document) {
+        return of(document).entrySet().stream()
+                .filter(host -> host.getValue().isUnderWay())
+                .map(Map.Entry::getKey)
+                .findFirst();
+    }
+
+    /// The run continues with no further host until it is resumed.
+    public static Element paused(Element document) {
+        return replacing(document, State.WAITING, State.PAUSED);
+    }
+
+    public static Element resumed(Element document) {
+        return replacing(RunTerms.tolerating(document), State.PAUSED, State.WAITING);
+    }
+
+    /// Skips all hosts that have not begun.
+    public static Element aborted(Element document) {
+        Element changed = resumed(document);
+        for (var host : of(document).entrySet())
+            if (!host.getValue().isOver())
+                changed = remarked(changed, host.getKey(), Remark.ABORTED);
+        return replacing(changed, State.WAITING, State.SKIPPED);
+    }
+
+    /// Refills the current host, although it was not worked on.
+    public static Element skipped(Element document, Instant now) {
+        return current(document)
+                .map(host -> with(Drain.end(document, host, now), host, State.SKIPPED))
+                .orElse(document);
+    }
+
+    /// Refills the host after the work on it.
+    public static Element worked(Element document, NodeName host, Instant now) {
+        return with(Drain.end(document, host, now), host, State.RETURNING);
+    }
+
+    /// Ends the turn of a host that the operator puts back in service. Without the reboot that the run asks for, it is skipped.
+    /// After a drain that is ended early, no other host is drained until the run is resumed.
+    public static Element undrained(Snapshot cluster, NodeName host) {
+        Element document = cluster.document();
+        if (of(document).get(host) == State.DRAINING)
+            return paused(skipped(document, cluster.now()));
+        return RunTerms.lacksReboot(cluster, host)
+                ? skipped(document, cluster.now())
+                : worked(document, host, cluster.now());
+    }
+
+    /// The next step of the run, if it is due.
+    static Optional<Element> due(ClusterView view) {
+        Element document = view.document();
+        List<String> unhealthy =
+                remaining(document).isEmpty()
+                        ? List.of()
+                        : RunTerms.newlyUnhealthy(view.snapshot());
+        if (!unhealthy.isEmpty())
+            return Optional.of(RunTerms.pausingFor(paused(document), unhealthy))
+                    .filter(_ -> view.allowsChange());
+        Optional<NodeName> current = current(document);
+        if (current.isPresent()) return due(view, current.get());
+
+        if (of(document).values().stream().allMatch(State::isOver))
+            return view.isSettled() ? moveAllBack(view) : Optional.empty();
+        return of(document).entrySet().stream()
+                .filter(host -> host.getValue() == State.WAITING)
+                .map(Map.Entry::getKey)
+                .findFirst()
+                .filter(host -> view.isSettled(host) && view.allowsChange())
+                .map(host -> beginTurn(view.snapshot(), host));
+    }
+
+    private static Element beginTurn(Snapshot cluster, NodeName host) {
+        Element drained = Drain.begin(cluster.document(), host, cluster.now());
+        if (RunTerms.isForced(drained)) {
+            Snapshot draining = cluster.with(drained);
+            drained =
+                    ForcedMigrations.overriding(
+                            draining,
+                            ForcedMigrations.ofDrain(
+                                    draining, draining.schedule().stays(), List.of(host)));
+        }
+        String unaccepted = String.join(",", RunTerms.unaccepted(cluster, host, drained));
+        return unaccepted.isEmpty()
+                ? with(drained, host, State.DRAINING)
+                : noting(paused(cluster.document()), host, it -> it.with(UNACCEPTED, unaccepted));
+    }
+
+    private static Element emptied(Snapshot cluster, NodeName host) {
+        return noting(
+                with(cluster.document(), host, State.WORKING),
+                host,
+                it -> RunTerms.emptied(it, cluster.reports().checks().boot(host)));
+    }
+
+    /// After the last host, moves all resources back that are still elsewhere. All at once, so that the
+    /// scheduler can solve a swap.
+    private static Optional<Element> moveAllBack(ClusterView view) {
+        Element document = view.document();
+        Element changed = document;
+        for (NodeName host : CibDocument.hosts(document).keySet()) {
+            // A host that was left out still has the reason for the run.
+            if (of(document).containsKey(host) && !Drain.isOn(document, host))
+                changed = Drain.withoutReason(changed, host);
+            List<String> ran = ran(document, host);
+            if (ran.isEmpty()) continue;
+            List<String> there = Drain.movableOn(document, host);
+            for (String resource : ran)
+                if (!there.contains(resource))
+                    changed = TemporaryRule.added(changed, resource, host, view.now());
+            changed = noting(changed, host, it -> it.withRan(List.of()));
+        }
+        return CibDocument.isSame(document, changed)
+                ? Optional.empty()
+                : Optional.of(LiveReturn.only(view.snapshot(), changed));
+    }
+
+    private static Optional<Element> due(ClusterView view, NodeName host) {
+        Element document = view.document();
+        return switch (of(document).get(host)) {
+            case DRAINING ->
+                    view.host(host) instanceof HostState.Empty
+                                    && !(view.shutdown(host) instanceof Shutdown.CostsQuorum)
+                                    && RunTerms.pausedFor(document).isEmpty()
+                                    && !FailedChecks.isAnyAwaited(
+                                            view,
+                                            Drain.ran(document, host).stream()
+                                                    .flatMap(it ->
+                                                            ResourceSettings.primitives(
+                                                                    document, it)
+                                                                    .stream())
+                                                    .toList())
+                                    && view.allowsChange()
+                            ? Optional.of(emptied(view.snapshot(), host))
+                            : Optional.empty();
+            case WORKING ->
+                    formerBoot(document, host)
+                            .filter(it -> hasRebooted(view.snapshot(), host, it))
+                            .map(_ ->
+                                    LiveReturn.only(
+                                            view.snapshot(), worked(document, host, view.now())));
+            case RETURNING ->
+                    view.host(host) instanceof HostState.Active
+                                    && view.isSettled(host)
+                                    && view.allowsChange()
+                            ? Optional.of(with(document, host, State.DONE))
+                            : Optional.empty();
+            case null, default -> Optional.empty();
+        };
+    }
+}

@@ -1,0 +1,213 @@
+package io.systole.control.workflow;
+
+import io.systole.cib.document.Edit;
+import io.systole.cib.document.Element;
+import io.systole.cib.status.FailedCheck;
+import io.systole.control.edit.CibDocument;
+import io.systole.control.edit.ResourceSettings;
+import io.systole.control.report.Reported;
+import io.systole.control.view.Snapshot;
+import io.systole.model.AgentName;
+import io.systole.model.Interval;
+import io.systole.model.NodeName;
+import io.systole.model.Task;
+import io.systole.scheduler.migrationhistory.ArrivalCheck;
+import io.systole.scheduler.migrationhistory.Health;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/// What it means that the service in a VM is up. The agents run the packaged script, which reads it from the VM's meta-attributes.
+///
+/// @param timeout for how long a start waits for the service
+public record ServiceCheck(String spec, Duration timeout) {
+
+    public static final String SCRIPT = "/usr/lib/systole/check-guest";
+    public static final Duration USUAL_TIMEOUT = Duration.ofMinutes(2);
+    public static final String FORMS = "tcp://HOST:PORT, http://…, https://…, agent or agent:/PATH";
+
+    private static final String TIMEOUT = "service-check-timeout";
+    private static final String PARAMETER = "monitor_scripts";
+
+    /// What the timeout of the start must have beyond the wait: for the hypervisor, and the script's reserve.
+    private static final Duration START_RESERVE = Duration.ofSeconds(90);
+
+    private static final String HOST = "(?:\\w[\\w.-]*|\\[[\\p{XDigit}:.]+])";
+    private static final String PATH = "[\\p{Graph}&&[^'\"\\\\]]*";
+    private static final Pattern SPEC =
+            Pattern.compile(
+                    "tcp://%1$s:(\\d{1,5})|https?://%1$s(?::(\\d{1,5}))?(?:[/?]%2$s)?|agent(?::/%2$s[\\w])?"
+                            .formatted(HOST, PATH));
+
+    /// Why the text is no check.
+    public static Optional<String> mistake(String spec) {
+        if (spec.matches("https?://[^/]*@.*"))
+            return Optional.of(
+                    "A check can't have a user or a password: all who may read the configuration would see it.");
+        var match = SPEC.matcher(spec);
+        if (!match.matches())
+            return Optional.of(
+                    "'%s' is no check. Give %s, without spaces or quotes.".formatted(spec, FORMS));
+        return Optional.ofNullable(match.group(1))
+                .or(() -> Optional.ofNullable(match.group(2)))
+                .map(Integer::parseInt)
+                .filter(port -> port < 1 || port > 65_535)
+                .map("There is no port %d. Give one from 1 to 65535."::formatted);
+    }
+
+    public static Optional<ServiceCheck> of(Element document, String vm) {
+        Duration timeout =
+                ResourceSettings.value(document, vm, TIMEOUT)
+                        .flatMap(Interval::parse)
+                        .map(Interval::toDuration)
+                        .orElse(USUAL_TIMEOUT);
+        return ResourceSettings.value(document, vm, Health.CHECK)
+                .map(it -> new ServiceCheck(it, timeout));
+    }
+
+    /// The VM with this check. What another one has found no longer counts.
+    public Element in(Snapshot cluster, String vm) {
+        Element changed = cluster.document();
+        if (of(changed, vm).filter(it -> it.spec.equals(spec)).isEmpty())
+            changed =
+                    ResourceSettings.with(
+                            FailedChecks.without(changed, vm), vm, Health.CHECK, spec);
+        if (!ResourceSettings.value(changed, vm, TIMEOUT)
+                .equals(Optional.of(timeout.toSeconds() + "s")))
+            changed = ResourceSettings.with(changed, vm, TIMEOUT, timeout.toSeconds() + "s");
+        var scripts = new ArrayList<>(scripts(cluster, vm));
+        if (!scripts.contains(SCRIPT)) {
+            scripts.add(SCRIPT);
+            changed =
+                    ResourceSettings.withParameter(
+                            changed, vm, PARAMETER, String.join(" ", scripts));
+            if (cluster.observe().metaAttribute(vm, "on-change").isEmpty())
+                changed = ResourceSettings.with(changed, vm, "on-change", "keep");
+        }
+        Duration present = cluster.observe().timeout(vm, Task.START);
+        return withStart(changed, vm, present, timeout.plus(START_RESERVE));
+    }
+
+    /// The script can recognize a start only if that operation is configured.
+    private static Element withStart(
+            Element document, String vm, Duration present, Duration needed) {
+        String timeout = Math.max(present.toSeconds(), needed.toSeconds()) + "s";
+        String id = CibDocument.unusedIds(document).apply(vm + "-start-for-check");
+        Element made = Element.of("op", "id", id, "name", "start", "interval", "0s");
+        return ResourceSettings.changing(
+                document,
+                vm,
+                resource ->
+                        Edit.child(
+                                resource,
+                                it -> it.is("operations") && it.attribute("id-ref").isEmpty(),
+                                Element.of("operations"),
+                                all ->
+                                        Edit.child(
+                                                all,
+                                                it -> it.attribute("name", "").equals("start"),
+                                                made,
+                                                it ->
+                                                        it != made && present.compareTo(needed) >= 0
+                                                                ? it
+                                                                : it.with("timeout", timeout))));
+    }
+
+    /// The script stays for a `migration-check`.
+    public static Element removed(Snapshot cluster, String vm) {
+        Element changed = FailedChecks.without(cluster.document(), vm);
+        for (String name : List.of(Health.CHECK, TIMEOUT))
+            changed = ResourceSettings.without(changed, vm, name);
+        var scripts = new ArrayList<>(scripts(cluster, vm));
+        if (cluster.observe().metaAttribute(vm, ArrivalCheck.NAME).isPresent()
+                || !scripts.remove(SCRIPT)) return changed;
+        if (!scripts.isEmpty())
+            return ResourceSettings.withParameter(
+                    changed, vm, PARAMETER, String.join(" ", scripts));
+        return ResourceSettings.changing(
+                changed,
+                vm,
+                resource ->
+                        resource.withChildren(
+                                resource.children().stream()
+                                        .map(it ->
+                                                it.is("instance_attributes")
+                                                        ? Edit.withoutPair(it, PARAMETER)
+                                                        : it)
+                                        .toList()));
+    }
+
+    private static List<String> scripts(Snapshot cluster, String vm) {
+        return cluster.hosts().stream()
+                .limit(1)
+                .flatMap(host -> scripts(cluster.observe().parameters(vm, host)).stream())
+                .toList();
+    }
+
+    /// The scripts that the agent runs with these parameters.
+    public static List<String> scripts(Map<String, String> parameters) {
+        String all = parameters.getOrDefault(PARAMETER, "").strip();
+        return all.isEmpty() ? List.of() : List.of(all.split("\\s+"));
+    }
+
+    /// Why the check would not work for the VM as it is configured.
+    public Optional<String> obstacle(Snapshot cluster, String vm) {
+        var observed = cluster.observe();
+        String agent = observed.agent(vm).map(AgentName::type).orElse("");
+        if (!agent.equals("VirtualDomain") && !agent.equals("Xen"))
+            return Optional.of(
+                    "%s can't have a check: only single VMs of the agents VirtualDomain and Xen can."
+                            .formatted(vm));
+        if (mistake(spec).isPresent()) return mistake(spec);
+        if (cluster.hosts().stream()
+                .anyMatch(host -> !scripts(observed.parameters(vm, host)).contains(SCRIPT)))
+            return Optional.of(
+                    "The parameter %s of %s lacks %s on a host.".formatted(PARAMETER, vm, SCRIPT));
+        if (agent.equals("Xen") && spec.startsWith("agent"))
+            return Optional.of(
+                    "%s is a Xen guest, and has no QEMU guest agent. Check it by tcp:// or http://."
+                            .formatted(vm));
+        return observed.isMonitored(vm)
+                ? Optional.empty()
+                : Optional.of(
+                        "%s has no recurring monitor, which must repeat the check. To add one: pcs resource op add %1$s monitor interval=10s timeout=30s"
+                                .formatted(vm));
+    }
+
+    /// Reads what the script prints for `now`. That of an earlier version prints nothing.
+    public static Reported<Optional<FailedCheck>> result(
+            String vm, NodeName host, Instant now, String text) {
+        String[] lines = (text + "\n").split("\n", 2);
+        return switch (lines[0]) {
+            case "passed" -> new Reported.Known<>(Optional.empty());
+            case "failed", "not-checked" ->
+                    new Reported.Known<>(
+                            Optional.of(
+                                    new FailedCheck(
+                                            vm,
+                                            host,
+                                            now,
+                                            FailedCheck.Occasion.OTHER,
+                                            lines[0].equals("failed"),
+                                            lines[1])));
+            default ->
+                    new Reported.Unknown<>(
+                            text.isBlank()
+                                    ? "%s has an earlier version of Systole".formatted(host)
+                                    : host + ": " + text.strip().replace('\n', ' '));
+        };
+    }
+
+    /// The hosts that are online and may lack the script.
+    public static List<NodeName> hostsInDoubt(Snapshot cluster) {
+        return cluster.clusterNodes().stream()
+                .filter(it ->
+                        CibDocument.isOnline(cluster.document(), it)
+                                && cluster.reports().checks().boot(it).isEmpty())
+                .toList();
+    }
+}

@@ -1,0 +1,192 @@
+package io.systole.control.request;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.systole.cib.document.Edit;
+import io.systole.cib.document.Element;
+import io.systole.control.Documents;
+import io.systole.control.edit.CibDocument;
+import io.systole.control.edit.Drain;
+import io.systole.control.edit.Migration;
+import io.systole.control.edit.ResourceSettings;
+import io.systole.control.edit.TargetRole;
+import io.systole.control.edit.Wish;
+import io.systole.control.plan.PlanReport;
+import io.systole.control.plan.PlanReport.Manner;
+import io.systole.control.plan.Supposition;
+import io.systole.control.request.ChangePlan.Verdict;
+import io.systole.control.text.Display;
+import io.systole.control.view.ClusterView;
+import io.systole.control.view.Snapshot;
+import io.systole.control.workflow.FollowUp;
+import io.systole.model.NodeName;
+import io.systole.model.Policy;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/// What operators may ask of a single resource: web runs on xen1, and the group shop on xen2.
+class ResourceRequestsTest {
+    private static final NodeName XEN1 = new NodeName("xen1");
+    private static final NodeName XEN2 = new NodeName("xen2");
+    private static final Instant NOW = Instant.parse("2026-01-05T09:00:00Z");
+
+    private static Snapshot cluster(Element document) {
+        return new Snapshot(document, NOW, named -> named.orElse(Policy.CONTINUITY));
+    }
+
+    private static Element after(Request request, Element document) {
+        return request.in(document, NOW);
+    }
+
+    private static ClusterView view(Element document, Instant now) {
+        return ClusterView.of(document, now, Policy.CONTINUITY);
+    }
+
+    // ---- Stop and start.
+
+    @Test
+    void whatIsStoppedStaysStoppedUntilItIsStarted() {
+        Element stopped = after(new StopResource("web"), Documents.settled());
+        assertTrue(TargetRole.isStopped(stopped, "web"));
+        assertTrue(
+                CibDocument.isSame(Documents.settled(), after(new StartResource("web"), stopped)));
+    }
+
+    @Test
+    void aMemberOfAStoppedGroupCanBeStartedAlone() {
+        Element stopped = after(new StopResource("shop"), Documents.settled());
+        assertTrue(TargetRole.isStopped(stopped, "db"));
+        Element started = after(new StartResource("db"), stopped);
+        assertFalse(TargetRole.isStopped(started, "db"));
+        assertTrue(TargetRole.isStopped(started, "shop"));
+    }
+
+    @Test
+    void aStopIsNoSurpriseSoItsPlanGivesNoAdviceAgainstIt() {
+        var plan = ChangePlan.of(cluster(Documents.settled()), new StopResource("web"));
+        assertEquals(Verdict.OUTAGE, plan.verdict());
+        assertEquals(
+                "0 resources move live, 1 outage\n  web stops on xen1 and stays down\n    why: this is requested\n",
+                plan.text(Display.PORTABLE));
+        assertEquals(List.of(), plan.needingConsent(new StopResource("web")));
+    }
+
+    @Test
+    void whatTheClusterDoesNotManageCannotBeStopped() {
+        Element unmanaged = ResourceSettings.managed(Documents.settled(), "web", false);
+        var request = new StopResource("web");
+        Optional<String> refusal = request.refusal(ChangePlan.of(cluster(unmanaged), request));
+        assertTrue(
+                refusal.orElse("").startsWith("The cluster would not stop web."),
+                refusal.toString());
+    }
+
+    // ---- Restart and relocation.
+
+    @Test
+    void aRestartedResourceStartsAgainWhenItIsDownAndNothingIsLeftOfTheRequest() {
+        Element stopping = after(new RestartResource("web"), Documents.settled());
+        assertTrue(FollowUp.isAwaited(stopping));
+        assertEquals(Optional.empty(), FollowUp.due(view(stopping, NOW)), "it still runs");
+        Element down = cluster(stopping).afterTransition().document();
+        assertTrue(
+                CibDocument.isSame(
+                        Documents.settled(), FollowUp.due(view(down, NOW)).orElseThrow()));
+    }
+
+    @Test
+    void aRestartedResourceStartsAgainByItselfIfNobodyFollowsTheRequestUp() {
+        Element stopping = after(new RestartResource("web"), Documents.settled());
+        Element down = cluster(stopping).afterTransition().document();
+        assertFalse(cluster(down).schedule().graph().hasWork());
+        var later = NOW.plus(Duration.ofMinutes(11));
+        assertTrue(new Snapshot(down, later, _ -> Policy.PACEMAKER).schedule().graph().hasWork());
+    }
+
+    @Test
+    void thePlanOfARestartReportsWhereTheResourceStartsAgainAndHowLongItIsDown() {
+        var plan =
+                PlanReport.of(
+                        cluster(Documents.settled()), Supposition.of(new RestartResource("web")));
+        assertEquals(
+                List.of(Manner.STOP, Manner.START),
+                plan.steps().stream().map(PlanReport.PlannedStep::how).toList());
+        assertEquals(1, plan.outages().size());
+        assertEquals(Optional.of(40L), plan.outages().getFirst().seconds());
+    }
+
+    @Test
+    void aRelocatedResourceStopsAndStartsOnItsTarget() {
+        var request = new RelocateResource("web", XEN2);
+        var plan = ChangePlan.of(cluster(Documents.settled()), request);
+        assertEquals(Optional.empty(), request.refusal(plan));
+        assertEquals(Optional.of(XEN2), plan.outages().getFirst().to());
+        assertEquals(List.of("web"), plan.needingConsent(request));
+        Element banned =
+                after(new AvoidResource("web", XEN2, Optional.empty()), Documents.settled());
+        assertTrue(request.refusal(ChangePlan.of(cluster(banned), request)).isPresent());
+    }
+
+    // ---- Wishes for a place.
+
+    @Test
+    void aPinnedResourceGoesToItsHostAndCanBeReleased() {
+        Element pinned = after(new PinResource("web", XEN2, Optional.empty()), Documents.settled());
+        assertEquals(
+                List.of(new Wish(Wish.Kind.PIN, XEN2, Optional.empty())),
+                Wish.of(pinned, "web", NOW));
+        assertEquals(1, cluster(pinned).schedule().impact().live().size());
+        assertTrue(
+                CibDocument.isSame(Documents.settled(), after(new UnpinResource("web"), pinned)));
+    }
+
+    @Test
+    void aWishEndsWhenItsTimeHasCome() {
+        Instant end = NOW.plus(Duration.ofHours(1));
+        Element pinned = after(new PinResource("web", XEN2, Optional.of(end)), Documents.settled());
+        assertEquals(Optional.of(end), Wish.of(pinned, "web", NOW).getFirst().until());
+        assertEquals(List.of(), Wish.of(pinned, "web", end));
+        assertEquals(
+                Optional.empty(), view(pinned, NOW).nextTry(), "the end of a wish is no retry");
+    }
+
+    @Test
+    void aNewWishReplacesTheOneItContradicts() {
+        Element avoided =
+                after(new AvoidResource("web", XEN2, Optional.empty()), Documents.settled());
+        Element pinned = after(new PinResource("web", XEN2, Optional.empty()), avoided);
+        assertEquals(1, Wish.of(pinned, "web", NOW).size());
+        Element both = after(new AvoidResource("web", XEN1, Optional.empty()), pinned);
+        assertEquals(
+                List.of(Wish.Kind.PIN, Wish.Kind.AVOID),
+                Wish.of(both, "web", NOW).stream().map(Wish::kind).toList());
+    }
+
+    @Test
+    void aDrainDoesNotRemoveAPin() {
+        Element pinned = after(new PinResource("web", XEN1, Optional.empty()), Documents.settled());
+        Element drained = Drain.begin(pinned, XEN1, NOW);
+        Element moved = Migration.begin(drained, "web", XEN2, NOW);
+        assertEquals(Wish.of(pinned, "web", NOW), Wish.of(moved, "web", NOW));
+        assertFalse(Migration.isUnderWay(moved, "web"));
+    }
+
+    // ---- Reasons.
+
+    @Test
+    void theReasonForTheLatestRequestIsKeptWithTheResource() {
+        var cluster = cluster(Documents.settled());
+        Element stopped =
+                ChangePlan.of(cluster, new StopResource("web"), Optional.of("new disk"), false)
+                        .changed();
+        assertEquals(Optional.of("new disk"), ResourceSettings.reason(stopped, "web"));
+        Element started = after(new StartResource("web"), stopped);
+        assertEquals(Optional.empty(), ResourceSettings.reason(started, "web"));
+        assertTrue(Edit.same(Documents.settled(), started));
+    }
+}
