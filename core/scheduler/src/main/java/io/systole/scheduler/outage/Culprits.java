@@ -3,6 +3,7 @@ package io.systole.scheduler.outage;
 import io.systole.model.Role;
 import io.systole.model.Task;
 import io.systole.scheduler.constraint.ConstraintIndex;
+import io.systole.scheduler.constraint.Ordering;
 import io.systole.scheduler.inventory.Clone;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.inventory.Resource;
@@ -95,7 +96,9 @@ final class Culprits {
     /// others.
     private Optional<Cause> inevitable(Primitive resource) {
         for (Primitive first : index.dependencies(resource)) {
-            if (first.top() instanceof Clone || effects.interruption(first).isEmpty()) continue;
+            if (first.top() instanceof Clone
+                    || effects.interruption(first).isEmpty()
+                    || isOneOfEnough(resource, first)) continue;
             var cause = own.of(first).map(kind -> new Cause(kind, List.of(resource, first)));
             if (cause.filter(found -> !mayBePrevented(found)).isPresent()) return cause;
         }
@@ -155,6 +158,29 @@ final class Culprits {
         return false;
     }
 
+    /// Whether the resource needs only some members of a set, and enough others stay up.
+    private boolean isOneOfEnough(Primitive resource, Primitive member) {
+        List<String> ids = index.between(member, resource);
+        return !(member.top() instanceof Clone)
+                && index.all().orderings().stream()
+                                .filter(it ->
+                                        it instanceof Ordering.AtLeast some
+                                                && ids.contains(some.constraintId())
+                                                && hasEnough(some))
+                                .count()
+                        == ids.size();
+    }
+
+    private boolean hasEnough(Ordering.AtLeast ordering) {
+        return ordering.firsts().stream()
+                        .filter(it ->
+                                it.comesUp()
+                                        && it.resource().primitives().stream()
+                                                .allMatch(part -> runsWell(part) && !isDown(part)))
+                        .count()
+                >= ordering.minimum();
+    }
+
     /// It must run beside the other, but isn't ordered after it, and has been running without it.
     private boolean isWithoutPartner(Primitive resource, Primitive partner) {
         return index.between(partner, resource).isEmpty()
@@ -177,7 +203,9 @@ final class Culprits {
         var next = new ArrayList<>(named(resource));
         if (!couldLeave && cantStart(resource))
             for (Primitive first : index.dependencies(resource))
-                if (isDown(first) && !isServedByAnother(resource, first)) next.add(first);
+                if (isDown(first)
+                        && !isServedByAnother(resource, first)
+                        && !isOneOfEnough(resource, first)) next.add(first);
         for (Primitive culprit : next) {
             if (isOnlyLeavingElsewhere(culprit, resource, next)) continue;
             var found = follow(culprit, chain, seen);
