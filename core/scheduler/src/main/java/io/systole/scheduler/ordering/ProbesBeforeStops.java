@@ -6,6 +6,7 @@ import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.inventory.Resource;
 import io.systole.scheduler.need.Needs;
 import io.systole.scheduler.plan.Action;
+import io.systole.scheduler.plan.MigrationMeta;
 import io.systole.scheduler.plan.OrderFlag;
 import io.systole.scheduler.plan.PlanDraft;
 import io.systole.scheduler.situation.Situation;
@@ -31,6 +32,8 @@ final class ProbesBeforeStops {
         for (Action probe : draft.actions()) {
             if (!probe.isProbe() || !(probe.resource().orElse(null) instanceof Primitive probed))
                 continue;
+            // A check follows the arrival, which may itself wait for such a stop.
+            if (probe.meta().containsKey(MigrationMeta.CHECK)) continue;
             for (Action end : probe.node().map(ends::get).orElse(List.of()))
                 if (end.resource().filter(it -> isNeeded(it, probed, needs)).isPresent())
                     draft.relate(probe, end, OrderFlag.PLAIN, OrderFlag.YIELDS);
