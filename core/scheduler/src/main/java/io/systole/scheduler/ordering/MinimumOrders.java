@@ -104,11 +104,12 @@ final class MinimumOrders {
             if (!(first.resource().parent().orElse(null) instanceof Clone)) continue;
             first.resource()
                     .forEachPrimitive(server -> {
-                        boolean comes =
-                                assignment.node(server).equals(to)
-                                        && !serving.isUp(server, first.task());
-                        if (comes)
-                            orders.add(new Event(server, first.task()), dependant, OrderFlag.PLAIN);
+                        if (!assignment.node(server).equals(to)) return;
+                        var start = new Event(server, first.task());
+                        if (!serving.isUp(server, first.task()))
+                            orders.add(start, dependant, OrderFlag.PLAIN);
+                        else if (!situation.of(server).active().contains(to.get()))
+                            orders.add(start, dependant, OrderFlag.PLAIN, OrderFlag.YIELDS);
                     });
         }
     }
