@@ -81,7 +81,7 @@ final class ReplanningLoop {
                         .map(it -> new DirectedMove(it.leader(), it.target(), purpose))
                         .toList();
         Result best = calm.orCheaper(settle(calm.plan().holds().with(moves, List.of())));
-        if (best != calm && moves.size() > 1)
+        if (!best.equals(calm) && moves.size() > 1)
             for (DirectedMove move : moves.stream().limit(MAX_SINGLE_MOVES).toList())
                 best = best.orCheaper(settle(calm.plan().holds().with(List.of(move), List.of())));
         return best;

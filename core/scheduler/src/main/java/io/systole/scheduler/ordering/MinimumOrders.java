@@ -71,7 +71,11 @@ final class MinimumOrders {
                 if (relies) awaitInstanceOnTarget(ordering, dependant);
                 else if (keptDuringMove.isKept(ordering, dependant.resource())) kept.add(dependant);
                 else waiting.add(dependant);
-                needsRollingRestart |= relies && !enoughStayUp(ordering);
+                if (!relies || enoughStayUp(ordering)) continue;
+                needsRollingRestart = true;
+                // The instances take turns, so a start has to wait for one that lasts.
+                if (ordering.force() == Force.MANDATORY
+                        && movesByRestart((Primitive) dependant.resource())) waiting.add(dependant);
             }
         }
         if (needsRollingRestart) rollingRestart.add(ordering);
@@ -85,6 +89,12 @@ final class MinimumOrders {
             for (Event first : ordering.firsts()) orders.awaitEnd(first, dependant);
         for (Event dependant : kept)
             for (Event first : ordering.firsts()) orders.add(first, dependant, OrderFlag.PLAIN);
+    }
+
+    private boolean movesByRestart(Primitive user) {
+        var activity = situation.of(user);
+        return !activity.migratable()
+                && assignment.node(user).filter(it -> !activity.active().contains(it)).isPresent();
     }
 
     /// A group can count as started although a member has no node.

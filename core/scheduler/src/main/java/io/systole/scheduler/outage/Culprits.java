@@ -176,7 +176,7 @@ final class Culprits {
                         .filter(it ->
                                 it.comesUp()
                                         && it.resource().primitives().stream()
-                                                .allMatch(part -> runsWell(part) && !isDown(part)))
+                                                .allMatch(part -> isHealthy(part) && !isDown(part)))
                         .count()
                 >= ordering.minimum();
     }
