@@ -33,6 +33,7 @@ public final class Failure extends RuntimeException {
     }
 
     /// @param reason as the cluster gives it
+    @SuppressWarnings("DoNotCallSuggester") // It is called for a refusal that may be absent.
     public static void refusedByCluster(String reason) {
         throw new Failure(ExitCodes.FAILED, "The cluster refused it: " + reason);
     }

@@ -78,7 +78,7 @@ public record Audit(
                 workers.all(Stage.HOSTS, ofHosts).stream()
                         .flatMap(List::stream)
                         .sorted(
-                                Comparator.comparing(
+                                Comparator.comparingInt(
                                                 (Trial it) -> Policy.values().indexOf(it.policy()))
                                         .thenComparing(Trial::event))
                         .toList();
