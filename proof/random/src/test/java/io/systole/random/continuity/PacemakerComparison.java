@@ -86,7 +86,7 @@ record PacemakerComparison(
             boolean isWorse =
                     facts.competesForRoom(resource)
                             ? losesMore && stock.isPossible()
-                            : loss.harm().isStop();
+                            : loss.harm().isStop() && !stock.usesUnfitHost();
             if (isWorse)
                 breaches.accept(new Breach(Promise.NEVER_WORSE, resource.id(), describe(loss)));
         }
@@ -136,8 +136,17 @@ record PacemakerComparison(
                         ? facts.situation().inventory().nodes()
                         : List.of(facts.home(resource).orElseThrow());
         return ends.stream().anyMatch(it -> stock.interrupts(resource, it))
-                ? Optional.of(Harm.ofStop(resource, starts))
+                ? Optional.of(Harm.ofStop(resource, starts && !isInstanceStarted(resource)))
                 : Optional.empty();
+    }
+
+    /// If both plans start an instance, that does not make up for one that only Pacemaker stops.
+    private boolean isInstanceStarted(Primitive resource) {
+        return !resource.isUnique()
+                && resource.top().primitives().stream()
+                        .anyMatch(it ->
+                                it.baseId().equals(resource.baseId())
+                                        && !changes.all(it, Task.START).isEmpty());
     }
 
     /// Pacemaker would have restarted it at the first failure. It sees none now, because probes have replaced the entries.

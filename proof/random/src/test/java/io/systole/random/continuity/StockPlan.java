@@ -2,6 +2,7 @@ package io.systole.random.continuity;
 
 import io.systole.model.Task;
 import io.systole.scheduler.Schedule;
+import io.systole.scheduler.inventory.Group;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.migrationhistory.MigrationState;
@@ -54,6 +55,16 @@ final class StockPlan {
                 && facts.primitives().stream().noneMatch(this::isMishandled);
     }
 
+    /// Pacemaker does not know that a migration to such a host would fail.
+    boolean usesUnfitHost() {
+        return facts.primitives().stream()
+                .anyMatch(vm ->
+                        facts.of(vm).unfit().defects().keySet().stream()
+                                .anyMatch(node ->
+                                        stepsOf(vm, Task.MIGRATE_FROM)
+                                                .anyMatch(it -> PlannedChanges.isOn(it, node))));
+    }
+
     /// It goes to a host that can't run it, migrates where that has just failed, is disturbed during its migration, or is moved
     /// against its `on-drain`.
     private boolean isMishandled(Primitive resource) {
@@ -69,13 +80,19 @@ final class StockPlan {
         boolean isMigrating =
                 activity.requiredNode().isPresent()
                         && !(activity.migration() instanceof MigrationState.GivenUp);
-        if (isMigrating || activity.isLocationUncertain())
+        if (isMigrating || isInDoubt(resource))
             return includes(resource, Task.STOP) || !targets.isEmpty();
         return targets.stream().anyMatch(activity.unfit()::exclude)
                 || (facts.isHealthy(resource)
                         && activity.migrations().avoided().stream()
                                 .anyMatch(it -> targets.contains(it.target())))
                 || (!targets.isEmpty() && isKeptByOnDrain(resource));
+    }
+
+    /// The members of a group wait for one that is being looked for.
+    private boolean isInDoubt(Primitive resource) {
+        var concerned = resource.top() instanceof Group group ? group.members() : List.of(resource);
+        return concerned.stream().anyMatch(it -> facts.of(it).isLocationUncertain());
     }
 
     private boolean isKeptByOnDrain(Primitive resource) {

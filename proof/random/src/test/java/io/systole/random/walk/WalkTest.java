@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 
 /// Runs many small clusters through random events, each from its own seed, always the same ones.
 ///
-/// `systole.walk.transitions` is the total number of transitions (`-Pwalk`: a million, which takes half an hour and
+/// `systole.walk.transitions` is the total number of transitions (`-Pwalk`: a million, which takes about half an hour on two cores and
 /// reports its progress), `systole.walk.seed` the first seed, `systole.walk.threads` the number of parallel walks. A walk ends at
 /// its first broken promise.
 class WalkTest {
