@@ -19,8 +19,8 @@ import java.util.function.Supplier;
 /// until there are no more, or up to [#MAX_ROUNDS]. Holds include what follows from them, so it usually takes few.
 ///
 /// The first candidate begins with the standing holds. While the best one has a loss that may be avoidable, others follow: in which no
-/// service loses its room; in which VMs migrate to make room; with the moves that were skipped as mere preferences; and those of
-/// [PacemakerPlacement].
+/// service loses its room; in which VMs migrate to make room; with the moves that were skipped as mere preferences; those of
+/// [PacemakerPlacement]; and one that gives no room to what can't start.
 final class ReplanningLoop {
     static final int MAX_ROUNDS = 12;
     private static final int MAX_SINGLE_MOVES = 16;
@@ -52,9 +52,15 @@ final class ReplanningLoop {
         best = orCheaper(best, holdPlanner::withRoomKept);
         best = orCheaper(best, holdPlanner::withRoomForStopped);
         best = withSkippedMoves(best);
-        if (best.plan().cost().avoidableLosses().isEmpty()) return best;
+        best = withPacemakersPlacement(best, first);
+        return orCheaper(best, holdPlanner::withUnusedRoomFreed);
+    }
+
+    private Result withPacemakersPlacement(Result own, CandidatePlan first) {
+        if (own.plan().cost().avoidableLosses().isEmpty()) return own;
         var placement = new PacemakerPlacement(pacemakersPlacement.get(), first.analysis());
-        for (Holds pins : placement.candidates(best.plan().analysis(), best.plan().cost()))
+        Result best = own;
+        for (Holds pins : placement.candidates(own.plan().analysis(), own.plan().cost()))
             if (!placement.spared(best.plan().analysis(), best.plan().cost()).isEmpty())
                 best = best.orCheaper(settle(pins));
         return best;

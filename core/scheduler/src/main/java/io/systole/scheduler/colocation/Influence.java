@@ -22,7 +22,7 @@ public final class Influence {
     public boolean moves(Colocation colocation, Resource primary) {
         if (!colocation.influence() && placements.isActive(primary)) return false;
         // It stays where it is, so the instances on other nodes need not make way for it.
-        if (primary.top() instanceof Clone && placements.isHeld(colocation.dependent()))
+        if (primary.top() instanceof Clone && placements.keepsRole(colocation.dependent()))
             return false;
         return !isBundleConnection(colocation.dependent())
                 || !placements.runsWithoutFailure(primary);

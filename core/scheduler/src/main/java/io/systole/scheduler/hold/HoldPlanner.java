@@ -1,12 +1,15 @@
 package io.systole.scheduler.hold;
 
+import io.systole.model.Task;
 import io.systole.scheduler.constraint.ConstraintIndex;
 import io.systole.scheduler.constraint.Constraints;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
+import io.systole.scheduler.inventory.Resource;
 import io.systole.scheduler.need.Needs;
 import io.systole.scheduler.outage.ImpactAnalysis;
 import io.systole.scheduler.outage.Interruption;
+import io.systole.scheduler.placement.BanReason;
 import io.systole.scheduler.placement.DirectedMove;
 import io.systole.scheduler.placement.Holds;
 import io.systole.scheduler.placement.Pin;
@@ -92,6 +95,23 @@ public final class HoldPlanner {
                                 || assignment.node(it).equals(Optional.of(node))))
                     pins.add(new DirectedMove(it, node, purpose));
         return assignment.holds().with(pins, List.of());
+    }
+
+    /// The present holds, and bans for what has been given room although it can't start.
+    public Holds withUnusedRoomFreed(ImpactAnalysis analysis) {
+        var bans = new ArrayList<Holds.Ban>();
+        for (Resource resource : situation.inventory().all())
+            if (resource instanceof Primitive it && hasUnusedRoom(it, analysis))
+                for (Node node : situation.inventory().nodes())
+                    bans.add(new Holds.Ban(it, node, new BanReason.CannotStart()));
+        return analysis.assignment().holds().with(List.of(), bans);
+    }
+
+    private boolean hasUnusedRoom(Primitive resource, ImpactAnalysis analysis) {
+        return !resource.utilization().isEmpty()
+                && !situation.of(resource).isActive()
+                && analysis.assignment().node(resource).isPresent()
+                && analysis.chosen(resource).stream().noneMatch(it -> it.is(Task.START));
     }
 
     private PlanReview review(ImpactAnalysis analysis) {

@@ -115,7 +115,7 @@ public final class PacemakerPlacement {
                 .toList();
     }
 
-    /// Pins for ever more resources: those that Pacemaker spares, with what they must run with; all that it keeps running; its whole
+    /// Pins for ever more resources: those that Pacemaker spares, with their partners; all that it keeps running; its whole
     /// placement. There are none if it spares none.
     public List<Holds> candidates(ImpactAnalysis best, PlanCost cost) {
         List<Primitive> spared = spared(best, cost);
@@ -156,7 +156,7 @@ public final class PacemakerPlacement {
                         .isPresent();
     }
 
-    /// Of a clone, only the instance on the same node.
+    /// Adds what they must run with, of a clone only the instance on the same node, and what they must avoid.
     private Set<Primitive> withPrimaries(List<Primitive> resources) {
         var found = new LinkedHashSet<Primitive>();
         var open = new ArrayDeque<>(resources);
@@ -164,9 +164,11 @@ public final class PacemakerPlacement {
             Primitive next = open.poll();
             if (!found.add(next)) continue;
             for (Colocation colocation : constraints.primaries(next))
-                if (colocation.score().isInfinity())
+                if (colocation.score().isMandatory())
                     colocation.primary().primitives().stream()
-                            .filter(it -> target(it).equals(target(next)))
+                            .filter(it ->
+                                    colocation.score().isNegative()
+                                            || target(it).equals(target(next)))
                             .forEach(open::add);
         }
         return found;
@@ -179,15 +181,16 @@ public final class PacemakerPlacement {
         return holds.with(pins.toList(), List.of());
     }
 
-    /// What Pacemaker stops leaves its node, and may still find another.
+    /// What Pacemaker stops leaves its node, and may still find another. What it leaves down gets none.
     private List<Holds.Ban> displaced(DirectedMove.Spares purpose) {
-        return nodes.keySet().stream()
-                .filter(it -> target(it).isEmpty() && isUp(it))
-                .map(it ->
-                        new Holds.Ban(
-                                it,
-                                situation.currentNode(it).orElseThrow(),
-                                new BanReason.Displaced(purpose)))
-                .toList();
+        var bans = new ArrayList<Holds.Ban>();
+        for (Primitive resource : nodes.keySet())
+            if (target(resource).isEmpty())
+                for (Node node :
+                        isUp(resource)
+                                ? situation.of(resource).active()
+                                : situation.inventory().nodes())
+                    bans.add(new Holds.Ban(resource, node, new BanReason.Displaced(purpose)));
+        return bans;
     }
 }

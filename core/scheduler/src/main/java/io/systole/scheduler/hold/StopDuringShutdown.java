@@ -2,6 +2,7 @@ package io.systole.scheduler.hold;
 
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
+import io.systole.scheduler.migrationhistory.ChangeDoubt;
 import io.systole.scheduler.outage.Interruption;
 import io.systole.scheduler.outage.InterruptionCause;
 import io.systole.scheduler.placement.Hold.Strength;
@@ -36,10 +37,12 @@ record StopDuringShutdown(PlanReview review) implements HoldRule {
                 .filter(_ -> isRearranged && !review.holds().keepsRunning(resource));
     }
 
-    /// An earlier migration must be completed first, or all other nodes are avoided for a while after a failed one.
+    /// An earlier migration must be completed first, its changed parameters are being checked, or all other nodes are avoided for a while after a failed one.
     private static Optional<HoldReason> reasonToWait(Activity activity) {
         if (activity.requiredNode().isPresent())
             return Optional.of(new HoldReason.Migration(activity.migration()));
+        if (activity.change().doubt().filter(ChangeDoubt::endsByItself).isPresent())
+            return Optional.of(HoldReason.Plain.CHANGE_IN_DOUBT);
         return activity.migrations().avoided().isEmpty()
                 ? Optional.empty()
                 : Optional.of(HoldReason.Plain.RETRY);

@@ -75,7 +75,7 @@ public final class ArrivalConflicts {
             if (!earlier.contains(stop)) late.add(resident);
         });
         if (late.isEmpty()) return List.of();
-        if (weighs && isOverfull(node, arriving, leaving, late)) return late;
+        if (weighs && isOverfull(node, arrival, leaving, late)) return late;
         late.removeIf(resident -> !mustNotMeet(arriving, resident));
         return late;
     }
@@ -92,20 +92,23 @@ public final class ArrivalConflicts {
         return leaving;
     }
 
-    /// Counts the resources that stay, those that leave too late, and all that arrive.
+    /// Counts the resources that stay, those that leave too late, and all that may have arrived by then.
     private boolean isOverfull(
             Node node,
-            Primitive arriving,
+            PlannedAction arrival,
             Map<Primitive, PlannedAction> leaving,
             List<Primitive> late) {
+        Primitive arriving = arrival.primitive().orElseThrow();
+        var later = paths.from(List.of(arrival));
         var there = new HashSet<Primitive>();
         Utilization free = Utilization.read(node.utilization());
         for (Primitive resident : situation.runningOn(node)) {
             boolean gone = leaving.containsKey(resident) && !late.contains(resident);
             if (!gone && there.add(resident)) free = free.minus(Utilization.neededBy(resident));
         }
-        for (PlannedAction arrival : arrivals.getOrDefault(node, List.of())) {
-            Primitive other = arrival.primitive().orElseThrow();
+        for (PlannedAction action : arrivals.getOrDefault(node, List.of())) {
+            Primitive other = action.primitive().orElseThrow();
+            if (other != arriving && later.contains(action)) continue;
             if (there.add(other)) free = free.minus(Utilization.neededBy(other));
         }
         for (String name : Utilization.neededBy(arriving).byName().keySet())

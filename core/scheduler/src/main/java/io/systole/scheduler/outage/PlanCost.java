@@ -88,8 +88,13 @@ public final class PlanCost {
             harm = Harm.SERVICE_RESTARTS_WITHOUT_CONSENT;
         else harm = Harm.SERVICE_RESTARTS;
         var cause = it.cause().kind();
+        boolean couldMigrate =
+                it.resource().isMigratable()
+                        && it.to().filter(node -> node != it.from()).isPresent();
         boolean isAvoidable =
-                cause == InterruptionCause.DISPLACED || !(cause.isForced() || cause.isAskedFor());
+                couldMigrate
+                        || cause == InterruptionCause.DISPLACED
+                        || !(cause.isForced() || cause.isAskedFor());
         return new Loss(it.resource(), harm, isAvoidable);
     }
 
@@ -120,9 +125,17 @@ public final class PlanCost {
     /// With equal losses, the plan with fewer faults costs less.
     public boolean isLowerThan(PlanCost other) {
         int byLosses = Arrays.compare(losses, other.losses, Loss.BY_WEIGHT);
+        // A drain can wait for a VM that is down.
+        boolean startsMore = Arrays.compare(vmsDown(), other.vmsDown(), Loss.BY_WEIGHT) < 0;
         return byLosses <= 0
-                && !faults().exceed(other.faults())
-                && (byLosses < 0 || other.faults().exceed(faults()));
+                && !faults().exceed(other.faults(), startsMore)
+                && (byLosses < 0 || other.faults().exceed(faults(), false));
+    }
+
+    private Loss[] vmsDown() {
+        return Arrays.stream(losses)
+                .filter(it -> it.harm == Harm.VM_STAYS_DOWN)
+                .toArray(Loss[]::new);
     }
 
     private PlanFaults faults() {

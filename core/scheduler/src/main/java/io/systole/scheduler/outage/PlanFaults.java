@@ -10,24 +10,34 @@ import io.systole.scheduler.inventory.Resource;
 import io.systole.scheduler.placement.Assignment;
 import io.systole.scheduler.placement.Utilization;
 import io.systole.scheduler.placement.UtilizationLine;
+import io.systole.scheduler.situation.NodeCondition;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /// How often a plan breaks a rule. Pins bypass scores and capacity, so a plan with pins may break any of them.
 ///
 /// @param breaches   of the plan check
-/// @param stranded   resources that don't leave a node which is drained or shuts down
+/// @param stranded   resources that don't leave a node which shuts down
+/// @param undrained  the same for a node that is drained
 /// @param overfilled nodes with more than their capacity
 /// @param misplaced  resources that are placed against a mandatory colocation
 /// @param conflicts  see [ArrivalConflicts]
 /// @param stuck      actions that could never begin
 public record PlanFaults(
-        int breaches, long stranded, long overfilled, long misplaced, int conflicts, int stuck) {
+        int breaches,
+        long stranded,
+        long undrained,
+        long overfilled,
+        long misplaced,
+        int conflicts,
+        int stuck) {
 
     /// @param analysis of the actions that can begin
     public static PlanFaults of(ImpactAnalysis analysis, int breaches, int stuck) {
         return new PlanFaults(
                 breaches,
-                stranded(analysis),
+                remaining(analysis, NodeCondition::shuttingDown),
+                remaining(analysis, NodeCondition::isDrained),
                 overfilled(analysis),
                 misplaced(analysis),
                 new ArrivalConflicts(analysis).find().size(),
@@ -35,19 +45,22 @@ public record PlanFaults(
     }
 
     /// Whether there are more of any kind.
-    boolean exceed(PlanFaults other) {
+    ///
+    /// @param mayDelayDrain then `undrained` does not count
+    boolean exceed(PlanFaults other, boolean mayDelayDrain) {
         return breaches > other.breaches
                 || stranded > other.stranded
+                || (undrained > other.undrained && !mayDelayDrain)
                 || overfilled > other.overfilled
                 || misplaced > other.misplaced
                 || conflicts > other.conflicts
                 || stuck > other.stuck;
     }
 
-    private static long stranded(ImpactAnalysis analysis) {
+    private static long remaining(ImpactAnalysis analysis, Predicate<NodeCondition> on) {
         var situation = analysis.situation();
         return situation.inventory().nodes().stream()
-                .filter(node -> situation.of(node).isDrained())
+                .filter(node -> on.test(situation.of(node)))
                 .flatMap(node ->
                         situation.runningOn(node).stream()
                                 .filter(resource ->

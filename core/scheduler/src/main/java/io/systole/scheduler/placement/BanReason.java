@@ -29,6 +29,9 @@ public sealed interface BanReason {
     /// It is stopped so that its host can shut down.
     record Shutdown() implements BanReason {}
 
+    /// It waits for something that is down, and another resource needs the room.
+    record CannotStart() implements BanReason {}
+
     /// A cheaper plan needs its place.
     record Displaced(DirectedMove.Spares purpose) implements BanReason {}
 
@@ -41,7 +44,7 @@ public sealed interface BanReason {
             case StartsAfterFencing it -> Optional.of(it.needed());
             case Occupied it -> Optional.of(it.resident());
             case InstanceNotReady it -> Optional.of(it.instance());
-            case Unfit _, Shutdown _, Displaced _ -> Optional.empty();
+            case Unfit _, Shutdown _, Displaced _, CannotStart _ -> Optional.empty();
         };
     }
 
@@ -56,6 +59,7 @@ public sealed interface BanReason {
             case Occupied _ -> other + " leaves that node only after the fencing";
             case InstanceNotReady _ -> "it needs " + other + ", which is not ready there";
             case Unfit it -> it.defect();
+            case CannotStart _ -> "it can't start yet, and another resource needs the room";
             case Displaced it -> it.purpose().describe();
             case Shutdown _ -> "no other node is ready for it, and a shutdown can't wait";
         };
