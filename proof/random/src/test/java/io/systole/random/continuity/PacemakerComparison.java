@@ -110,12 +110,11 @@ record PacemakerComparison(
 
     /// A start that only waits, for a probe or for a migration, is not a loss.
     private Optional<Harm> ourHarm(Primitive resource) {
-        boolean hasPlace = judge.place(resource).isPresent();
         if (!facts.isHealthy(resource))
             return Optional.of(Harm.ofStayingDown(resource))
-                    .filter(_ -> !hasPlace && mayBeStarted(resource));
+                    .filter(_ -> mayBeStarted(resource) && judge.place(resource).isEmpty());
         return judge.fate(resource) instanceof ResourceFate.Interrupted
-                ? Optional.of(Harm.ofStop(resource, hasPlace))
+                ? Optional.of(Harm.ofStop(resource, judge.place(resource).isPresent()))
                 : Optional.empty();
     }
 
