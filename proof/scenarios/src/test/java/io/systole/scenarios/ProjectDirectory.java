@@ -3,7 +3,7 @@ package io.systole.scenarios;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/// Finds the project's directory, and tells whether expected texts are to be rewritten.
+/// Finds the project's directory, and reports whether expected texts are to be rewritten.
 final class ProjectDirectory {
     private ProjectDirectory() {}
 

@@ -153,7 +153,7 @@ public final class CibDocument {
                                 && isSet(pair.attribute("value", "")));
     }
 
-    /// Right after the start of Pacemaker nobody is online, not even this host: what the document shows is an old copy, from disk.
+    /// Right after the start of Pacemaker no host is online, not even this one: the CIB is still an old copy from disk.
     public static boolean isAnyHostOnline(Element document) {
         return clusterNodes(document).keySet().stream().anyMatch(host -> isOnline(document, host));
     }

@@ -79,7 +79,7 @@ final class StepRemoval {
         return more.stream().filter(this::isVoluntary).toList();
     }
 
-    /// No resource is stopped for a start that will not come, and no instance receives warnings about a change that will not happen.
+    /// No resource is stopped for a start that will not come, and no instance is notified of a change that will not happen.
     private static boolean prepares(Step earlier, Step step) {
         if (!changesRole(step)) return false;
         if (earlier.operation().equals(Task.NOTIFY)) return true;

@@ -264,7 +264,7 @@ final class CauseSearch {
                     found.isEmpty()
                             || outcome.isStuck()
                             || (!outcome.healthy() && assignment.node(primitive).isPresent());
-            // Placement has receives what leaves it without a node.
+            // Placement has explained what leaves it without a node.
             for (Cause other : others(primitive, isUnexplained))
                 if (isUnexplained
                         || outcome.healthy()

@@ -17,8 +17,9 @@ import org.jspecify.annotations.Nullable;
 
 /// The only comparison of two plans for one CIB.
 ///
-/// A plan with more [PlanFaults] of any kind never replaces another. Otherwise the greatest loss in which they differ decides: the one
-/// of the higher `priority`, and among equals the greater [Harm]. So a running VM gives way only to a higher priority.
+/// A plan with more [PlanFaults] of any kind never replaces another, except that a drain may wait for a VM that is down.
+/// Otherwise the greatest loss in which they differ decides: the one of the higher `priority`, and among equals the greater [Harm].
+/// So a running VM gives way only to a higher priority.
 public final class PlanCost {
     /// The least first.
     private enum Harm {

@@ -83,7 +83,7 @@ public sealed interface Event {
 
     record News(Instant at, String sentence) implements Event {}
 
-    /// A live migration is in progress. It is soon outdated, so nobody receives warnings about it later.
+    /// A live migration is in progress. It is soon outdated, so it is not sent to clients later.
     record Progress(
             String resource,
             Optional<Double> share,

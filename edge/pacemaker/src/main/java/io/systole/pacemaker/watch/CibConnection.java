@@ -19,7 +19,7 @@ import java.io.InputStreamReader;
 import java.time.Duration;
 import java.util.Optional;
 
-/// A connection to the CIB manager that receives warnings about each change.
+/// A connection to the CIB manager that is notified of each change.
 final class CibConnection implements AutoCloseable {
     private static final String NAME = "systole";
     static final int BUFFER = 128 * 1024;

@@ -28,7 +28,7 @@ public final class PowerSwitch implements AutoCloseable {
     /// A host was switched off, or off and on, at the request of another one.
     public record Fencing(Instant at, String host, String action) {}
 
-    /// A host that is back before the cluster knows of its fencing receives warnings about it after joining, and leaves the cluster.
+    /// A host that is back before the cluster knows of its fencing is notified of it after joining, and leaves the cluster.
     private static final Duration BOOT_DELAY = Duration.ofSeconds(8);
 
     private final Hosts hosts;
