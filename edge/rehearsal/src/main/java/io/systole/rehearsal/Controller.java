@@ -184,6 +184,11 @@ final class Controller {
             case CLUSTER -> manage(running, step);
             case RESOURCE -> {
                 NodeName performer = performer(step);
+                // Notifications are sent even after the transition was aborted for a lost host.
+                if (isOutdated && !cluster.membership().isMember(performer)) {
+                    running.steps.fail(step.id());
+                    return;
+                }
                 running.performers.put(step.id(), performer);
                 var key =
                         new TransitionKey(
