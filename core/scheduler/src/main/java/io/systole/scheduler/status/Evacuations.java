@@ -1,7 +1,6 @@
 package io.systole.scheduler.status;
 
 import io.systole.cib.config.Sbd;
-import io.systole.cib.status.HistoryEntry;
 import io.systole.model.Behavior;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.situation.FencingReason;
@@ -16,6 +15,8 @@ import java.util.Optional;
 /// Under `continuity` healthy resources may migrate away live for a limited time. The time starts with the first migration
 /// away from the node after the failure. Without one it hasn't started yet, because a failure that was left alone for long
 /// requires no haste. When the time is over, the node is fenced even if migrations are still in progress.
+///
+/// Each attempt overwrites the record of the one before. So once a migration has failed, the time counts from the node's failure.
 record Evacuations(SituationBuilder builder) {
     /// @param failedAt when the failure happened, in epoch seconds, or −1
     FencingDemand demand(NodeConditionBuilder node, FencingReason.Failed reason, long failedAt) {
@@ -42,7 +43,7 @@ record Evacuations(SituationBuilder builder) {
                 .flatMap(history -> history.entries().stream())
                 .filter(entry -> entry.task().isMigration() && entry.lastChange() >= failedAt)
                 .filter(entry -> node.name().isSame(entry.attribute("migrate_source", "")))
-                .map(HistoryEntry::began)
+                .map(entry -> entry.hasFailed() ? Instant.ofEpochSecond(failedAt) : entry.began())
                 .min(Instant::compareTo);
     }
 }

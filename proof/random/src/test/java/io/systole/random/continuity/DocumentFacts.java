@@ -29,7 +29,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /// What the document says before anything is decided: what runs where, and in which condition.
@@ -221,7 +220,8 @@ final class DocumentFacts {
     }
 
     /// Whether the node has been evacuated long enough: a stop failed there, for which it is to be fenced, and the first resource
-    /// to leave after that did so longer ago than `evacuate-before-fencing` allows.
+    /// to leave after that did so longer ago than `evacuate-before-fencing` allows. If one has failed to leave, the time
+    /// counts from the failed stop.
     boolean hadTimeToLeave(Node node) {
         var inventory = situation.inventory();
         var limit = inventory.options().evacuateBeforeFencing();
@@ -231,18 +231,20 @@ final class DocumentFacts {
                 .filter(failure -> failure.entry().task().equals(Task.STOP))
                 .mapToLong(failure -> failure.entry().lastChange())
                 .anyMatch(since ->
-                        departures(node).anyMatch(left -> left >= since && left <= latest));
+                        departures(node)
+                                .filter(it -> it.lastChange() >= since)
+                                .anyMatch(it ->
+                                        (it.hasFailed() ? since : it.lastChange()) <= latest));
     }
 
-    /// When resources left the node live, or tried to, in epoch seconds.
-    private LongStream departures(Node node) {
+    /// The operations by which resources left the node live, or tried to.
+    private Stream<HistoryEntry> departures(Node node) {
         return situation.inventory().cib().status().nodes().stream()
                 .flatMap(state -> state.resources().stream())
                 .flatMap(history -> history.entries().stream())
                 .filter(entry -> entry.task().isMigration())
                 .filter(entry ->
-                        entry.attribute("migrate_source").filter(node.name()::isSame).isPresent())
-                .mapToLong(HistoryEntry::lastChange);
+                        entry.attribute("migrate_source").filter(node.name()::isSame).isPresent());
     }
 
     /// Whether a lost node must be fenced before the resource may run elsewhere.
