@@ -3,6 +3,7 @@ package io.systole.scheduler;
 import io.systole.scheduler.constraint.Constraints;
 import io.systole.scheduler.hold.HoldPlanner;
 import io.systole.scheduler.hold.PacemakerPlacement;
+import io.systole.scheduler.hold.RoomCandidates;
 import io.systole.scheduler.outage.ImpactAnalysis;
 import io.systole.scheduler.placement.Assignment;
 import io.systole.scheduler.placement.DirectedMove;
@@ -48,12 +49,13 @@ final class ReplanningLoop {
 
     Result cheapest() {
         CandidatePlan first = planning.apply(holdPlanner.standingHolds());
+        var room = new RoomCandidates(holdPlanner);
         Result best = settle(first);
-        best = orCheaper(best, holdPlanner::withRoomKept);
-        best = orCheaper(best, holdPlanner::withRoomForStopped);
+        best = orCheaper(best, room::withRoomKept);
+        best = orCheaper(best, room::withRoomForStopped);
         best = withSkippedMoves(best);
         best = withPacemakersPlacement(best, first);
-        return orCheaper(best, holdPlanner::withUnusedRoomFreed);
+        return orCheaper(best, room::withUnusedRoomFreed);
     }
 
     private Result withPacemakersPlacement(Result own, CandidatePlan first) {
@@ -101,7 +103,10 @@ final class ReplanningLoop {
     private Result settle(CandidatePlan first) {
         Result held = rounds(first);
         Holds released = holdPlanner.releaseForShutdown(held.plan().analysis());
-        return released.equals(held.plan().holds()) ? held : rounds(planning.apply(released));
+        if (released.equals(held.plan().holds())) return held;
+        Result freed = rounds(planning.apply(released));
+        // Beside a blocked resource, the release would only stop what a VM still needs.
+        return freed.plan().cost().breachesMoreThan(held.plan().cost()) ? held : freed;
     }
 
     /// The last plan. If some of its actions could never begin, an earlier one may cost less.

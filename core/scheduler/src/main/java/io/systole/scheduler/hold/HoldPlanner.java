@@ -1,22 +1,12 @@
 package io.systole.scheduler.hold;
 
-import io.systole.model.Task;
 import io.systole.scheduler.constraint.ConstraintIndex;
 import io.systole.scheduler.constraint.Constraints;
-import io.systole.scheduler.inventory.Node;
-import io.systole.scheduler.inventory.Primitive;
-import io.systole.scheduler.inventory.Resource;
 import io.systole.scheduler.need.Needs;
 import io.systole.scheduler.outage.ImpactAnalysis;
-import io.systole.scheduler.outage.Interruption;
-import io.systole.scheduler.placement.BanReason;
-import io.systole.scheduler.placement.DirectedMove;
 import io.systole.scheduler.placement.Holds;
-import io.systole.scheduler.placement.Pin;
 import io.systole.scheduler.situation.Situation;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 
 /// Decides which resources are held on their nodes, so that a new plan interrupts nothing without consent.
 public final class HoldPlanner {
@@ -67,54 +57,7 @@ public final class HoldPlanner {
         return new NodeShutdowns(situation).releaseStuck(analysis.assignment().holds(), analysis);
     }
 
-    /// The present holds, and those that make room for VMs that are down.
-    public Holds withRoomForStopped(ImpactAnalysis analysis) {
-        var review = review(analysis);
-        var nodes = new AvailableNodes(review);
-        return review.holds().with(new RoomByMigration(review, nodes).forStopped(), List.of());
-    }
-
-    /// The present holds. If a service would be left stopped because others take its room, also pins for it and for all that stay.
-    public Holds withRoomKept(ImpactAnalysis analysis) {
-        var assignment = analysis.assignment();
-        var nodes = new AvailableNodes(review(analysis));
-        List<Primitive> crowdedOut =
-                analysis.interruptions().stream()
-                        .filter(it ->
-                                it.hasNoPlace() && nodes.lacksOnlyRoom(it.resource(), it.from()))
-                        .map(Interruption::resource)
-                        .toList();
-        if (crowdedOut.isEmpty()) return assignment.holds();
-        var purpose = new DirectedMove.Spares(crowdedOut.getFirst(), true);
-        var pins = new ArrayList<Pin>();
-        for (Node node : situation.inventory().nodes())
-            for (Primitive it : situation.runningOn(node))
-                if (running.canBeHeld(it)
-                        && !running.settlesMigration(it)
-                        && (crowdedOut.contains(it)
-                                || assignment.node(it).equals(Optional.of(node))))
-                    pins.add(new DirectedMove(it, node, purpose));
-        return assignment.holds().with(pins, List.of());
-    }
-
-    /// The present holds, and bans for what has been given room although it can't start.
-    public Holds withUnusedRoomFreed(ImpactAnalysis analysis) {
-        var bans = new ArrayList<Holds.Ban>();
-        for (Resource resource : situation.inventory().all())
-            if (resource instanceof Primitive it && hasUnusedRoom(it, analysis))
-                for (Node node : situation.inventory().nodes())
-                    bans.add(new Holds.Ban(it, node, new BanReason.CannotStart()));
-        return analysis.assignment().holds().with(List.of(), bans);
-    }
-
-    private boolean hasUnusedRoom(Primitive resource, ImpactAnalysis analysis) {
-        return !resource.utilization().isEmpty()
-                && !situation.of(resource).isActive()
-                && analysis.assignment().node(resource).isPresent()
-                && analysis.chosen(resource).stream().noneMatch(it -> it.is(Task.START));
-    }
-
-    private PlanReview review(ImpactAnalysis analysis) {
+    PlanReview review(ImpactAnalysis analysis) {
         return new PlanReview(situation, constraints, running, needs, analysis);
     }
 }

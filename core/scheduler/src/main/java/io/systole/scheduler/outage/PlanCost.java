@@ -133,6 +133,10 @@ public final class PlanCost {
                 && (byLosses < 0 || other.faults().exceed(faults(), false));
     }
 
+    public boolean breachesMoreThan(PlanCost other) {
+        return faults().breaches() > other.faults().breaches();
+    }
+
     private Loss[] vmsDown() {
         return Arrays.stream(losses)
                 .filter(it -> it.harm == Harm.VM_STAYS_DOWN)
