@@ -102,11 +102,12 @@ final class ReplanningLoop {
     /// Holds that would keep a host from shutting down are released, and the rounds continue.
     private Result settle(CandidatePlan first) {
         Result held = rounds(first);
-        Holds released = holdPlanner.releaseForShutdown(held.plan().analysis());
-        if (released.equals(held.plan().holds())) return held;
-        Result freed = rounds(planning.apply(released));
-        // Beside a blocked resource, the release would only stop what a VM still needs.
-        return freed.plan().cost().breachesMoreThan(held.plan().cost()) ? held : freed;
+        return holdPlanner.releaseForShutdown(held.plan().analysis()).stream()
+                .map(released -> rounds(planning.apply(released)))
+                .reduce(Result::orCheaper)
+                // Beside a blocked resource, the release would only stop what a VM still needs.
+                .filter(freed -> !freed.plan().cost().breachesMoreThan(held.plan().cost()))
+                .orElse(held);
     }
 
     /// The last plan. If some of its actions could never begin, an earlier one may cost less.

@@ -49,11 +49,12 @@ public final class HoldPlanner {
         var review = review(analysis);
         var found = Prevention.NONE;
         for (HoldPhase phase : PHASES) found = phase.extend(review, found);
-        return NodeShutdowns.withoutReleased(found.addedTo(review.holds()));
+        return EvacuationBeforeRecovery.withoutNeedless(
+                NodeShutdowns.withoutReleased(found.addedTo(review.holds())), situation);
     }
 
-    /// The present holds, without those that would keep a node from shutting down forever.
-    public Holds releaseForShutdown(ImpactAnalysis analysis) {
+    /// Alternatives to the present holds, if some of them would keep a node from shutting down forever.
+    public List<Holds> releaseForShutdown(ImpactAnalysis analysis) {
         return new NodeShutdowns(situation).releaseStuck(analysis.assignment().holds(), analysis);
     }
 

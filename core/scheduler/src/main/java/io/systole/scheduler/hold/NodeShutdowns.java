@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /// Nodes that shut down: nothing may keep them from it forever.
 ///
@@ -24,9 +25,9 @@ import java.util.Set;
 /// answers about where a resource runs.
 record NodeShutdowns(Situation situation) {
     /// The holds, without those of resources that would stay on such a node although there is nothing to wait for; for
-    /// example two VMs that would have to swap places. They are stopped there, and the next plan starts them where it
-    /// can.
-    Holds releaseStuck(Holds holds, ImpactAnalysis analysis) {
+    /// example two VMs that would have to swap places. In the first result they are stopped there, and the next plan starts them
+    /// where it can. In the second they may move at once. There is none if nothing is stuck.
+    List<Holds> releaseStuck(Holds holds, ImpactAnalysis analysis) {
         var stuck = new ArrayList<Primitive>();
         Set<PlannedAction> possible = null;
         for (Node node : situation.inventory().nodes()) {
@@ -40,8 +41,12 @@ record NodeShutdowns(Situation situation) {
                 if (isManaged(resource) && !leaves(resource, node, analysis.plan(), possible))
                     stuck.add(resource);
         }
-        if (stuck.isEmpty()) return holds;
-        return holds.without(stuck).with(List.of(), bans(stuck));
+        if (stuck.isEmpty()) return List.of();
+        var everywhere = bans(stuck);
+        var leaving = everywhere.stream().filter(it -> situation.of(it.node()).shuttingDown());
+        return Stream.of(everywhere, leaving.toList())
+                .map(bans -> holds.without(stuck).with(List.of(), bans))
+                .toList();
     }
 
     /// What has been released is not held again.

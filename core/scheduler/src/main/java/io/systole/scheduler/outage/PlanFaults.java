@@ -10,6 +10,7 @@ import io.systole.scheduler.inventory.Resource;
 import io.systole.scheduler.placement.Assignment;
 import io.systole.scheduler.placement.Utilization;
 import io.systole.scheduler.placement.UtilizationLine;
+import io.systole.scheduler.plan.MoveKind;
 import io.systole.scheduler.situation.NodeCondition;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -20,7 +21,7 @@ import java.util.stream.Stream;
 /// @param stranded   resources that don't leave a node which shuts down
 /// @param undrained  the same for a node that is drained
 /// @param overfilled nodes with more than their capacity
-/// @param misplaced  resources that are placed against a mandatory colocation
+/// @param misplaced  resources that are placed against a mandatory colocation, or migrate to a host that can't run them
 /// @param conflicts  see [ArrivalConflicts]
 /// @param stuck      actions that could never begin
 public record PlanFaults(
@@ -39,7 +40,7 @@ public record PlanFaults(
                 remaining(analysis, NodeCondition::shuttingDown),
                 remaining(analysis, NodeCondition::isDrained),
                 overfilled(analysis),
-                misplaced(analysis),
+                misplaced(analysis) + unfitArrivals(analysis),
                 new ArrivalConflicts(analysis).find().size(),
                 stuck);
     }
@@ -90,6 +91,16 @@ public record PlanFaults(
                                 .filter(node ->
                                         hasPartner(node, rule, assignment)
                                                 != rule.score().isInfinity()))
+                .count();
+    }
+
+    private static long unfitArrivals(ImpactAnalysis analysis) {
+        return analysis.situation().inventory().all().stream()
+                .filter(it ->
+                        it instanceof Primitive vm
+                                && analysis.plan().moves().get(vm.index())
+                                        instanceof MoveKind.Live move
+                                && analysis.situation().of(vm).unfit().exclude(move.to()))
                 .count();
     }
 
