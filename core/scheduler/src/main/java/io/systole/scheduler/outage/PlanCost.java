@@ -89,8 +89,11 @@ public final class PlanCost {
             harm = Harm.SERVICE_RESTARTS_WITHOUT_CONSENT;
         else harm = Harm.SERVICE_RESTARTS;
         var cause = it.cause().kind();
+        // Only a clone can serve it elsewhere while what it depends on is recovered.
+        boolean followsRecovery = cause.isForced() && !(it.cause().root().top() instanceof Clone);
         boolean couldMigrate =
                 it.resource().isMigratable()
+                        && !followsRecovery
                         && it.to().filter(node -> node != it.from()).isPresent();
         boolean isAvoidable =
                 couldMigrate
