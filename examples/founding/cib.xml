@@ -16,10 +16,11 @@
       <node id="2" uname="xen2"/>
     </nodes>
     <resources>
-      <!-- Each host is fenced through its management board, by the other host. -->
+      <!-- Each host is fenced through its management board, by the other host. If both try at once, the delay lets xen1 win. -->
       <primitive id="fence-xen1" class="stonith" type="fence_ipmilan">
         <instance_attributes id="fence-xen1-params">
           <nvpair id="fence-xen1-host" name="pcmk_host_list" value="xen1"/>
+          <nvpair id="fence-xen1-delay" name="pcmk_delay_base" value="10s"/>
           <nvpair id="fence-xen1-ip" name="ip" value="192.168.7.11"/>
           <nvpair id="fence-xen1-lanplus" name="lanplus" value="1"/>
           <nvpair id="fence-xen1-username" name="username" value="admin"/>
@@ -93,7 +94,7 @@
       <lrm id="1">
         <lrm_resources>
           <lrm_resource id="fence-xen1" class="stonith" type="fence_ipmilan">
-            <lrm_rsc_op id="fence-xen1_last_0" operation_key="fence-xen1_monitor_0" operation="monitor" crm-debug-origin="systole" crm_feature_set="3.20.5" transition-key="1:1:7:5e57015e-0000-4000-8000-000000000001" transition-magic="0:7;1:1:7:5e57015e-0000-4000-8000-000000000001" exit-reason="" on_node="xen1" call-id="1" rc-code="7" op-status="0" interval="0" last-rc-change="1767600001" exec-time="300" queue-time="0" op-digest="459977482916cb4d845eace9c33ff5cd"/>
+            <lrm_rsc_op id="fence-xen1_last_0" operation_key="fence-xen1_monitor_0" operation="monitor" crm-debug-origin="systole" crm_feature_set="3.20.5" transition-key="1:1:7:5e57015e-0000-4000-8000-000000000001" transition-magic="0:7;1:1:7:5e57015e-0000-4000-8000-000000000001" exit-reason="" on_node="xen1" call-id="1" rc-code="7" op-status="0" interval="0" last-rc-change="1767600001" exec-time="300" queue-time="0" op-digest="cfde7dc963de941dafc433aaeca7640f"/>
           </lrm_resource>
           <lrm_resource id="fence-xen2" class="stonith" type="fence_ipmilan">
             <lrm_rsc_op id="fence-xen2_last_0" operation_key="fence-xen2_start_0" operation="start" crm-debug-origin="systole" crm_feature_set="3.20.5" transition-key="11:1:0:5e57015e-0000-4000-8000-000000000001" transition-magic="0:0;11:1:0:5e57015e-0000-4000-8000-000000000001" exit-reason="" on_node="xen1" call-id="5" rc-code="0" op-status="0" interval="0" last-rc-change="1767600004" exec-time="3000" queue-time="0" op-digest="a462167ba4c8bcd92af7a13051fc5628"/>
@@ -113,8 +114,8 @@
       <lrm id="2">
         <lrm_resources>
           <lrm_resource id="fence-xen1" class="stonith" type="fence_ipmilan">
-            <lrm_rsc_op id="fence-xen1_last_0" operation_key="fence-xen1_start_0" operation="start" crm-debug-origin="systole" crm_feature_set="3.20.5" transition-key="9:1:0:5e57015e-0000-4000-8000-000000000001" transition-magic="0:0;9:1:0:5e57015e-0000-4000-8000-000000000001" exit-reason="" on_node="xen2" call-id="5" rc-code="0" op-status="0" interval="0" last-rc-change="1767600004" exec-time="3000" queue-time="0" op-digest="459977482916cb4d845eace9c33ff5cd"/>
-            <lrm_rsc_op id="fence-xen1_monitor_300000" operation_key="fence-xen1_monitor_300000" operation="monitor" crm-debug-origin="systole" crm_feature_set="3.20.5" transition-key="10:1:0:5e57015e-0000-4000-8000-000000000001" transition-magic="0:0;10:1:0:5e57015e-0000-4000-8000-000000000001" exit-reason="" on_node="xen2" call-id="6" rc-code="0" op-status="0" interval="300000" last-rc-change="1767600004" exec-time="300" queue-time="0" op-digest="8b944aa268440d668853a22990e319e4"/>
+            <lrm_rsc_op id="fence-xen1_last_0" operation_key="fence-xen1_start_0" operation="start" crm-debug-origin="systole" crm_feature_set="3.20.5" transition-key="9:1:0:5e57015e-0000-4000-8000-000000000001" transition-magic="0:0;9:1:0:5e57015e-0000-4000-8000-000000000001" exit-reason="" on_node="xen2" call-id="5" rc-code="0" op-status="0" interval="0" last-rc-change="1767600004" exec-time="3000" queue-time="0" op-digest="cfde7dc963de941dafc433aaeca7640f"/>
+            <lrm_rsc_op id="fence-xen1_monitor_300000" operation_key="fence-xen1_monitor_300000" operation="monitor" crm-debug-origin="systole" crm_feature_set="3.20.5" transition-key="10:1:0:5e57015e-0000-4000-8000-000000000001" transition-magic="0:0;10:1:0:5e57015e-0000-4000-8000-000000000001" exit-reason="" on_node="xen2" call-id="6" rc-code="0" op-status="0" interval="300000" last-rc-change="1767600004" exec-time="300" queue-time="0" op-digest="f1c06a47c37480a378aef08c3de3f6b6"/>
           </lrm_resource>
           <lrm_resource id="fence-xen2" class="stonith" type="fence_ipmilan">
             <lrm_rsc_op id="fence-xen2_last_0" operation_key="fence-xen2_monitor_0" operation="monitor" crm-debug-origin="systole" crm_feature_set="3.20.5" transition-key="6:1:7:5e57015e-0000-4000-8000-000000000001" transition-magic="0:7;6:1:7:5e57015e-0000-4000-8000-000000000001" exit-reason="" on_node="xen2" call-id="2" rc-code="7" op-status="0" interval="0" last-rc-change="1767600001" exec-time="300" queue-time="0" op-digest="a462167ba4c8bcd92af7a13051fc5628"/>

@@ -10,18 +10,23 @@ public final class NameList {
     private NameList() {}
 
     public static String and(Collection<?> things) {
-        return of(things, "and");
+        return and(things, MOST);
+    }
+
+    /// Where more than the usual few matter.
+    public static String and(Collection<?> things, int most) {
+        return of(things, "and", most);
     }
 
     public static String or(Collection<?> things) {
-        return of(things, "or");
+        return of(things, "or", MOST);
     }
 
-    private static String of(Collection<?> things, String conjunction) {
+    private static String of(Collection<?> things, String conjunction, int most) {
         List<String> names = things.stream().map(Object::toString).toList();
         if (names.size() < 2) return String.join("", names);
-        int listed = Math.min(names.size(), MOST) - 1;
-        String last = names.size() > MOST ? (names.size() - listed) + " more" : names.getLast();
+        int listed = Math.min(names.size(), most) - 1;
+        String last = names.size() > most ? (names.size() - listed) + " more" : names.getLast();
         return String.join(", ", names.subList(0, listed)) + " " + conjunction + " " + last;
     }
 }

@@ -57,9 +57,8 @@ public final class WarmTiming {
                                 .getLast()
                                 .name();
                 yield () -> {
-                    var advisor = Advisor.of(run.schedule(cib));
-                    return advisor.why(vm).size()
-                            + advisor.choices(vm).getFirst().advice().ways().size();
+                    var plan = run.schedule(cib);
+                    return Advisor.of(plan).why(vm).size() + plan.explanation().choices(vm).size();
                 };
             }
             case "balance" -> {

@@ -3,59 +3,125 @@ package io.systole.random;
 import io.systole.cib.document.Edit;
 import io.systole.cib.document.Element;
 import io.systole.cib.xml.CibReader;
+import io.systole.model.InstanceName;
 import io.systole.model.NodeName;
 import io.systole.model.Role;
+import io.systole.model.Task;
 import io.systole.scheduler.Schedule;
 import io.systole.scheduler.Scheduler;
-import io.systole.simulator.remedy.Advice;
-import io.systole.simulator.remedy.Goal;
-import io.systole.simulator.remedy.Way;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/// Checks the five conditions under which a fix may be offered. It applies the advised command with [AdvisedShell] and reads the
-/// constraints from the XML, so it shares no code with the product's gate.
+/// Checks the six conditions under which a command may be advised. It applies the command's text with [AdvisedShell], reads the
+/// constraints from the XML and the effects from the graph, so it shares no code with the product's gate.
 final class AdviceJudge {
+    /// @param text  what the user reads beside the command
+    /// @param works whether a plan has what the advice is for; never for advice that is given for its own sake
+    record Advice(String command, String text, Predicate<Schedule> works) {}
+
     private final Schedule original;
     private final AdvisedShell shell;
+    private final DrainJudge drains;
+    private final Map<String, List<NodeName>> blocked = new HashMap<>();
 
     AdviceJudge(Schedule original) {
         this.original = original;
         this.shell = new AdvisedShell(original.input().cib().root(), original.input().policy());
-    }
-
-    /// Whether all of the way is commands that change the configuration.
-    boolean understands(Way way) {
-        return commands(way).size() == way.remedies().size() && applied(commands(way)).isPresent();
+        this.drains = new DrainJudge(original);
     }
 
     /// @return the broken conditions
-    List<String> judge(Way way, Advice advice) {
-        List<String> commands = commands(way);
+    List<String> judge(Advice advice) {
+        List<String> commands = List.of(advice.command().split(" && "));
+        AdvisedShell result = applied(commands).orElse(null);
+        if (result == null) return List.of("is not a known command");
+        if (result.equals(shell)) return List.of();
         var faults = new ArrayList<String>();
-        AdvisedShell result = applied(commands).orElseThrow();
         Schedule plan = plan(result);
         broken(plan, result).forEach(it -> faults.add("1: breaks " + it.id()));
+        if (commands.stream().map(AdviceJudge::kind).distinct().count() > 1)
+            faults.add("2: is a chain");
+        if (commands.size() > 1
+                && commands.stream().anyMatch(it -> isSpare(it, commands, plan, advice)))
+            faults.add("2: has a needless part");
         for (String command : commands) {
             List<Element> changed = changedConstraints(shell.run(command).orElseThrow());
-            if (changed.size() > 1) faults.add("2: changes " + changed.size() + " constraints");
-            if (changed.stream().anyMatch(it -> !testedAttributes(it).isEmpty())
+            if (changed.size() > 1 && !command.matches("systole unpin .*|.* --expired"))
+                faults.add("2: changes " + changed.size() + " constraints");
+            if (changed.stream()
+                            .anyMatch(it ->
+                                    !testedAttributes(it).isEmpty()
+                                            || it.id().startsWith("drbd-fence-by-handler"))
                     || writesAttributeOfProgram(command)) faults.add("3: overrides a program");
         }
-        if (commands.stream().anyMatch(it -> isSpare(it, commands, plan, advice.goal())))
-            faults.add("4: has a needless step");
-        if (advice.ways().getFirst().equals(way) && hasMilder(commands, plan, advice))
-            faults.add("5: is not the mildest");
+        if (!fenced(original).containsAll(fenced(plan))) faults.add("4: fences " + fenced(plan));
+        // What an operator wants back in service, or wants to stay, does so.
+        if (!advice.command()
+                .matches(
+                        "systole undrain .*|.*--name standby .*|.*on-drain --parameter-value stay"))
+            blocked.computeIfAbsent(advice.command(), _ -> drains.blockedBy(plan))
+                    .forEach(it -> faults.add("4: keeps " + it + " from being emptied"));
+        for (String name : interrupted(plan))
+            if (!interrupted(original).contains(name) && !names(advice.text(), name))
+                faults.add("5: does not say that it interrupts " + name);
+        if (hasMilder(commands, plan, advice)) faults.add("6: is not the mildest");
         return faults;
     }
 
-    private static List<String> commands(Way way) {
-        return way.command().isEmpty() ? List.of() : List.of(way.command().split(" && "));
+    /// Equal for the same change of different resources, constraints or capacities.
+    private static String kind(String command) {
+        return command.replaceAll("--resource \\S+|id=\"[^\"]*\"|--utilization .*", "")
+                .replaceAll(
+                        "^(systole (start|maintenance off) |crm_resource  --meta --set-parameter (target-role|is-managed) ).*",
+                        "start");
+    }
+
+    private static List<String> fenced(Schedule plan) {
+        return plan.graph().steps().stream()
+                .filter(it ->
+                        it.operation().equals(Task.FENCE)
+                                && !it.meta("stonith_action").equals(Optional.of("on")))
+                .flatMap(it -> it.target().stream())
+                .map(it -> it.name())
+                .toList();
+    }
+
+    /// What is stopped or demoted, except at the end of a migration. Fence devices work all the same.
+    private static List<String> interrupted(Schedule plan) {
+        var names = new ArrayList<>(subjects(plan, Task.STOP));
+        names.addAll(subjects(plan, Task.DEMOTE));
+        names.removeAll(subjects(plan, Task.MIGRATE_FROM));
+        for (String node : fenced(plan))
+            plan.explanation()
+                    .observation()
+                    .runningOn(new NodeName(node))
+                    .forEach(it -> names.add(InstanceName.base(it)));
+        names.removeIf(it -> plan.input().cib().resources().isFenceDevice(it));
+        return names;
+    }
+
+    static List<String> subjects(Schedule plan, Task task) {
+        return plan.graph().steps().stream()
+                .filter(it -> it.operation().equals(task))
+                .flatMap(it -> it.resource().stream())
+                .map(it -> InstanceName.base(it.id()))
+                .toList();
+    }
+
+    private static boolean names(String text, String resource) {
+        return Pattern.compile(
+                        "this (stops|interrupts) [^;]*(%s\\b| \\d+ more)"
+                                .formatted(Pattern.quote(resource)))
+                .matcher(text)
+                .find();
     }
 
     private Optional<AdvisedShell> applied(List<String> commands) {
@@ -157,32 +223,22 @@ final class AdviceJudge {
                         || testedAttributes(shell.cib()).contains(name.group(1)));
     }
 
-    /// A move must also last, which one plan does not show.
-    private boolean isSpare(String spare, List<String> commands, Schedule full, Goal goal) {
-        if (commands.size() == 1
-                || commands.stream().anyMatch(it -> it.matches("systole (migrate|relocate) .*")))
-            return false;
-        return works(commands.stream().filter(it -> !it.equals(spare)).toList(), full, goal);
+    private boolean isSpare(String spare, List<String> commands, Schedule full, Advice advice) {
+        return works(commands.stream().filter(it -> !it.equals(spare)).toList(), full, advice);
     }
 
-    private boolean works(List<String> commands, Schedule full, Goal goal) {
+    private boolean works(List<String> commands, Schedule full, Advice advice) {
         AdvisedShell result = applied(commands).orElseThrow();
         Schedule plan = plan(result);
-        return goal.isMet(plan.explanation())
+        return advice.works().test(plan)
                 && plan.stays().size() <= full.stays().size()
-                && broken(plan, result).isEmpty();
+                && broken(plan, result).isEmpty()
+                && drains.blockedBy(plan).isEmpty();
     }
 
-    /// A deletion is too harsh if a finite score or an optional ordering works in its place; and so is a change of policy.
+    /// A deletion is too harsh if a finite score or an optional ordering works in its place.
     private boolean hasMilder(List<String> commands, Schedule full, Advice advice) {
         for (String command : commands) {
-            if (command.contains("scheduler policy")
-                    && advice.ways().stream()
-                            .anyMatch(it ->
-                                    it.held().isEmpty()
-                                            && it.command().matches("cibadmin --modify [^&]*")
-                                            && it.harm().compareTo(advice.ways().getFirst().harm())
-                                                    < 0)) return true;
             if (!command.startsWith("cibadmin --delete")) continue;
             Element deleted = changedConstraints(shell.run(command).orElseThrow()).getFirst();
             String score = deleted.attribute("score", "");
@@ -203,7 +259,7 @@ final class AdviceJudge {
                     && works(
                             commands.stream().map(it -> it.equals(command) ? instead : it).toList(),
                             full,
-                            advice.goal())) return true;
+                            advice)) return true;
         }
         return false;
     }

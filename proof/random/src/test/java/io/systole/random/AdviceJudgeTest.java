@@ -5,18 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.systole.model.Commands;
 import io.systole.model.Policy;
 import io.systole.scheduler.Scheduler;
-import io.systole.simulator.remedy.Advice;
-import io.systole.simulator.remedy.Change;
+import io.systole.simulator.TransitionForecast;
 import io.systole.simulator.remedy.Goal;
-import io.systole.simulator.remedy.Remedy;
-import io.systole.simulator.remedy.Way;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/// The judge finds bad advice in a cluster whose colocation is written as a set.
+/// The judge finds each kind of bad advice. The colocation is written as a set.
 class AdviceJudgeTest {
     /// `web` prefers n2, but must run with `db`, which is banned from there. `mail` is disabled.
     private static final String CIB =
@@ -54,50 +49,64 @@ class AdviceJudgeTest {
             """;
 
     private static final Instant NOW = Instant.parse("2026-07-01T08:00:00Z");
-    private static final Remedy START = meta("mail", "target-role", "Started");
+    private static final String START = meta("mail", "target-role", "Started");
 
     @Test
     void goodAdvicePasses() {
-        assertEquals(List.of(), faults(START));
+        assertEquals(List.of(), faults(START, ""));
     }
 
     @Test
     void aBrokenSetIsFound() {
-        var deletion =
-                new Remedy(
-                        "delete it",
-                        Remedy.Harm.LAST_RESORT,
-                        "",
-                        new Commands("", "", "", "cibadmin --delete --xml-text {0}")
-                                .with("<rsc_colocation id=\"together\"/>"),
-                        new Change.WithoutConstraint("together"));
-        assertEquals(List.of("1: breaks together"), faults(deletion));
+        assertEquals(
+                List.of("1: breaks together"),
+                faults(
+                        "cibadmin --delete --xml-text '<rsc_colocation id=\"together\"/>'",
+                        "this interrupts web"));
     }
 
     @Test
-    void aNeedlessStepIsFoundBesideASet() {
-        assertEquals(List.of("4: has a needless step"), faults(START, meta("db", "priority", "1")));
+    void aChainIsFound() {
+        assertEquals(
+                List.of("2: is a chain", "2: has a needless part"),
+                faults(START + " && " + meta("db", "priority", "1"), ""));
     }
 
-    private static Remedy meta(String resource, String name, String value) {
-        return new Remedy(
-                "set it",
-                Remedy.Harm.SETTING,
-                "",
-                Commands.metaAttribute(resource, name, value),
-                new Change.Meta(resource, name, value));
+    @Test
+    void anOverriddenProgramIsFound() {
+        assertEquals(
+                List.of("3: overrides a program"),
+                faults("crm_attribute --node n1 --name '#health-disk' --update green", ""));
     }
 
-    private static List<String> faults(Remedy... remedies) {
-        var way = new Way(List.of(remedies), List.of(), List.of(), List.of());
-        var advice =
-                new Advice(
-                        new Goal.Runs("mail", 1),
-                        List.of(way),
-                        List.of(),
-                        Optional.empty(),
-                        Map.of());
-        var plan = Scheduler.schedule(Documents.read(CIB).orElseThrow(), NOW, Policy.PACEMAKER);
-        return new AdviceJudge(plan).judge(way, advice);
+    @Test
+    void aHostThatCanNoLongerBeEmptiedIsFound() {
+        assertEquals(
+                List.of("4: keeps n1 from being emptied"),
+                faults(meta("web", "is-managed", "false"), ""));
+    }
+
+    @Test
+    void anInterruptionMustBeNamed() {
+        String stop = meta("web", "target-role", "Stopped");
+        assertEquals(
+                List.of("5: does not say that it interrupts web"), faults(stop, "disable web"));
+        assertEquals(List.of(), faults(stop, "disable web; this stops web"));
+    }
+
+    @Test
+    void anUnknownCommandIsNoPass() {
+        assertEquals(List.of("is not a known command"), faults("virsh destroy web", ""));
+    }
+
+    private static String meta(String resource, String name, String value) {
+        return Commands.metaAttribute(resource, name, value).pacemaker();
+    }
+
+    private static List<String> faults(String command, String text) {
+        var start = Scheduler.schedule(Documents.read(CIB).orElseThrow(), NOW, Policy.PACEMAKER);
+        var goal = new Goal.Runs("mail", 1);
+        return new AdviceJudge(new TransitionForecast(start).last())
+                .judge(new AdviceJudge.Advice(command, text, it -> goal.isMet(it.explanation())));
     }
 }

@@ -1,6 +1,15 @@
 package io.systole.random;
 
 import io.systole.cib.Cib;
+import io.systole.control.checkup.Checkup;
+import io.systole.control.checkup.Examined;
+import io.systole.control.checkup.Finding;
+import io.systole.control.report.Reported;
+import io.systole.control.status.ClusterStatus;
+import io.systole.control.status.HostFencing;
+import io.systole.control.status.Protection;
+import io.systole.control.view.ClusterView;
+import io.systole.control.view.Snapshot;
 import io.systole.model.NodeName;
 import io.systole.model.Policy;
 import io.systole.model.Role;
@@ -12,15 +21,23 @@ import io.systole.scheduler.explain.Outcome;
 import io.systole.scheduler.explain.Reason;
 import io.systole.scheduler.explain.ResourceChange;
 import io.systole.scheduler.explain.Why;
+import io.systole.simulator.Modification;
 import io.systole.simulator.Simulation;
-import io.systole.simulator.remedy.Advice;
+import io.systole.simulator.audit.Audit;
+import io.systole.simulator.audit.AuditFinding;
+import io.systole.simulator.audit.HostScenario;
 import io.systole.simulator.remedy.Advisor;
+import io.systole.simulator.remedy.Fix;
 import io.systole.simulator.remedy.Goal;
-import io.systole.simulator.remedy.Way;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -32,33 +49,37 @@ final class AnswerJudge {
             Pattern.compile(
                     "#group-|#ip-with|#resource-with|one-or-more:|_limit_reached|unrunnable \\S+ st|unmigrateable|Optional\\[");
 
+    private static final Audit.Workers ONE_BY_ONE =
+            new Audit.Workers() {
+                @Override
+                public <T> List<T> all(Audit.Stage stage, List<Supplier<T>> work) {
+                    return work.stream().map(Supplier::get).toList();
+                }
+            };
+
     private final List<String> faults = new ArrayList<>();
     private int answers;
-    private int ways;
+    private int fixes;
     private int commands;
 
     List<String> faults() {
         return faults;
     }
 
-    int ways() {
-        return ways;
+    int commands() {
+        return commands;
     }
 
     @Override
     public String toString() {
-        return answers
-                + " answers and "
-                + ways
-                + " pieces of advice were judged, "
-                + commands
-                + " of them by their commands";
+        return "%d answers with %d fixes were judged, and %d commands of why, audit, doctor and status"
+                .formatted(answers, fixes, commands);
     }
 
     void judge(String name, Cib cib, Policy policy, boolean withAdvice) {
         Schedule schedule = Scheduler.schedule(cib, cib.executionDate().orElse(PRESENT), policy);
-        var advisor = Advisor.of(schedule);
         var conditions = new AdviceJudge(schedule);
+        var asked = new HashSet<Optional<Goal>>();
         for (Outcome outcome : schedule.explanation().outcomes()) {
             if (outcome.healthy()
                     && outcome.change().isEmpty()
@@ -72,19 +93,98 @@ final class AnswerJudge {
             if (hasCircle(why.causes(), List.of())) fault(about + " has a circle");
             for (String sentence : why.because())
                 if (INTERNAL.matcher(sentence).find()) fault(about + " tells: " + sentence);
-            Advice advice = withAdvice ? advisor.advised(why).advice() : Advice.NONE;
-            for (Way way : advice.ways()) {
-                ways++;
-                if (conditions.understands(way)) {
-                    commands++;
-                    List<String> broken = conditions.judge(way, advice);
-                    if (!broken.isEmpty())
-                        fault(about + " must not get the advice " + way.command() + " " + broken);
-                }
-                if (!comesTrue(advice.goal(), way.appliedTo(schedule.input()), 2))
-                    fault(about + " is not mended by: " + way.fix().summary());
+            // Instances of one clone have the same advice.
+            if (!withAdvice || !asked.add(Advisor.of(schedule).goal(why))) continue;
+            // As `why` does, each answer has an advisor of its own.
+            for (Fix fix : Advisor.of(schedule).advised(why).fix().stream().toList()) {
+                fixes++;
+                judge(
+                        about,
+                        conditions,
+                        fix.command(),
+                        fix.text(),
+                        it -> fix.goal().isMet(it.explanation()));
+                if (!comesTrue(fix.goal(), fix.appliedTo(schedule.input()), 2))
+                    fault(about + " is not mended by: " + fix.summary());
             }
         }
+        if (withAdvice) judgeReports(name + " " + policy, schedule, conditions);
+    }
+
+    /// `audit`, `doctor` and `status`.
+    private void judgeReports(String name, Schedule schedule, AdviceJudge conditions) {
+        var input = schedule.input();
+        var audit = Audit.of(input.cib(), input.policy(), input.now(), ONE_BY_ONE);
+        for (AuditFinding finding : audit.findings())
+            for (Fix fix : finding.remedy().map(AuditFinding.Tried::fix).stream().toList())
+                judge(
+                        name + ": audit",
+                        conditions,
+                        fix.command(),
+                        fix.text(),
+                        it -> avoids(it, finding, fix.goal()));
+        var cluster = Snapshot.ofSaved(input.cib(), input.now(), input.policy());
+        var live = new AdviceJudge(cluster.schedule());
+        var status = ClusterStatus.of(cluster, ClusterView.of(cluster), Map.of());
+        Protection protection = status.protection();
+        judge(
+                name + ": status",
+                live,
+                protection.command().orElse(""),
+                protection.sentence(),
+                _ -> false);
+        var fencing =
+                HostFencing.of(
+                        cluster, cluster.observe().primitives(), cluster.reports().fenceHistory());
+        // The fixes of its audit have just been judged.
+        var examined =
+                new Examined(
+                        cluster,
+                        status,
+                        fencing,
+                        Optional.of(
+                                new Audit(
+                                        audit.policy(),
+                                        audit.trials(),
+                                        List.of(),
+                                        audit.absent(),
+                                        audit.down())),
+                        new Reported.Known<>(List.of()),
+                        Optional.empty());
+        for (Finding finding : Checkup.of(examined))
+            judge(
+                    name + ": doctor",
+                    live,
+                    finding.next().command().orElse(""),
+                    finding.why(),
+                    _ -> false);
+    }
+
+    private static boolean avoids(Schedule cluster, AuditFinding finding, Goal goal) {
+        var input = cluster.input();
+        return finding.event() != HostScenario.RETURNED
+                && finding.hosts().stream()
+                        .map(it ->
+                                finding.event() == HostScenario.LOST
+                                        ? new Modification.NodeFail(it.value())
+                                        : new Modification.Standby(
+                                                it.value(), Modification.Switch.ON))
+                        .map(it ->
+                                Simulation.schedule(
+                                        input.cib(), List.of(it), input.policy(), input.now()))
+                        .allMatch(it -> goal.isMet(it.explanation()));
+    }
+
+    private void judge(
+            String about,
+            AdviceJudge conditions,
+            String command,
+            String text,
+            Predicate<Schedule> works) {
+        if (command.isEmpty()) return;
+        commands++;
+        List<String> broken = conditions.judge(new AdviceJudge.Advice(command, text, works));
+        if (!broken.isEmpty()) fault(about + " must not advise " + command + " " + broken);
     }
 
     /// A resource may be held twice, the second time more strictly.
@@ -117,7 +217,11 @@ final class AnswerJudge {
                     case Goal.Stopped(var name) ->
                             name.contains(":") || nodes.apply(name).isEmpty();
                     case Goal.Leaves(var name, var node) ->
-                            !nodes.apply(name).isEmpty()
+                            (!nodes.apply(name).isEmpty()
+                                            || schedule.explanation()
+                                                    .observation()
+                                                    .metaAttribute(name, "on-drain")
+                                                    .equals(Optional.of("stop")))
                                     && (name.contains(":") || !nodes.apply(name).contains(node));
                     case Goal.Spared(var name, var node) ->
                             !nodes.apply(name).isEmpty()

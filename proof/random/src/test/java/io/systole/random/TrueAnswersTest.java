@@ -110,6 +110,6 @@ class TrueAnswersTest {
 
         System.out.println(judge);
         assertEquals(0, judge.faults().size(), () -> String.join("\n", judge.faults()));
-        assertTrue(judge.ways() > 0, "no advice was judged");
+        assertTrue(judge.commands() > 0, "no advice was judged");
     }
 }

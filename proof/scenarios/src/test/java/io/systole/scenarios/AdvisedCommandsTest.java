@@ -7,11 +7,9 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import io.systole.control.text.Answers;
-import io.systole.simulator.remedy.Advice;
-import io.systole.simulator.remedy.Advised;
 import io.systole.simulator.remedy.Change;
+import io.systole.simulator.remedy.Fix;
 import io.systole.simulator.remedy.Goal;
-import io.systole.simulator.remedy.Way;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -44,25 +42,21 @@ class AdvisedCommandsTest {
         var byKind = new TreeMap<String, DynamicTest>();
         for (Question question : Question.all()) {
             Answers answers = question.answers();
-            for (Advice advice :
+            for (Fix fix :
                     Stream.concat(answers.whys().stream(), answers.whyNots().stream())
-                            .map(Advised::advice)
-                            .toList())
-                for (Way way : advice.ways()) {
-                    if (way.remedies().size() > 1) continue;
-                    Change change = way.remedies().getFirst().change();
-                    for (String line :
-                            Stream.concat(way.commands().stream(), Stream.of(way.command()))
-                                    .toList())
-                        if (!line.isEmpty() && !line.startsWith("systole"))
-                            byKind.putIfAbsent(
-                                    kind(line)
-                                            + change.getClass()
-                                            + question.cluster().bundles.keySet(),
-                                    dynamicTest(
-                                            line,
-                                            () -> check(question, advice.goal(), change, line)));
-                }
+                            .flatMap(it -> it.fix().stream())
+                            .toList()) {
+                if (fix.remedies().size() > 1) continue;
+                Change change = fix.remedies().getFirst().change();
+                for (String line :
+                        Stream.concat(fix.commands().stream(), Stream.of(fix.command())).toList())
+                    if (!line.isEmpty() && !line.startsWith("systole"))
+                        byKind.putIfAbsent(
+                                kind(line)
+                                        + change.getClass()
+                                        + question.cluster().bundles.keySet(),
+                                dynamicTest(line, () -> check(question, fix.goal(), change, line)));
+            }
         }
         assertTrue(byKind.size() > 20, byKind.keySet()::toString);
         return byKind.values().stream();

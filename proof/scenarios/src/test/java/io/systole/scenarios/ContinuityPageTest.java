@@ -12,6 +12,7 @@ import io.systole.model.Tool;
 import io.systole.simulator.Simulation;
 import io.systole.simulator.SimulationReport;
 import io.systole.simulator.SimulationRequest;
+import io.systole.simulator.remedy.AdvisedImpact;
 import io.systole.simulator.remedy.Advisor;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -101,7 +102,7 @@ class ContinuityPageTest {
         if (policy == Policy.CONTINUITY)
             text.append(
                     ImpactText.render(
-                            Advisor.impact(schedule),
+                            AdvisedImpact.of(schedule.impact(), () -> Advisor.of(schedule)),
                             new Display(
                                     Display.USUAL_WIDTH, Tool.PCS, true, false, Optional.empty())));
         var changes = schedule.explanation().summary().lines();

@@ -13,8 +13,9 @@ import io.systole.scheduler.explain.Reason;
 import io.systole.scheduler.explain.ScorePart;
 import io.systole.scheduler.explain.Why;
 import io.systole.scheduler.explain.WhyNot;
-import io.systole.simulator.remedy.Advice;
 import io.systole.simulator.remedy.Advised;
+import io.systole.simulator.remedy.Consequences;
+import io.systole.simulator.remedy.Fix;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -31,9 +32,9 @@ final class AnswersJson {
         map.put("resource", why.resource());
         map.put("what", why.what());
         map.put("because", why.because());
-        map.put("advice", advised.advice().sentences());
-        map.put("causes", obstacles(why.causes(), Advice.NONE));
-        map.put("remedies", remedies(advised.advice()));
+        map.put("advice", advised.sentences());
+        map.put("causes", obstacles(why.causes(), Optional.empty()));
+        map.put("remedies", remedies(advised.fix()));
         return map;
     }
 
@@ -45,27 +46,23 @@ final class AnswersJson {
         map.put("verdict", whyNot.verdict());
         map.put("text", whyNot.describe());
         map.put("what", whyNot.what());
-        map.put("obstacles", obstacles(whyNot.obstacles(), advised.advice()));
-        map.put("advice", advised.advice().sentences());
-        map.put("remedies", remedies(advised.advice()));
+        map.put("obstacles", obstacles(whyNot.obstacles(), advised.fix().map(Fix::advice)));
+        map.put("advice", advised.sentences());
+        map.put("remedies", remedies(advised.fix()));
         return map;
     }
 
-    static Map<String, Object> choice(Advised<NodeChoice> advised) {
-        NodeChoice choice = advised.answer();
+    static Map<String, Object> choice(NodeChoice choice) {
         var map = new LinkedHashMap<String, Object>();
         map.put("resource", choice.resource());
         map.put("node", choice.place());
         map.put(
                 "nodes",
-                choice.standings().stream()
-                        .map(it -> standing(choice.resource(), it, advised.advice()))
-                        .toList());
+                choice.standings().stream().map(it -> standing(choice.resource(), it)).toList());
         return map;
     }
 
-    private static Map<String, Object> standing(
-            String resource, NodeRating standing, Advice advice) {
+    private static Map<String, Object> standing(String resource, NodeRating standing) {
         var map = new LinkedHashMap<String, Object>();
         map.put("node", standing.node());
         map.put("chosen", standing.chosen());
@@ -77,11 +74,7 @@ final class AnswersJson {
                                 .formatted(resource, standing.node()));
         map.put(
                 "obstacles",
-                standing.obstacles().stream()
-                        .map(it ->
-                                obstacle(
-                                        it.reason(), advice(it.reason(), advice).or(() -> untried)))
-                        .toList());
+                standing.obstacles().stream().map(it -> obstacle(it.reason(), untried)).toList());
         return map;
     }
 
@@ -94,18 +87,24 @@ final class AnswersJson {
 
     private record Remedy(String text, String condition, String effect, List<String> commands) {}
 
-    private static List<Remedy> remedies(Advice advice) {
-        return advice.ways().stream()
-                .map(it -> new Remedy(it.action(), it.condition(), it.effect(), it.commands()))
+    private static List<Remedy> remedies(Optional<Fix> fix) {
+        return fix.stream()
+                .map(it ->
+                        new Remedy(
+                                it.action(),
+                                it.condition(),
+                                effect(it.consequences()),
+                                it.commands()))
                 .toList();
     }
 
-    private static List<Map<String, Object>> obstacles(List<Cause> causes, Advice advice) {
-        return Cause.reasons(causes).stream().map(it -> obstacle(it, advice(it, advice))).toList();
+    private static String effect(Consequences then) {
+        return then.effect() + then.interruptions().map("; "::concat).orElse("");
     }
 
-    private static Optional<String> advice(Reason reason, Advice advice) {
-        return Optional.ofNullable(advice.byReason().get(reason)).map(Advice::sentence);
+    private static List<Map<String, Object>> obstacles(
+            List<Cause> causes, Optional<String> advice) {
+        return Cause.reasons(causes).stream().map(it -> obstacle(it, advice)).toList();
     }
 
     private static Map<String, Object> obstacle(Reason obstacle, Optional<String> advice) {

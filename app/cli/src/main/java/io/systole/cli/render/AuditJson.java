@@ -1,23 +1,26 @@
 package io.systole.cli.render;
 
+import io.systole.control.checkup.Finding;
 import io.systole.scheduler.outage.HeldResource;
 import io.systole.scheduler.outage.ResourceImpact.Outage;
 import io.systole.simulator.audit.Audit;
 import io.systole.simulator.audit.AuditFinding;
 import io.systole.simulator.audit.Trial;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 
 /// What would hurt one day, for programs.
 public final class AuditJson {
     private AuditJson() {}
 
-    public static Map<String, Object> data(Audit audit) {
+    public static Map<String, Object> data(Audit audit, List<Finding> dangers) {
         var map = new LinkedHashMap<String, Object>();
+        map.put("dangers", dangers.stream().map(Finding::data).toList());
         map.put("findings", audit.findings().stream().map(AuditJson::finding).toList());
         map.put("absent", audit.absent());
         map.put("down", audit.down());
-        map.put("trials", audit.trials().stream().map(AuditJson::trial).toList());
+        map.put("trials", audit.trials().stream().map(it -> trial(it, audit)).toList());
         return map;
     }
 
@@ -31,28 +34,28 @@ public final class AuditJson {
         map.put("root", finding.root());
         map.put("because", finding.because());
         map.put("rules", finding.rules());
-        map.put("remedies", finding.remedies().stream().map(AuditJson::tried).toList());
+        map.put("remedies", finding.remedy().stream().map(AuditJson::tried).toList());
         return map;
     }
 
     private static Map<String, Object> tried(AuditFinding.Tried tried) {
         var map = new LinkedHashMap<String, Object>();
-        map.put("command", tried.remedy().command());
-        map.put("commands", tried.remedy().commands());
-        map.put("text", tried.remedy().fix().summary());
-        map.put("condition", tried.remedy().condition());
+        map.put("command", tried.fix().command());
+        map.put("commands", tried.fix().commands());
+        map.put("text", tried.fix().summary());
+        map.put("condition", tried.fix().condition());
         map.put("avoided", tried.avoided());
         map.put("of", tried.of());
         return map;
     }
 
-    private static Map<String, Object> trial(Trial trial) {
+    private static Map<String, Object> trial(Trial trial, Audit audit) {
         var map = new LinkedHashMap<String, Object>();
         map.put("event", trial.event());
         map.put("host", trial.host());
         map.put("policy", trial.policy());
         map.put("interrupted", trial.outages().stream().map(Outage::resource).toList());
-        map.put("needlessly", trial.surprises().stream().map(Outage::resource).toList());
+        map.put("needlessly", audit.avoidable(trial).stream().map(Outage::resource).toList());
         map.put("unpromoted", trial.unpromoted().stream().map(Trial.Unpromoted::resource).toList());
         map.put("stays", trial.stays().stream().map(HeldResource::resource).toList());
         return map;

@@ -1,5 +1,6 @@
 package io.systole.cli.render;
 
+import io.systole.control.checkup.Finding;
 import io.systole.control.output.Columns;
 import io.systole.control.text.AuditProblem;
 import io.systole.control.text.Display;
@@ -7,46 +8,53 @@ import io.systole.control.text.WrappedText;
 import io.systole.model.NameList;
 import io.systole.model.NodeName;
 import io.systole.model.Policy;
-import io.systole.scheduler.outage.Fix;
 import io.systole.simulator.audit.Audit;
-import io.systole.simulator.audit.AuditFinding;
 import io.systole.simulator.audit.HostScenario;
 import io.systole.simulator.audit.Trial;
+import io.systole.simulator.remedy.Fix;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
-/// An audit for people: the verdict, a row for each host, then the problems with a fix each, the worst first.
+/// An audit for people: the verdict, the dangers, a row for each host, then the problems with a fix each, the worst first.
 public final class AuditText {
     private static final int MOST_PROBLEMS = 10;
 
     private AuditText() {}
 
-    public static String render(Audit audit, Display display) {
+    public static String render(Audit audit, List<Finding> dangers, Display display) {
         var text = new WrappedText(display);
         List<AuditProblem> problems = AuditProblem.of(audit.findings());
-        text.paragraph(verdict(audit, problems.size()));
+        text.paragraph(verdict(audit, dangers, problems));
+        int number = 0;
+        for (Finding danger : dangers) CheckupText.add(text, ++number, danger, display);
+        if (!dangers.isEmpty()) text.verbatim("\n");
+        if (audit.trials().isEmpty() && audit.absent().isEmpty())
+            return text.paragraph(
+                            "Drains and host failures were not simulated: as it is, the cluster recovers nothing.")
+                    .toString();
         if (!audit.absent().isEmpty())
             text.paragraph(
                     "Not in service, so not checked: %s.".formatted(NameList.and(audit.absent())));
         if (!audit.down().isEmpty())
             text.paragraph(
-                    "Not running, or about to stop: %s. See `systole simulate FILE --why %s`."
+                    "Not known to run, or about to stop: %s. See `systole simulate FILE --why %s`."
                             .formatted(NameList.and(audit.down()), audit.down().getFirst()));
-        text.verbatim("\n" + table(audit, audit.policy()));
+        if (dangers.isEmpty() || !audit.absent().isEmpty() || !audit.down().isEmpty())
+            text.verbatim("\n");
+        text.verbatim(table(audit, audit.policy()));
         Policy other = audit.policy() == Policy.PACEMAKER ? Policy.CONTINUITY : Policy.PACEMAKER;
         if (display.verbose())
             text.verbatim("\nWith the policy %s:\n%s".formatted(other, table(audit, other)));
-        else if (avoidable(audit, Policy.CONTINUITY) < avoidable(audit, audit.policy()))
+        else if (prevented(audit) > 0)
             text.paragraph(
                     "The policy continuity would prevent %d of these outages (--verbose compares)."
-                            .formatted(
-                                    avoidable(audit, audit.policy())
-                                            - avoidable(audit, Policy.CONTINUITY)));
+                            .formatted(prevented(audit)));
         int shown = display.verbose() ? problems.size() : Math.min(problems.size(), MOST_PROBLEMS);
-        for (int i = 0; i < shown; i++)
-            add(text.verbatim("\n"), (i + 1) + ". ", problems.get(i), display);
+        for (AuditProblem problem : problems.subList(0, shown))
+            add(text.verbatim("\n"), ++number + ". ", problem, display);
         if (shown < problems.size())
             text.verbatim("\n")
                     .paragraph(
@@ -55,27 +63,40 @@ public final class AuditText {
         return text.toString();
     }
 
-    private static String verdict(Audit audit, int problems) {
-        if (problems == 0)
-            return audit.absent().isEmpty() && audit.down().isEmpty()
+    private static String verdict(Audit audit, List<Finding> dangers, List<AuditProblem> problems) {
+        int count = dangers.size() + problems.size();
+        if (count == 0)
+            return audit.absent().isEmpty() && audit.down().isEmpty() && !audit.trials().isEmpty()
                     ? "No problems found: each host can be drained, fail and return without an avoidable outage."
                     : "No problems found in what could be checked.";
+        String found = count == 1 ? "1 problem found" : count + " problems found";
+        if (!dangers.isEmpty()) return found + ".";
         String worst =
                 switch (audit.findings().getFirst().effect()) {
                     case DOWN -> "resources stay down";
                     case UNPROMOTED -> "a primary is lost and not replaced";
                     case STAY -> "a host can't be emptied";
-                    case RESTART -> "resources restart needlessly";
+                    case RESTART ->
+                            problems.getFirst().fix().isPresent()
+                                    ? "resources restart needlessly"
+                                    : "resources restart";
                 };
-        return problems == 1
-                ? "1 problem found: %s.".formatted(worst)
-                : "%d problems found. At worst, %s.".formatted(problems, worst);
+        return found + (count == 1 ? ": " : ". At worst, ") + worst + ".";
     }
 
-    private static int avoidable(Audit audit, Policy policy) {
+    /// None if `continuity` would keep a host from being emptied in their place.
+    private static int prevented(Audit audit) {
+        return count(audit, Policy.CONTINUITY, Trial::stays)
+                        > count(audit, audit.policy(), Trial::stays)
+                ? 0
+                : count(audit, audit.policy(), Trial::surprises)
+                        - count(audit, Policy.CONTINUITY, Trial::surprises);
+    }
+
+    private static int count(Audit audit, Policy policy, Function<Trial, List<?>> what) {
         return audit.trials().stream()
                 .filter(it -> it.policy() == policy)
-                .mapToInt(it -> it.surprises().size())
+                .mapToInt(it -> what.apply(it).size())
                 .sum();
     }
 
@@ -83,20 +104,18 @@ public final class AuditText {
             WrappedText text, String number, AuditProblem problem, Display display) {
         String indent = " ".repeat(number.length());
         text.labelled(number, problem.what()).labelled(indent + "Cause: ", problem.cause() + ".");
-        String label = "Fix";
-        for (AuditFinding.Tried tried : problem.fixes()) {
-            Fix fix = tried.remedy().fix();
-            String part =
-                    tried.avoided() == tried.of()
-                            ? ""
-                            : " (for %d of %d)".formatted(tried.avoided(), tried.of());
-            text.labelled(
-                            indent + label + part + ": ",
-                            (display.verbose() ? fix.summary() : fix.action()) + ".")
-                    .commands(indent + "  ", fix.steps());
-            if (!display.verbose()) return;
-            label = "Or";
-        }
+        problem.fix()
+                .ifPresent(tried -> {
+                    Fix fix = tried.fix();
+                    String part =
+                            tried.avoided() == tried.of()
+                                    ? ""
+                                    : " (for %d of %d)".formatted(tried.avoided(), tried.of());
+                    text.labelled(
+                                    indent + "Fix" + part + ": ",
+                                    (display.verbose() ? fix.summary() : fix.text()) + ".")
+                            .commands(indent + "  ", fix.steps());
+                });
     }
 
     private static String table(Audit audit, Policy policy) {
@@ -104,7 +123,7 @@ public final class AuditText {
         for (HostScenario event : HostScenario.values())
             for (Trial trial : audit.trials(event, policy))
                 rows.computeIfAbsent(trial.host(), it -> new ArrayList<>(List.of(it.value())))
-                        .add(cell(trial));
+                        .add(cell(trial, audit.avoidable(trial).size()));
         return Columns.of(
                 Stream.concat(
                                 Stream.of(List.of("HOST", "DRAINED", "LOST", "RETURNS")),
@@ -112,10 +131,9 @@ public final class AuditText {
                         .toList());
     }
 
-    private static String cell(Trial trial) {
+    private static String cell(Trial trial, int avoidable) {
         var parts = new ArrayList<String>();
         int all = trial.outages().size();
-        int avoidable = trial.surprises().size();
         if (all > 0) parts.add(all + (all == 1 ? " outage" : " outages"));
         if (avoidable > 0) parts.add(all == 1 ? "avoidable" : avoidable + " avoidable");
         if (!trial.stays().isEmpty()) parts.add(trial.stays().size() + " can't leave");

@@ -16,19 +16,21 @@ public final class CheckupText {
                         .paragraph(status.protection().sentence())
                         .paragraph(count(findings));
         int number = 0;
-        for (Finding finding : findings) {
-            String label = ++number + ". ";
-            String indent = " ".repeat(label.length());
-            text.verbatim("\n")
-                    .labelled(label, word(finding) + finding.what())
-                    .labelled(indent, finding.why());
-            String next = "Next: ";
-            for (String command : display.commands(finding.steps())) {
-                text.verbatim(indent + next + command + "\n");
-                next = " ".repeat(next.length());
-            }
-        }
+        for (Finding finding : findings) add(text, ++number, finding, display);
         return text.toString();
+    }
+
+    static void add(WrappedText text, int number, Finding finding, Display display) {
+        String label = number + ". ";
+        String indent = " ".repeat(label.length());
+        text.verbatim("\n")
+                .labelled(label, word(finding) + finding.what())
+                .labelled(indent, finding.why());
+        String next = "Next: ";
+        for (String command : display.commands(finding.next().steps())) {
+            text.verbatim(indent + next + command + "\n");
+            next = " ".repeat(next.length());
+        }
     }
 
     private static String count(List<Finding> findings) {

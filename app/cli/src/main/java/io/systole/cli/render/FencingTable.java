@@ -34,12 +34,8 @@ public final class FencingTable {
             host.trouble()
                     .ifPresent(it ->
                             text.append(
-                                    "%s can't be fenced: %s. %s, then: %s\n"
-                                            .formatted(
-                                                    host.host(),
-                                                    it.reason(),
-                                                    it.remedy(),
-                                                    it.command())));
+                                    "%s can't be fenced: %s. %s\n"
+                                            .formatted(host.host(), it.reason(), it.advice())));
         hosts.stream()
                 .flatMap(host -> host.unknown().stream())
                 .distinct()

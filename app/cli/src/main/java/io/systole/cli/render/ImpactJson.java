@@ -2,10 +2,11 @@ package io.systole.cli.render;
 
 import io.systole.control.text.ImpactText;
 import io.systole.model.NodeName;
-import io.systole.scheduler.outage.Fix;
 import io.systole.scheduler.outage.HeldResource;
 import io.systole.scheduler.outage.ImpactReport;
 import io.systole.scheduler.outage.ResourceImpact;
+import io.systole.simulator.remedy.AdvisedImpact;
+import io.systole.simulator.remedy.Fix;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
@@ -13,13 +14,14 @@ import java.util.Map;
 final class ImpactJson {
     private ImpactJson() {}
 
-    static Map<String, Object> write(ImpactReport impact) {
+    static Map<String, Object> write(AdvisedImpact advised) {
+        ImpactReport impact = advised.report();
         var map = new LinkedHashMap<String, Object>();
         map.put("text", ImpactText.count(impact));
         map.put("live", impact.live());
-        map.put("outages", impact.outages().stream().map(ImpactJson::outage).toList());
+        map.put("outages", impact.outages().stream().map(it -> outage(it, advised)).toList());
         map.put("leaving", impact.leaving());
-        map.put("stays", impact.stays().stream().map(ImpactJson::stay).toList());
+        map.put("stays", impact.stays().stream().map(it -> stay(it, advised)).toList());
         if (!impact.doubts().isEmpty())
             map.put(
                     "doubts",
@@ -30,7 +32,7 @@ final class ImpactJson {
         return map;
     }
 
-    private static Map<String, Object> outage(ResourceImpact.Outage outage) {
+    private static Map<String, Object> outage(ResourceImpact.Outage outage, AdvisedImpact advised) {
         var map = new LinkedHashMap<String, Object>();
         map.put("resource", outage.resource());
         map.put("from", outage.from());
@@ -40,13 +42,17 @@ final class ImpactJson {
         map.put("because", outage.because());
         map.put("rules", outage.rules());
         outage.promotedOn().ifPresent(it -> map.put("promoted-on", it));
-        map.put("avoidable-by", Fix.sentences(outage.avoidableBy()));
+        map.put("avoidable-by", Fix.lines(advised.fix(outage.resource())));
         return map;
     }
 
     private record Stay(String resource, NodeName node, String because, String remedy) {}
 
-    private static Stay stay(HeldResource it) {
-        return new Stay(it.resource(), it.node(), it.because(), it.remedy());
+    private static Stay stay(HeldResource it, AdvisedImpact advised) {
+        return new Stay(
+                it.resource(),
+                it.node(),
+                it.because(),
+                advised.fix(it.resource()).map(Fix::line).orElse(""));
     }
 }

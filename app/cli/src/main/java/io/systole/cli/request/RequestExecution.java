@@ -96,12 +96,12 @@ public final class RequestExecution implements Submission.Requester {
         if (request.isChecked()) cluster.cluster().repeatChecks();
         ChangePlan plan =
                 ChangePlan.of(cluster.snapshot(), request, options.reason.given(), isForced());
+        Optional<String> refusal = plan.refusal(request, isForced());
+        refusal.map(it -> request.besidePlan(plan, it)).ifPresent(this::print);
         answer.print(
                 options.layout.render(
                         () -> PlanReport.of(plan.before(), Supposition.of(request)),
                         () -> plan.text(request, display)));
-        Optional<String> refusal = plan.refusal(request, isForced());
-        refusal.map(it -> request.besidePlan(plan, it)).ifPresent(this::print);
         answer.flush();
         return refusal.isPresent() ? ExitCodes.BLOCKED : ExitCodes.of(plan.verdict());
     }
@@ -120,6 +120,7 @@ public final class RequestExecution implements Submission.Requester {
     @Override
     public Checked plan(Supplier<Checked> planning) {
         Checked checked = planning.get();
+        if (checked.refusal().isPresent()) return checked;
         follower.scope().add(checked.plan());
         String text = checked.plan().text(checked.request(), display);
         if (!text.equals(shown))
@@ -129,10 +130,7 @@ public final class RequestExecution implements Submission.Requester {
                             : "The cluster has changed meanwhile. The new plan:\n" + text);
         out.flush();
         shown = text;
-        return new Checked(
-                checked.request(),
-                checked.plan(),
-                checked.refusal().map(it -> checked.request().besidePlan(checked.plan(), it)));
+        return checked;
     }
 
     @Override

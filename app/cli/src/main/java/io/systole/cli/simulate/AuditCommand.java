@@ -11,6 +11,9 @@ import io.systole.cli.command.OutputFormat;
 import io.systole.cli.files.Documents;
 import io.systole.cli.render.AuditJson;
 import io.systole.cli.render.AuditText;
+import io.systole.control.checkup.Dangers;
+import io.systole.control.checkup.Finding;
+import io.systole.control.view.Snapshot;
 import io.systole.simulator.audit.Audit;
 import java.time.Instant;
 import java.util.List;
@@ -30,8 +33,8 @@ public final class AuditCommand extends Command {
                         "audit",
                         "Simulate the drain and failure of each host, and suggest fixes.",
                         List.of(
-                                " 0:nothing would be interrupted needlessly",
-                                "11:something would",
+                                " 0:no problem was found",
+                                "11:there is a danger, or something would be interrupted needlessly",
                                 "64:invalid usage",
                                 "66:there is no such input",
                                 "78:the CIB is invalid"),
@@ -39,7 +42,7 @@ public final class AuditCommand extends Command {
                         "  systole audit cib.xml -o json     for programs")
                 .description(
                         "",
-                        "Simulates the drain, the failure and the return of each host, and reports the outages that could be"
+                        "Checks fencing, quorum and maintenance mode first. Then simulates the drain, the failure and the return of each host, and reports the outages that could be"
                                 + " avoided: of resources on other hosts, of those that can migrate live, and of those that would"
                                 + " stay down or lose their primary. Every suggested fix has been simulated. Nothing is changed.",
                         "");
@@ -58,11 +61,15 @@ public final class AuditCommand extends Command {
                     Failure.CONFIGURATION,
                     "%s has no status, so it does not show what runs where.%nUse the CIB of a running cluster: cibadmin -Q"
                             .formatted(document.title()));
-        var audit = Audit.of(document.cib(), Instant.now(), AuditWorkers.showingProgress());
+        Instant now = Instant.now();
+        var audit = Audit.of(document.cib(), now, AuditWorkers.showingProgress());
+        List<Finding> dangers = Dangers.of(Snapshot.ofSaved(document.cib(), now, audit.policy()));
         print(
                 layout.render(
-                        () -> AuditJson.data(audit),
-                        () -> AuditText.render(audit, display.display())));
-        return audit.findings().isEmpty() ? CommandLine.ExitCode.OK : ExitCodes.OUTAGE;
+                        () -> AuditJson.data(audit, dangers),
+                        () -> AuditText.render(audit, dangers, display.display())));
+        return audit.findings().isEmpty() && dangers.isEmpty()
+                ? CommandLine.ExitCode.OK
+                : ExitCodes.OUTAGE;
     }
 }

@@ -16,7 +16,7 @@ import io.systole.scheduler.outage.ImpactReport;
 import io.systole.simulator.ReportText;
 import io.systole.simulator.Simulation;
 import io.systole.simulator.SimulationReport;
-import io.systole.simulator.remedy.Advisor;
+import io.systole.simulator.audit.LossTrial;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -102,9 +102,9 @@ public final class Simulate extends Command {
 
     /// Only the policy `continuity` promises anything about outages.
     private static Optional<ImpactReport> impact(SimulationReport report, Policy policy) {
-        return policy.has(Behavior.HOLD_WITHOUT_CONSENT)
-                ? report.schedule().map(Advisor::impact)
-                : Optional.empty();
+        return report.schedule()
+                .filter(_ -> policy.has(Behavior.HOLD_WITHOUT_CONSENT))
+                .map(it -> LossTrial.impact(it, report.before()));
     }
 
     private String text(

@@ -10,8 +10,8 @@ import io.systole.scheduler.explain.WhyNot;
 import io.systole.scheduler.observe.AlarmState;
 import io.systole.scheduler.outage.ImpactReport;
 import io.systole.simulator.SimulationReport;
-import io.systole.simulator.remedy.Advice;
 import io.systole.simulator.remedy.Advised;
+import io.systole.simulator.remedy.AdvisedImpact;
 import io.systole.simulator.remedy.Advisor;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,6 +27,7 @@ record SimulateAnswers(SimulateOptions options) {
     private Answers answers(Schedule schedule, Optional<ImpactReport> impact) {
         Explanation explanation = schedule.explanation();
         boolean isData = options.isData();
+        var advisor = Advisor.of(schedule);
         var whyNots = new ArrayList<Advised<WhyNot>>();
         for (String text : options.whyNot.given()) {
             String resource = text.substring(0, text.indexOf('='));
@@ -50,12 +51,9 @@ record SimulateAnswers(SimulateOptions options) {
                         .toList();
         var choices =
                 isData && options.output.scores.isGiven()
-                        ? explanation.choices().stream()
-                                .map(it -> new Advised<>(it, Advice.NONE))
-                                .toList()
+                        ? explanation.choices()
                         : options.why.given().stream()
-                                .flatMap(
-                                        resource -> Advisor.of(schedule).choices(resource).stream())
+                                .flatMap(resource -> explanation.choices(resource).stream())
                                 .distinct()
                                 .toList();
         boolean unasked = !options.asks() && (!options.isCrmSimulateFormat() || isData);
@@ -64,14 +62,14 @@ record SimulateAnswers(SimulateOptions options) {
                 unasked && !reported
                         ? Stream.concat(
                                         whys.stream(),
-                                        explanation.interruptions().stream()
-                                                .map(Advisor.of(schedule)::advised))
+                                        explanation.interruptions().stream().map(advisor::advised))
                                 .distinct()
                                 .toList()
                         : whys,
                 whyNots,
                 choices,
-                impact,
+                impact.filter(_ -> isData || !options.asks() || options.isCrmSimulateFormat())
+                        .map(it -> AdvisedImpact.of(it, () -> Advisor.of(schedule))),
                 OperatorWords.NONE);
     }
 

@@ -70,7 +70,7 @@ public final class DoctorCommand extends ClusterCommand {
                                 access().isRecorded()));
         print(
                 layout.render(
-                        () -> findings,
+                        () -> findings.stream().map(Finding::data).toList(),
                         () -> CheckupText.render(status, findings, display.display())));
         Severity worst = findings.isEmpty() ? Severity.ADVICE : findings.getFirst().severity();
         return switch (worst) {

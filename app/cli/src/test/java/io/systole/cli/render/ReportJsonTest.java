@@ -18,6 +18,7 @@ import io.systole.simulator.Modification;
 import io.systole.simulator.Simulation;
 import io.systole.simulator.SimulationReport;
 import io.systole.simulator.SimulationRequest;
+import io.systole.simulator.remedy.AdvisedImpact;
 import io.systole.simulator.remedy.Advisor;
 import java.io.IOException;
 import java.io.InputStream;
@@ -98,9 +99,14 @@ class ReportJsonTest {
                                 whys,
                                 whyNots,
                                 resources.stream()
-                                        .flatMap(it -> advisor.choices(it).stream())
+                                        .flatMap(it ->
+                                                advisor
+                                                        .schedule()
+                                                        .explanation()
+                                                        .choices(it)
+                                                        .stream())
                                         .toList(),
-                                Optional.of(impact),
+                                Optional.of(AdvisedImpact.of(impact, () -> advisor)),
                                 OperatorWords.NONE),
                         true));
     }

@@ -1,5 +1,6 @@
 package io.systole.control.checkup;
 
+import io.systole.control.status.NextStep;
 import io.systole.model.StepNumber.Note.SecondOpinion;
 import io.systole.scheduler.observe.AlarmState;
 import java.time.Duration;
@@ -33,7 +34,7 @@ final class AlarmCheck {
         String why =
                 "After %d within minutes of each other, the next one restarts it. Look for the cause, such as a timeout that is too short for a busy host."
                         .formatted(SecondOpinion.MOST_ALARMS);
-        String command = "systole history " + alarm.resource();
+        NextStep command = NextStep.Known.HISTORY.with(alarm.resource());
         return isFrequent
                 ? Finding.warning(what, why, command)
                 : Finding.advice(what, why, command);

@@ -33,7 +33,7 @@ public final class Checkup {
 
     /// The worst first.
     public static List<Finding> of(Examined cluster) {
-        var findings = new ArrayList<Finding>();
+        var findings = new ArrayList<>(cluster.dangers().all());
         for (Check check : CHECKS) check.examine(cluster, findings::add);
         findings.sort(Comparator.comparing(Finding::severity));
         return List.copyOf(findings);

@@ -20,15 +20,13 @@ final class DocumentCheck {
                                     ? Finding.Severity.DANGER
                                     : Finding.Severity.WARNING,
                             notice.what(),
-                            notice.advice(),
-                            Optional.empty()));
+                            notice.advice()));
         for (Problem problem : DocumentChecks.check(cluster.document(), "the configuration"))
             found.accept(
                     new Finding(
                             problem.isError() ? Finding.Severity.WARNING : Finding.Severity.ADVICE,
                             lead(problem, cluster.document()) + ": " + problem.what() + ".",
-                            (problem.consequence() + " " + problem.advice()).strip(),
-                            Optional.empty()));
+                            (problem.consequence() + " " + problem.advice()).strip()));
     }
 
     private static String lead(Problem problem, Element document) {

@@ -3,8 +3,8 @@ package io.systole.control.checkup;
 import io.systole.cib.status.FailedCheck;
 import io.systole.control.report.Autostart;
 import io.systole.control.report.DomainTrouble;
+import io.systole.control.status.NextStep;
 import io.systole.scheduler.migrationhistory.StrayGuest;
-import java.util.Optional;
 import java.util.function.Consumer;
 
 /// What the agents don't report: guests outside the cluster's control, failed checks, and what failed migrations have left.
@@ -17,29 +17,23 @@ final class DomainCheck {
                     new Finding(
                             Finding.Severity.DANGER,
                             it.resource() + " " + it.finding() + ".",
-                            it.advice(),
-                            Optional.empty()));
+                            it.advice()));
         for (FailedCheck it : cluster.status().unhealthy())
-            found.accept(
-                    new Finding(
-                            Finding.Severity.DANGER,
-                            it.describe() + ".",
-                            it.advice(),
-                            Optional.empty()));
+            found.accept(new Finding(Finding.Severity.DANGER, it.describe() + ".", it.advice()));
         for (Autostart it : cluster.snapshot().reports().checks().autostarts())
             found.accept(
                     Finding.danger(
                             it.sentence(),
                             "It would then run twice. Only the cluster may start it. On %s:"
                                     .formatted(it.host()),
-                            it.command()));
+                            NextStep.of(it)));
         for (DomainTrouble it : cluster.status().troubles())
             found.accept(
                     switch (it.kind()) {
                         case SUSPENDED ->
-                                Finding.danger(it.what(), it.remedy() + ":", it.command());
+                                Finding.danger(it.what(), it.remedy() + ":", NextStep.of(it));
                         case LEFTOVER ->
-                                Finding.warning(it.what(), it.remedy() + ":", it.command());
+                                Finding.warning(it.what(), it.remedy() + ":", NextStep.of(it));
                     });
     }
 }

@@ -4,10 +4,16 @@ import io.systole.cib.document.Element;
 import io.systole.control.report.Reported;
 import io.systole.control.status.ClusterStatus;
 import io.systole.control.status.HostFencing;
+import io.systole.control.status.NextStep;
 import io.systole.control.view.Snapshot;
 import io.systole.simulator.audit.Audit;
+import io.systole.simulator.remedy.Advisor;
+import io.systole.simulator.remedy.Remedies;
+import io.systole.simulator.remedy.Remedy;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 /// What a checkup looks at.
 ///
@@ -20,7 +26,33 @@ public record Examined(
         List<HostFencing> fencing,
         Optional<Audit> audit,
         Reported<List<InstalledScheduler>> schedulers,
-        Optional<Boolean> isRecorded) {
+        Optional<Boolean> isRecorded,
+        Advisor advisor) {
+    public Examined(
+            Snapshot snapshot,
+            ClusterStatus status,
+            List<HostFencing> fencing,
+            Optional<Audit> audit,
+            Reported<List<InstalledScheduler>> schedulers,
+            Optional<Boolean> isRecorded) {
+        this(
+                snapshot,
+                status,
+                fencing,
+                audit,
+                schedulers,
+                isRecorded,
+                Advisor.of(snapshot.schedule()));
+    }
+
+    /// The command of a change, if that passes the gate.
+    NextStep checked(Function<Remedies, Stream<Remedy>> change) {
+        return NextStep.checked(() -> advisor.check(change));
+    }
+
+    Dangers dangers() {
+        return new Dangers(snapshot, fencing, advisor);
+    }
 
     Element document() {
         return snapshot.document();

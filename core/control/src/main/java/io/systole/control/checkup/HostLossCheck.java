@@ -1,8 +1,10 @@
 package io.systole.control.checkup;
 
 import io.systole.control.checkup.Finding.Severity;
+import io.systole.control.edit.Drain;
 import io.systole.control.status.DomainRisk;
 import io.systole.control.status.HostStatus;
+import io.systole.control.status.NextStep;
 import io.systole.control.status.Protection;
 import io.systole.control.status.Protection.Level;
 import io.systole.control.text.AuditProblem;
@@ -17,6 +19,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /// Whether the cluster can lose a host now.
@@ -25,8 +28,19 @@ final class HostLossCheck {
 
     static void examine(Examined cluster, Consumer<Finding> found) {
         Protection protection = cluster.status().protection();
-        // The mode has a finding of its own, which all of these would only repeat.
-        if (cluster.snapshot().observe().isInMaintenanceMode() && cluster.status().quorum()) return;
+        var drained =
+                cluster.snapshot().hosts().stream()
+                        .filter(it -> Drain.isOn(cluster.document(), it))
+                        .toList();
+        // After a drain, that host comes back first.
+        Optional<NextStep> undrain =
+                protection
+                        .command()
+                        .filter(_ -> protection.level() == Level.IN_MAINTENANCE)
+                        .map(it ->
+                                it.contains("undrain")
+                                        ? NextStep.undrain(cluster.snapshot(), drained)
+                                        : NextStep.Known.MAINTENANCE_STATUS.with());
         var homeless = homeless(cluster);
         var unpromoted =
                 cluster.audit().stream()
@@ -43,36 +57,30 @@ final class HostLossCheck {
         if ((isAtRisk || isLastHost)
                 && homeless.isEmpty()
                 && unpromoted.isEmpty()
-                && !DomainRisk.isTheOnlyOne(cluster.status()))
+                && !DomainRisk.isTheOnlyOne(cluster.status())
+                && cluster.dangers().present().isEmpty())
             found.accept(
                     new Finding(
                             isAtRisk ? Severity.DANGER : Severity.WARNING,
                             "The cluster is not protected: " + protection.reason() + ".",
                             "If another host fails now, VMs may stay down."
                                     + protection.remedy().map(it -> " " + it).orElse(""),
-                            protection.command()));
+                            undrain.orElse(NextStep.NONE)));
         homeless.forEach((resources, hosts) ->
                 found.accept(
                         Finding.danger(
                                 "If %s is lost, %s will stay down."
                                         .formatted(NameList.or(hosts), NameList.and(resources)),
                                 "No other host is allowed to run it and its dependencies, or has the capacity.",
-                                // After a drain, that host comes back first.
-                                protection
-                                        .command()
-                                        .orElseGet(() ->
-                                                "systole why-not %s %s"
-                                                        .formatted(
-                                                                resources.getFirst(),
-                                                                other(
-                                                                        cluster,
-                                                                        hosts.getFirst()))))));
+                                undrain.orElseGet(() ->
+                                        NextStep.Known.WHY_NOT.with(
+                                                resources.getFirst(),
+                                                other(cluster, hosts.getFirst()))))));
     }
 
     /// What stays down, with the hosts whose loss causes that.
     private static Map<List<String>, List<NodeName>> homeless(Examined cluster) {
         var homeless = new LinkedHashMap<List<String>, List<NodeName>>();
-        if (cluster.snapshot().observe().isInMaintenanceMode()) return homeless;
         for (Audit audit : cluster.audit().stream().toList())
             for (Trial trial : audit.trials(HostScenario.LOST, cluster.status().policy())) {
                 List<String> resources =

@@ -1,13 +1,12 @@
 package io.systole.control.checkup;
 
 import io.systole.cib.document.Element;
-import io.systole.control.edit.CibDocument;
 import io.systole.control.report.TaskFailure;
+import io.systole.control.status.NextStep;
 import io.systole.model.NameList;
 import io.systole.model.NodeName;
 import io.systole.model.Policy;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Consumer;
 
 /// Whether all hosts have the same programs, and whether these work.
@@ -15,22 +14,9 @@ final class InstallationCheck {
     private InstallationCheck() {}
 
     static void examine(Examined cluster, Consumer<Finding> found) {
-        UnfinishedExchange.in(cluster.document())
-                .ifPresent(exchange ->
-                        found.accept(
-                                Finding.danger(
-                                        exchange.sentence(),
-                                        "It keeps the cluster in maintenance mode, where nothing that fails is started again. Don't end the mode by hand: while the host's attributes are missing, resources would move.",
-                                        exchange.command(
-                                                CibDocument.isOnline(
-                                                        cluster.document(), exchange.host())))));
         for (TaskFailure failure : cluster.status().failures())
             found.accept(
-                    Finding.of(
-                            Finding.Severity.WARNING,
-                            failure.summary(),
-                            failure.advice(),
-                            List.of()));
+                    new Finding(Finding.Severity.WARNING, failure.summary(), failure.advice()));
         schedulers(cluster, found);
         pacemaker(cluster, found);
         if (cluster.isRecorded().filter(isRecorded -> !isRecorded).isPresent())
@@ -38,7 +24,7 @@ final class InstallationCheck {
                     Finding.advice(
                             "The service systoled does not start with this host.",
                             "Without it there is no history here, and maintenance runs may not continue.",
-                            "systemctl enable --now systoled"));
+                            NextStep.Known.ENABLE_DAEMON.with()));
     }
 
     private static void schedulers(Examined cluster, Consumer<Finding> found) {
@@ -50,7 +36,7 @@ final class InstallationCheck {
                                         "The schedulers of the hosts can't be read (%s)."
                                                 .formatted(cause),
                                         "It is not known whether all hosts run Systole, and the same version.",
-                                        "systole scheduler status")));
+                                        NextStep.Known.SCHEDULER_STATUS.with())));
         List<InstalledScheduler> schedulers = cluster.schedulers().orElse(List.of());
         List<NodeName> stock =
                 schedulers.stream()
@@ -67,9 +53,7 @@ final class InstallationCheck {
                             "Pacemaker's own scheduler runs on %s, and Systole on the others."
                                     .formatted(NameList.and(stock)),
                             "Only the DC's scheduler is used, and the DC can change. Pacemaker's own interrupts what the policy continuity protects.",
-                            Optional.of(
-                                    "ssh %s systole scheduler use systole"
-                                            .formatted(stock.getFirst()))));
+                            NextStep.Known.USE_SYSTOLE.with(stock.getFirst())));
         List<String> versions =
                 schedulers.stream()
                         .flatMap(host -> host.systole().stream())
@@ -82,7 +66,7 @@ final class InstallationCheck {
                             "The hosts have different versions of Systole: %s."
                                     .formatted(NameList.and(versions)),
                             "Only the DC's scheduler is used.",
-                            "systole scheduler status"));
+                            NextStep.Known.SCHEDULER_STATUS.with()));
     }
 
     /// Each host reports the version of its Pacemaker by this attribute.
@@ -103,6 +87,6 @@ final class InstallationCheck {
                             "The hosts have different versions of Pacemaker (feature sets %s)."
                                     .formatted(NameList.and(versions)),
                             "A host with an older one can't join once all others have the newer.",
-                            "crm_mon --one-shot --show-detail"));
+                            NextStep.Known.PACEMAKER_VERSIONS.with()));
     }
 }

@@ -6,6 +6,7 @@ import io.systole.control.load.LoadLimits;
 import io.systole.control.load.Loads;
 import io.systole.control.report.LoadReport;
 import io.systole.control.report.TaskFailure;
+import io.systole.control.status.NextStep;
 import io.systole.model.NameList;
 import io.systole.model.NodeName;
 import java.util.ArrayList;
@@ -24,15 +25,14 @@ final class LoadCheck {
         if (full.isEmpty()) return;
         found.accept(
                 full.size() == loads.hosts().size()
-                        ? Finding.of(
+                        ? new Finding(
                                 Finding.Severity.WARNING,
                                 "All hosts are full, by their measured load.",
-                                "No migration can relieve one. Add a host, or stop VMs.",
-                                List.of())
+                                "No migration can relieve one. Add a host, or stop VMs.")
                         : Finding.advice(
                                 "Full by measured load: %s.".formatted(NameList.and(full)),
                                 "The VMs there may lack CPU time or memory.",
-                                "systole balance --plan"));
+                                NextStep.Known.BALANCE_PLAN.with()));
     }
 
     /// The hosts of which a finding says that `systoled` has no load report, or an old one.
@@ -67,6 +67,6 @@ final class LoadCheck {
                             "There is no report from systoled on %s."
                                     .formatted(NameList.and(missing)),
                             "Without it, migrations are not checked or supervised there, and the load is unknown.",
-                            "ssh %s systemctl status systoled".formatted(missing.getFirst())));
+                            NextStep.Known.DAEMON_STATUS.with(missing.getFirst())));
     }
 }

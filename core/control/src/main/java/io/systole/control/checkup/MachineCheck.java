@@ -7,10 +7,11 @@ import io.systole.cib.config.ResourceDefinition;
 import io.systole.cib.config.ResourceDefinition.GroupDefinition;
 import io.systole.cib.config.ResourceDefinition.PrimitiveDefinition;
 import io.systole.cib.status.OperationHistories;
+import io.systole.control.edit.ActiveOnHost;
 import io.systole.control.edit.ResourceSettings;
+import io.systole.control.status.NextStep;
 import io.systole.control.view.Snapshot;
 import io.systole.control.workflow.ServiceCheck;
-import io.systole.model.Commands;
 import io.systole.model.Interval;
 import io.systole.model.LenientParser;
 import io.systole.model.NameList;
@@ -18,12 +19,17 @@ import io.systole.model.NodeName;
 import io.systole.model.PacemakerVersion;
 import io.systole.model.Policy;
 import io.systole.scheduler.migrationhistory.Health;
+import io.systole.simulator.remedy.Fix;
+import io.systole.simulator.remedy.Goal;
+import io.systole.simulator.remedy.Remedies;
+import io.systole.simulator.remedy.Remedy;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -32,6 +38,9 @@ final class MachineCheck {
 
     /// The default of Pacemaker.
     private static final Duration USUAL_LIMIT = Duration.ofSeconds(20);
+
+    /// Each takes several plans.
+    private static final int MOST_TRIED = 5;
 
     private final Examined cluster;
     private final PacemakerVersion pacemaker;
@@ -86,15 +95,33 @@ final class MachineCheck {
         return setting(machine, "allow-migrate").filter(LenientParser::isTrue).isPresent();
     }
 
+    /// Not for a VM that could not migrate anyway, such as one on a file system that only one host mounts.
     private void liveMigration(Consumer<Finding> found) {
-        List<String> cold = those(machine -> !allowsMigration(machine));
-        if (!cold.isEmpty())
+        var cold = new ArrayList<>(those(machine -> !allowsMigration(machine)));
+        Optional<Fix> first = Optional.empty();
+        for (String vm : cold.stream().limit(MOST_TRIED).toList()) {
+            Optional<Fix> fix = allowMigration(vm);
+            if (fix.isEmpty()) cold.remove(vm);
+            else if (first.isEmpty()) first = fix;
+        }
+        Optional<Fix> fix = first;
+        if (fix.isPresent())
             found.accept(
                     Finding.warning(
                             "%s may not migrate live (allow-migrate is not set)."
                                     .formatted(NameList.and(cold)),
                             "A drain stops it and starts it elsewhere." + others(cold),
-                            command(cold, "allow-migrate", "true")));
+                            NextStep.checked(() -> fix)));
+    }
+
+    private Optional<Fix> allowMigration(String vm) {
+        Function<Remedies, Stream<Remedy>> change = it -> it.meta(vm, "allow-migrate", "true");
+        var hosts = ActiveOnHost.hosts(cluster.document(), vm);
+        return hosts.isEmpty()
+                ? cluster.advisor().check(change)
+                : cluster.advisor()
+                        .supposingDrain(hosts.getFirst())
+                        .check(new Goal.Spared(vm, hosts.getFirst()), change);
     }
 
     /// No command is offered, because a changed parameter may restart the VM.
@@ -109,8 +136,7 @@ final class MachineCheck {
                             "A fault during a migration can lose %s (post-copy in migrate_options)."
                                     .formatted(NameList.and(postCopy)),
                             "After the switch to post-copy neither host has the guest's whole memory."
-                                    + remedy,
-                            Optional.empty()));
+                                    + remedy));
         List<String> peerToPeer = those(machine -> hasMigrationOption(machine, "--p2p"));
         if (!peerToPeer.isEmpty())
             found.accept(
@@ -119,8 +145,7 @@ final class MachineCheck {
                             "A migration of %s can outlive its timeout (--p2p in migrate_options)."
                                     .formatted(NameList.and(peerToPeer)),
                             "libvirt keeps copying after the agent has been killed. With the policy continuity, Systole then waits and probes again; otherwise the VM is restarted."
-                                    + remedy,
-                            Optional.empty()));
+                                    + remedy));
     }
 
     private static boolean hasMigrationOption(PrimitiveDefinition machine, String text) {
@@ -220,8 +245,7 @@ final class MachineCheck {
                             Finding.Severity.WARNING,
                             "migration-check checks nothing for %s (monitor_scripts is not set)."
                                     .formatted(NameList.and(empty)),
-                            "The agent passes even a paused guest. `systole check` sets up a check of its service.",
-                            Optional.empty()));
+                            "The agent passes even a paused guest. `systole check` sets up a check of its service."));
     }
 
     private void serviceChecks(Consumer<Finding> found) {
@@ -234,8 +258,7 @@ final class MachineCheck {
                                     new Finding(
                                             Finding.Severity.WARNING,
                                             "The check of %s does not work.".formatted(vm),
-                                            it,
-                                            Optional.empty())));
+                                            it)));
         List<NodeName> silent =
                 checked.isEmpty() ? List.of() : ServiceCheck.hostsInDoubt(cluster.snapshot());
         if (!silent.isEmpty())
@@ -245,8 +268,7 @@ final class MachineCheck {
                             "The script that checks %s may be missing on %s, where systoled has not reported."
                                     .formatted(NameList.and(checked), NameList.and(silent)),
                             "Without %s the VM's monitor fails there. Install Systole's package."
-                                    .formatted(ServiceCheck.SCRIPT),
-                            Optional.empty()));
+                                    .formatted(ServiceCheck.SCRIPT)));
     }
 
     private void management(Consumer<Finding> found) {
@@ -257,11 +279,12 @@ final class MachineCheck {
                                 "The cluster only observes %s (is-managed=false)."
                                         .formatted(machine.id()),
                                 "It is not started again when it fails.",
-                                "systole maintenance off " + machine.id()));
+                                cluster.checked(
+                                        it -> it.meta(machine.id(), "is-managed", "true"))));
     }
 
-    private static Commands command(List<String> resources, String name, String value) {
-        return Commands.metaAttribute(resources.getFirst(), name, value);
+    private NextStep command(List<String> resources, String name, String value) {
+        return cluster.checked(it -> it.meta(resources.getFirst(), name, value));
     }
 
     private static String others(List<String> resources) {
@@ -293,8 +316,8 @@ final class MachineCheck {
                         "The last live migration of %s took %d s, and its timeout is %d s."
                                 .formatted(machine.id(), took.toSeconds(), limit.toSeconds()),
                         "Pacemaker's own scheduler stops a VM that has not migrated in time. With the policy continuity, Systole extends the timeout itself.",
-                        "cibadmin --modify --allow-create --scope resources --xml-text '<primitive id=\"%s\"><operations><op id=\"%s\" name=\"migrate_to\" interval=\"0\" timeout=\"%ds\"/></operations></primitive>'"
-                                .formatted(machine.id(), id, 4 * took.toSeconds())));
+                        cluster.checked(it ->
+                                it.migrationTimeout(machine.id(), id, took.multipliedBy(4)))));
     }
 
     private Duration lastMigration(String machine) {

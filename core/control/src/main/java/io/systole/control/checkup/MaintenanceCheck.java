@@ -1,12 +1,11 @@
 package io.systole.control.checkup;
 
+import io.systole.control.status.NextStep;
 import io.systole.control.status.Protection.Level;
 import io.systole.control.text.AuditProblem;
-import io.systole.scheduler.outage.Fix;
 import io.systole.simulator.audit.Audit;
 import io.systole.simulator.audit.AuditFinding;
 import io.systole.simulator.audit.HostScenario;
-import java.util.List;
 import java.util.function.Consumer;
 
 /// What the drain of each host would interrupt needlessly, and which VMs could not leave.
@@ -20,7 +19,7 @@ final class MaintenanceCheck {
                     Finding.advice(
                             "The cluster is too large to simulate the drain and the failure of each host here.",
                             "`systole audit` does it, and takes some minutes.",
-                            "cibadmin --query | systole audit -"));
+                            NextStep.Known.AUDIT.with()));
             return;
         }
         // Where one host is drained, the others often can't be.
@@ -37,14 +36,14 @@ final class MaintenanceCheck {
     }
 
     static Finding finding(Finding.Severity severity, AuditProblem problem) {
-        var fix = problem.fixes().stream().findFirst().map(it -> it.remedy().fix());
-        return Finding.of(
+        var fix = problem.fix().map(AuditFinding.Tried::fix);
+        return new Finding(
                 severity,
                 problem.what(),
                 "Cause: "
                         + problem.cause()
                         + "."
-                        + fix.map(it -> " Fix: " + it.action() + ".").orElse(""),
-                fix.map(Fix::steps).orElse(List.of()));
+                        + fix.map(it -> " Fix: " + it.text() + ".").orElse(""),
+                NextStep.of(fix));
     }
 }

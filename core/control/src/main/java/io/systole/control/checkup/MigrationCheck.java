@@ -8,7 +8,6 @@ import io.systole.control.report.MissedCheck;
 import io.systole.control.view.Snapshot;
 import io.systole.control.workflow.ForcedMigrations;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Consumer;
 
 /// What the hosts have found against migrations, and what they have not checked.
@@ -26,10 +25,10 @@ final class MigrationCheck {
                 .filter(it -> mayGoThere(now, it))
                 .forEach(it ->
                         found.accept(
-                                finding(Finding.Severity.WARNING, it.sentence(), it.advice())));
+                                new Finding(Finding.Severity.WARNING, it.sentence(), it.advice())));
         if (problems.size() > MAX_TRIALS)
             found.accept(
-                    finding(
+                    new Finding(
                             Finding.Severity.ADVICE,
                             "%d more findings against migrations were not examined."
                                     .formatted(problems.size() - MAX_TRIALS),
@@ -43,11 +42,8 @@ final class MigrationCheck {
                         .filter(it -> it.host().filter(silent::contains).isEmpty())
                         .toList();
         for (var warning : MissedCheck.warnings(missed))
-            found.accept(finding(Finding.Severity.ADVICE, warning.sentence(), warning.advice()));
-    }
-
-    private static Finding finding(Finding.Severity severity, String what, String why) {
-        return new Finding(severity, what, why, Optional.empty());
+            found.accept(
+                    new Finding(Finding.Severity.ADVICE, warning.sentence(), warning.advice()));
     }
 
     /// A host from which the VM is banned needs none of its files.

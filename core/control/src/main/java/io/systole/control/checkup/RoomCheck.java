@@ -4,10 +4,11 @@ import io.systole.cib.document.Element;
 import io.systole.control.edit.CibDocument;
 import io.systole.control.status.HostStatus;
 import io.systole.control.status.MemoryShortage;
+import io.systole.control.status.NextStep;
 import io.systole.control.status.PlacedResource;
-import io.systole.control.view.Snapshot;
-import io.systole.model.Commands;
+import io.systole.simulator.remedy.Fix;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -21,19 +22,26 @@ final class RoomCheck {
         // If the scheduler counts memory, the loss of a host has been tried with it.
         if (MemoryShortage.isPrevented(cluster.snapshot()) || machines.isEmpty()) return;
         var needs = needs(cluster);
-        List<Commands> missing = missingCapacities(cluster, needs);
-        List<Commands> next = missing.isEmpty() ? enable(cluster) : missing;
+        boolean hasCapacities =
+                hosts.stream().allMatch(it -> capacities(cluster, it).containsAll(needs));
+        Optional<Fix> fix =
+                hasCapacities
+                        ? cluster.advisor()
+                                .check(it -> it.option("placement-strategy", "balanced"))
+                                .filter(it -> it.consequences().interruptions().isEmpty())
+                        : Optional.empty();
+        NextStep next = NextStep.of(fix);
         String how =
-                missing.isEmpty()
-                        ? (next.isEmpty()
-                                ? " Don't set it yet: the VMs would not fit the configured capacities."
+                hasCapacities
+                        ? (fix.isEmpty()
+                                ? " Don't set it yet: the VMs would not fit the configured capacities, now or in a drain."
                                 : "")
-                        : " First give each host its capacity (%s), then set placement-strategy=balanced."
+                        : " First give each host its capacity (the utilization %s), then set placement-strategy=balanced."
                                 .formatted(String.join(", ", needs));
         List<MemoryShortage> shortages = MemoryShortage.of(cluster.snapshot(), hosts, machines);
         for (MemoryShortage shortage : shortages)
             found.accept(
-                    Finding.of(
+                    new Finding(
                             Finding.Severity.DANGER,
                             "The VMs of %s need %d MB, and the other hosts have %d MB free."
                                     .formatted(shortage.host(), shortage.wanted(), shortage.free()),
@@ -43,14 +51,14 @@ final class RoomCheck {
         if (!shortages.isEmpty()) return;
         if (hosts.stream().anyMatch(it -> it.memory().isPresent()))
             found.accept(
-                    Finding.of(
+                    new Finding(
                             Finding.Severity.WARNING,
                             "Utilization is configured, but has no effect without placement-strategy.",
                             "The scheduler may start more VMs on a host than fit there." + how,
                             next));
         else
             found.accept(
-                    Finding.of(
+                    new Finding(
                             Finding.Severity.ADVICE,
                             "The cluster does not know how much memory its hosts have.",
                             "After a host failure it may start more VMs on another host than fit there. Each VM needs a utilization, too; VirtualDomain sets hv_memory itself."
@@ -76,37 +84,10 @@ final class RoomCheck {
                 .map(it -> it.attribute("name", ""));
     }
 
-    /// For the first host that lacks any.
-    private static List<Commands> missingCapacities(Examined cluster, List<String> needs) {
-        for (HostStatus host : cluster.status().hosts()) {
-            var has =
-                    CibDocument.entries(cluster.document(), "nodes")
-                            .filter(it -> host.name().isSame(it.attribute("uname", it.id())))
-                            .flatMap(RoomCheck::utilization)
-                            .toList();
-            var missing =
-                    needs.stream()
-                            .filter(it -> !has.contains(it))
-                            .map(it ->
-                                    Commands.capacity(
-                                            host.name(),
-                                            it,
-                                            it.contains("memory") ? "MEGABYTES" : "NUMBER"))
-                            .toList();
-            if (!missing.isEmpty()) return missing;
-        }
-        return List.of();
-    }
-
-    /// Only if a simulation shows that it interrupts nothing.
-    private static List<Commands> enable(Examined cluster) {
-        Snapshot trial =
-                cluster.snapshot()
-                        .with(
-                                CibDocument.withOption(
-                                        cluster.document(), "placement-strategy", "balanced"));
-        return trial.schedule().impact().planned().isEmpty()
-                ? List.of(Commands.clusterOption("placement-strategy", "balanced"))
-                : List.of();
+    private static List<String> capacities(Examined cluster, HostStatus host) {
+        return CibDocument.entries(cluster.document(), "nodes")
+                .filter(it -> host.name().isSame(it.attribute("uname", it.id())))
+                .flatMap(RoomCheck::utilization)
+                .toList();
     }
 }

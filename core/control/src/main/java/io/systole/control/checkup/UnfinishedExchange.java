@@ -2,6 +2,7 @@ package io.systole.control.checkup;
 
 import io.systole.cib.document.Element;
 import io.systole.control.edit.CibDocument;
+import io.systole.control.status.NextStep;
 import io.systole.model.NodeName;
 import java.util.Optional;
 
@@ -25,7 +26,16 @@ public record UnfinishedExchange(NodeName host) {
     }
 
     /// Only the host itself knows which attributes it must get back; one that is offline needs none.
-    public String command(boolean isOnline) {
-        return (isOnline ? "ssh %s ".formatted(host) : "") + "systole scheduler finish";
+    public NextStep command(boolean isOnline) {
+        return isOnline
+                ? NextStep.Known.FINISH_EXCHANGE_ON.with(host)
+                : NextStep.Known.FINISH_EXCHANGE.with();
+    }
+
+    Finding finding(Element document) {
+        return Finding.danger(
+                sentence(),
+                "It keeps the cluster in maintenance mode, where nothing that fails is started again. Don't end the mode by hand: while the host's attributes are missing, resources would move.",
+                command(CibDocument.isOnline(document, host)));
     }
 }

@@ -128,12 +128,14 @@ public record Wish(Kind kind, NodeName host, Optional<Instant> until) {
     }
 
     /// Whether a constraint of Pacemaker's tools has ended, and is still there.
-    public static boolean isAnyExpired(Element document, Instant now) {
+    public static List<String> expired(Element document, Instant now) {
         return TemporaryRule.constraints(document).stream()
                 .filter(constraint ->
                         constraint.id().startsWith(PIN) || constraint.id().startsWith(BAN))
-                .flatMap(constraint -> LocationRule.end(constraint).stream())
-                .anyMatch(end -> !now.isBefore(end));
+                .filter(constraint ->
+                        LocationRule.end(constraint).filter(end -> !now.isBefore(end)).isPresent())
+                .map(Element::id)
+                .toList();
     }
 
     static Optional<Wish> read(Element constraint, String resource) {

@@ -15,7 +15,6 @@ import io.systole.control.workflow.MaintenanceRun.State;
 import io.systole.control.workflow.RunTerms;
 import io.systole.model.NodeName;
 import io.systole.scheduler.Schedule;
-import io.systole.simulator.remedy.Advisor;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -98,7 +97,7 @@ public final class MaintenanceRequests {
         Snapshot now = cluster.snapshot();
         Element changed = action.in(now);
         Schedule schedule = now.with(changed).schedule();
-        return new ChangePlan(now, changed, schedule, Advisor.impact(schedule));
+        return new ChangePlan(now, changed, schedule, schedule.impact());
     }
 
     /// Refused if the run waits for consent.

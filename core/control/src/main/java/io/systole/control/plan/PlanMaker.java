@@ -26,13 +26,16 @@ import io.systole.control.workflow.Restart;
 import io.systole.model.NodeName;
 import io.systole.scheduler.Schedule;
 import io.systole.scheduler.migrationhistory.Doubt;
-import io.systole.scheduler.outage.Fix;
 import io.systole.scheduler.outage.HeldResource;
 import io.systole.scheduler.outage.ImpactReport;
 import io.systole.scheduler.outage.ResourceImpact.Outage;
 import io.systole.simulator.Simulation;
 import io.systole.simulator.TransitionForecast;
+import io.systole.simulator.audit.LossTrial;
+import io.systole.simulator.remedy.Advised;
+import io.systole.simulator.remedy.AdvisedImpact;
 import io.systole.simulator.remedy.Advisor;
+import io.systole.simulator.remedy.Fix;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -103,7 +106,7 @@ final class PlanMaker {
             } else break;
             schedule = cluster.schedule();
         }
-        List<HeldResource> stays = Advisor.stays(schedule);
+        List<Advised<HeldResource>> stays = Advisor.stays(schedule);
         var blockers = new ArrayList<>(refused);
         stays.forEach(it -> blockers.add(blocker(it)));
         for (Doubt it : first.blockingDoubts())
@@ -192,7 +195,7 @@ final class PlanMaker {
     }
 
     private void add(Schedule schedule, Snapshot cluster, Set<String> failing) {
-        ImpactReport impact = impact(schedule, cluster);
+        AdvisedImpact impact = impact(schedule, cluster);
         var transition = PlannedTransition.of(schedule, impact, cluster, now, single, failing);
         // A failure ends a transition. What had not begun by then is planned once more.
         for (PlannedStep step : transition.steps())
@@ -202,7 +205,7 @@ final class PlanMaker {
             outages.removeIf(
                     old -> old.vm().equals(outage.vm()) && old.from().equals(outage.from()));
         outages.addAll(transition.outages());
-        isPlannedOutage |= impact.outages().stream().anyMatch(Outage::isPlanned);
+        isPlannedOutage |= impact.report().outages().stream().anyMatch(Outage::isPlanned);
         now = transition.ends();
     }
 
@@ -210,12 +213,17 @@ final class PlanMaker {
         return step.vm().equals(vm) && step.from().isPresent() && step.from().equals(from);
     }
 
-    private ImpactReport impact(Schedule schedule, Snapshot cluster) {
-        ImpactReport impact = Advisor.impact(schedule);
-        for (Request request : accepted)
-            if (request.stopped().isPresent())
-                impact = RequestedStop.of(cluster, request.stopped().get(), impact);
-        return impact;
+    private AdvisedImpact impact(Schedule schedule, Snapshot cluster) {
+        boolean isFirst = now.isZero() && steps.isEmpty();
+        ImpactReport impact =
+                isFirst && !what.lost().isEmpty()
+                        ? LossTrial.impact(schedule, before.observe())
+                        : schedule.impact();
+        var stopped = accepted.stream().flatMap(it -> it.stopped().stream()).toList();
+        for (String resource : stopped) impact = RequestedStop.of(cluster, resource, impact);
+        return stopped.isEmpty()
+                ? AdvisedImpact.of(impact, () -> Advisor.of(before.schedule()).supposing(schedule))
+                : AdvisedImpact.withoutFixes(impact);
     }
 
     // ---- The report.
@@ -232,12 +240,13 @@ final class PlanMaker {
         return ImpactText.count(live, outages.size(), doubts);
     }
 
-    private static Blocker blocker(HeldResource stay) {
+    private static Blocker blocker(Advised<HeldResource> advised) {
+        HeldResource stay = advised.answer();
         return new Blocker(
                 stay.resource(),
                 stay.node(),
                 stay.because(),
-                Fix.sentences(stay.remedies()),
+                Fix.lines(advised.fix()),
                 stay.kind());
     }
 

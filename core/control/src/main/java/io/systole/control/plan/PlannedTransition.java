@@ -11,9 +11,9 @@ import io.systole.model.Task;
 import io.systole.model.TaskName;
 import io.systole.scheduler.Schedule;
 import io.systole.scheduler.explain.Why;
-import io.systole.scheduler.outage.Fix;
-import io.systole.scheduler.outage.ImpactReport;
 import io.systole.scheduler.outage.ResourceImpact.Outage;
+import io.systole.simulator.remedy.AdvisedImpact;
+import io.systole.simulator.remedy.Fix;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -27,7 +27,7 @@ record PlannedTransition(List<PlannedStep> steps, List<PlannedOutage> outages, D
     /// @param failing   resources whose live migration fails, which ends the transition
     static PlannedTransition of(
             Schedule schedule,
-            ImpactReport impact,
+            AdvisedImpact impact,
             Snapshot cluster,
             Duration begins,
             Set<String> resources,
@@ -49,10 +49,11 @@ record PlannedTransition(List<PlannedStep> steps, List<PlannedOutage> outages, D
                                 failing.contains(resource))
                         .ifPresent(steps::add));
         List<PlannedOutage> outages =
-                impact.outages().stream()
+                impact.report().outages().stream()
                         .map(outage ->
                                 outage(
                                         outage,
+                                        impact.fix(outage.resource()),
                                         byResource.getOrDefault(outage.resource(), List.of())))
                         .toList();
         Duration ends =
@@ -119,7 +120,7 @@ record PlannedTransition(List<PlannedStep> steps, List<PlannedOutage> outages, D
         return new NodeName(step.step().target().orElseThrow().name());
     }
 
-    private static PlannedOutage outage(Outage outage, List<TimedStep> its) {
+    private static PlannedOutage outage(Outage outage, Optional<Fix> fix, List<TimedStep> its) {
         Optional<Duration> began = find(its, Task.STOP).map(TimedStep::begins);
         Optional<Long> seconds =
                 outage.to()
@@ -132,6 +133,6 @@ record PlannedTransition(List<PlannedStep> steps, List<PlannedOutage> outages, D
                 seconds,
                 outage.promotedOn().map(it -> "the promoted role moves to " + it + "; ").orElse("")
                         + outage.because(),
-                Fix.sentences(outage.avoidableBy()));
+                Fix.lines(fix));
     }
 }

@@ -32,6 +32,7 @@ import io.systole.scheduler.outage.ImpactReport;
 import io.systole.scheduler.outage.ResourceImpact.Live;
 import io.systole.scheduler.outage.ResourceImpact.Outage;
 import io.systole.simulator.remedy.Advised;
+import io.systole.simulator.remedy.AdvisedImpact;
 import io.systole.simulator.remedy.Advisor;
 import java.util.ArrayList;
 import java.util.List;
@@ -86,7 +87,7 @@ public record ChangePlan(Snapshot before, Element changed, Schedule schedule, Im
                 request.stopped()
                         .map(resource ->
                                 RequestedStop.of(before.with(changed), resource, schedule.impact()))
-                        .orElseGet(() -> Advisor.impact(schedule));
+                        .orElseGet(schedule::impact);
         List<String> aborted =
                 cancelled(before, changed)
                         .filter(it -> isSupervised(it, before))
@@ -313,7 +314,11 @@ public record ChangePlan(Snapshot before, Element changed, Schedule schedule, Im
 
     /// What migrates where, what is interrupted, and what stays.
     public String text(Display display) {
-        return ImpactText.withMoves(impact, display);
+        return ImpactText.withMoves(AdvisedImpact.of(impact, this::advisor), display);
+    }
+
+    private Advisor advisor() {
+        return Advisor.of(before.schedule()).supposing(schedule);
     }
 
     /// What is down, and comes up.
@@ -329,7 +334,14 @@ public record ChangePlan(Snapshot before, Element changed, Schedule schedule, Im
 
     /// The same with what starts, and the notes.
     public String text(Request request, Display display) {
-        var text = new WrappedText(display).verbatim(text(display));
+        // The only fix for a stop would be not to ask for it.
+        var text =
+                new WrappedText(display)
+                        .verbatim(
+                                request.stopped().isPresent()
+                                        ? ImpactText.withMoves(
+                                                AdvisedImpact.withoutFixes(impact), display)
+                                        : text(display));
         Stream.concat(starts(), notes(request).stream())
                 .forEach(note -> text.paragraph("  ", note));
         return text.toString();
@@ -374,9 +386,8 @@ public record ChangePlan(Snapshot before, Element changed, Schedule schedule, Im
                                         OperatorWords.of(arrived)
                                                 .sentences(answer.answer().obstacles()))
                                 + "."
-                                + answer.advice().ways().stream()
-                                        .findFirst()
-                                        .map(way -> "\nTo keep it there: " + way.fix().brief())
+                                + answer.fix()
+                                        .map(fix -> "\nTo keep it there: " + fix.brief())
                                         .orElse(""));
     }
 

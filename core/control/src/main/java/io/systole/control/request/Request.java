@@ -424,13 +424,12 @@ public sealed interface Request
                         WhyText.render(Reasons.whyNot(plan.before(), resource, target)).strip());
             // The causes are those with the request in place; the remedies start from the cluster
             // as it is.
-            var advice =
-                    Advisor.of(plan.before().schedule()).advise(new Goal.RunsOn(resource, target));
+            var fix = Advisor.of(plan.before().schedule()).fix(new Goal.RunsOn(resource, target));
             var whyNot =
                     plan.schedule()
                             .explanation()
                             .whyNot(parts.getFirst(), target)
-                            .map(it -> new Advised<>(it, advice));
+                            .map(it -> new Advised<>(it, fix));
             return Optional.of(
                     WhyText.render(Answers.whyNot(whyNot, OperatorWords.of(plan.before())))
                             .strip());

@@ -55,8 +55,7 @@ public final class RequestedStop {
                 outage.justification(),
                 isItself ? "this is requested" : "it is tied to " + resource,
                 outage.rules(),
-                outage.promotedOn(),
-                List.of());
+                outage.promotedOn());
     }
 
     private boolean isPart(String name) {

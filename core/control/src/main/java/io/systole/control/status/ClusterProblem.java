@@ -5,6 +5,7 @@ import io.systole.control.view.ClusterView;
 import io.systole.control.view.HostState;
 import io.systole.model.NodeName;
 import io.systole.scheduler.observe.PrimitiveState;
+import io.systole.simulator.remedy.Advised;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.stream.Stream;
@@ -117,7 +118,9 @@ public record ClusterProblem(Kind kind, String name, String sentence) {
                                                                 host,
                                                                 HostStateText.because(it)))
                                         : Stream.empty()),
-                view.stays().stream().map(it -> held(it.resource(), it.node(), it.because())));
+                view.stays().stream()
+                        .map(Advised::answer)
+                        .map(it -> held(it.resource(), it.node(), it.because())));
     }
 
     private static ClusterProblem held(String resource, NodeName host, String because) {

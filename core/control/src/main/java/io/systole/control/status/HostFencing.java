@@ -9,6 +9,7 @@ import io.systole.control.view.FenceDevices;
 import io.systole.control.view.Snapshot;
 import io.systole.model.NodeName;
 import io.systole.scheduler.observe.PrimitiveState;
+import io.systole.simulator.remedy.Advisor;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -34,7 +35,11 @@ public record HostFencing(
 
     /// @param reason  without a full stop
     /// @param remedy  what is to be done before the command, as a sentence without a full stop
-    public record FencingTrouble(String reason, String remedy, String command) {}
+    public record FencingTrouble(String reason, String remedy, NextStep command) {
+        public String advice() {
+            return command.after(remedy + ". Next");
+        }
+    }
 
     /// Also asks the devices without a list of hosts which hosts they reach, which takes a while.
     public static List<HostFencing> of(Cluster cluster, Snapshot snapshot) {
@@ -54,7 +59,8 @@ public record HostFencing(
             var devices = new ArrayList<>(FenceDevices.reaching(document, host));
             List<String> doubtful =
                     devices.stream()
-                            .filter(it -> asked.contains(it) && failure(it, states).isEmpty())
+                            .filter(it ->
+                                    asked.contains(it) && failure(snapshot, it, states).isEmpty())
                             .toList();
             Optional<String> unknown = Optional.empty();
             if (!doubtful.isEmpty())
@@ -128,7 +134,9 @@ public record HostFencing(
         if (devices.isEmpty())
             return Optional.of(
                     new FencingTrouble(
-                            "no fence device can reach it", "Set one up", "systole fence status"));
+                            "no fence device can reach it",
+                            "Set one up",
+                            NextStep.Known.FENCE_STATUS.with()));
         List<List<String>> levels = FenceDevices.levels(snapshot.document(), host);
         var troubles = new ArrayList<FencingTrouble>();
         for (List<String> level :
@@ -137,7 +145,7 @@ public record HostFencing(
                     level.stream()
                             .flatMap(device ->
                                     devices.contains(device)
-                                            ? failure(device, states)
+                                            ? failure(snapshot, device, states)
                                                     .or(() -> ban(snapshot, host, device, bans))
                                                     .stream()
                                             : Stream.of(
@@ -145,7 +153,7 @@ public record HostFencing(
                                                             device
                                                                     + " of its fencing level can't reach it",
                                                             "Correct the level or the device",
-                                                            "systole fence status")))
+                                                            NextStep.Known.FENCE_STATUS.with())))
                             .findFirst();
             if (trouble.isEmpty()) return trouble;
             troubles.add(trouble.get());
@@ -154,7 +162,8 @@ public record HostFencing(
     }
 
     /// A device that has failed and has not been started since.
-    private static Optional<FencingTrouble> failure(String device, List<PrimitiveState> states) {
+    private static Optional<FencingTrouble> failure(
+            Snapshot snapshot, String device, List<PrimitiveState> states) {
         var copies = states.stream().filter(it -> it.id().equals(device)).toList();
         if (copies.stream()
                 .anyMatch(it -> !it.nodes().isEmpty() && !it.failed() && it.pending().isEmpty()))
@@ -167,7 +176,9 @@ public record HostFencing(
                                 "the %s of %s has failed on %s (%s)"
                                         .formatted(it.task(), device, it.node(), it.words()),
                                 "Check the address and password of " + device,
-                                "systole cleanup " + device));
+                                NextStep.checked(() ->
+                                        Advisor.of(snapshot.schedule())
+                                                .check(all -> all.cleanUp(device)))));
     }
 
     private static Optional<FencingTrouble> ban(
@@ -184,7 +195,7 @@ public record HostFencing(
                         new FencingTrouble(
                                 device + " is banned from all other hosts that are online",
                                 "Allow it on another host",
-                                "systole fence status"));
+                                NextStep.Known.FENCE_STATUS.with()));
     }
 
     /// An operator's confirmation says nothing about the devices.
@@ -198,13 +209,12 @@ public record HostFencing(
                         new FencingTrouble(
                                 "the last attempt with %s has failed"
                                         .formatted(String.join(", ", devices)),
-                                "Repair the device",
-                                test(host)));
+                                "Repair the device. " + test(host),
+                                NextStep.Known.DRAIN_PLAN.with(host)));
     }
 
-    /// The commands that prove that the host can be fenced.
+    /// How to prove that the host can be fenced, without a full stop.
     public static String test(NodeName host) {
-        return "systole drain %s && systole fence test %s && systole undrain %s"
-                .formatted(host, host, host);
+        return "To test it, drain %s and run `systole fence test %s`".formatted(host, host);
     }
 }

@@ -24,13 +24,12 @@ public final class MixedSchedulers {
                         .toList();
         // Without any report this is a saved or simulated cluster.
         if (stock.isEmpty() || stock.size() == joined.size()) return Optional.empty();
-        String command = "ssh %s systole scheduler use systole".formatted(stock.getFirst());
         return Optional.of(
                 Protection.of(
-                                Protection.Level.AT_RISK,
-                                "Pacemaker's own scheduler runs on %s, and would ignore the policy continuity as DC"
-                                        .formatted(NameList.and(stock)),
-                                "Install Systole there, then: " + command)
-                        .by(command));
+                        Protection.Level.AT_RISK,
+                        "Pacemaker's own scheduler runs on %s, and would ignore the policy continuity as DC"
+                                .formatted(NameList.and(stock)),
+                        "Install Systole there, then",
+                        NextStep.Known.USE_SYSTOLE.with(stock.getFirst())));
     }
 }

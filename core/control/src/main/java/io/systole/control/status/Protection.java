@@ -38,8 +38,13 @@ public record Protection(
                 level, reason, Optional.of(remedy), Optional.empty(), List.of(), List.of());
     }
 
-    Protection by(String line) {
-        return new Protection(level, reason, remedy, Optional.of(line), mayLose, unknown);
+    /// @param lead the words before the command
+    static Protection of(Level level, String reason, String lead, NextStep next) {
+        return of(level, reason, next.after(lead)).by(next);
+    }
+
+    Protection by(NextStep next) {
+        return new Protection(level, reason, remedy, next.command(), mayLose, unknown);
     }
 
     Protection withMayLose(List<NodeName> hosts) {

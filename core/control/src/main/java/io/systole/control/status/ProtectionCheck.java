@@ -26,7 +26,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 
 /// Finds out how well a cluster is protected. The most serious problem decides.
 final class ProtectionCheck {
@@ -295,11 +294,11 @@ final class ProtectionCheck {
             case HostLoss.Survived _, HostLoss.Untried _ -> Optional.empty();
             case HostLoss.NotFenced(var host, var trouble) ->
                     Optional.of(
-                            atRisk(
-                                            "%s can't be fenced: %s"
-                                                    .formatted(host, trouble.reason()),
-                                            trouble.remedy() + ", then: " + trouble.command())
-                                    .by(trouble.command()));
+                            Protection.of(
+                                    Level.AT_RISK,
+                                    "%s can't be fenced: %s".formatted(host, trouble.reason()),
+                                    trouble.remedy() + ". Next",
+                                    trouble.command()));
             case HostLoss.NoQuorum(var host) ->
                     ifLost(
                             host,
@@ -383,17 +382,13 @@ final class ProtectionCheck {
                                 Level.IN_MAINTENANCE,
                                 String.join("; ", parts),
                                 next.orElse("`systole maintenance status` shows the progress."))
-                        .by("systole maintenance status");
+                        .by(NextStep.Known.MAINTENANCE_STATUS.with());
         }
-        String command =
-                "systole undrain "
-                        + drained.stream().map(NodeName::value).collect(Collectors.joining(" "));
         return Protection.of(
-                        Level.IN_MAINTENANCE,
-                        String.join("; ", parts),
-                        (occupied.isEmpty() ? "After the work: " : "To cancel the drain: ")
-                                + command)
-                .by(command);
+                Level.IN_MAINTENANCE,
+                String.join("; ", parts),
+                occupied.isEmpty() ? "After the work" : "To cancel the drain",
+                NextStep.undrain(snapshot, drained));
     }
 
     // ---- Parts.

@@ -4,8 +4,8 @@ import io.systole.control.view.OperatorWords;
 import io.systole.scheduler.explain.NodeChoice;
 import io.systole.scheduler.explain.Why;
 import io.systole.scheduler.explain.WhyNot;
-import io.systole.scheduler.outage.ImpactReport;
 import io.systole.simulator.remedy.Advised;
+import io.systole.simulator.remedy.AdvisedImpact;
 import java.util.List;
 import java.util.Optional;
 
@@ -18,8 +18,8 @@ import java.util.Optional;
 public record Answers(
         List<Advised<Why>> whys,
         List<Advised<WhyNot>> whyNots,
-        List<Advised<NodeChoice>> choices,
-        Optional<ImpactReport> impact,
+        List<NodeChoice> choices,
+        Optional<AdvisedImpact> impact,
         OperatorWords words) {
     public static final Answers NONE =
             new Answers(List.of(), List.of(), List.of(), Optional.empty(), OperatorWords.NONE);
@@ -38,9 +38,7 @@ public record Answers(
         return whys.isEmpty() && whyNots.isEmpty();
     }
 
-    public Optional<Advised<NodeChoice>> choice(String resource) {
-        return choices.stream()
-                .filter(choice -> choice.answer().resource().equals(resource))
-                .findFirst();
+    public Optional<NodeChoice> choice(String resource) {
+        return choices.stream().filter(choice -> choice.resource().equals(resource)).findFirst();
     }
 }

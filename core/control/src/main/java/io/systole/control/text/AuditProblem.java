@@ -6,31 +6,25 @@ import io.systole.model.InstanceName;
 import io.systole.model.NameList;
 import io.systole.simulator.audit.AuditFinding;
 import io.systole.simulator.audit.HostScenario;
+import io.systole.simulator.remedy.Fix;
 import io.systole.simulator.remedy.Remedy;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Optional;
 
 /// Findings of an audit that have one cause, such as those of a drain and a failure of the same host.
 ///
 /// @param findings the worst first
 public record AuditProblem(List<AuditFinding> findings) {
-    private static final int MOST_CAUSES = 5;
-
     /// The worst first.
     public static List<AuditProblem> of(List<AuditFinding> findings) {
         var alike = new LinkedHashMap<Object, List<AuditFinding>>();
         for (AuditFinding it : findings) {
-            Object cause =
-                    it.remedies().stream()
-                            .findFirst()
-                            .<Object>map(tried -> tried.remedy().action())
-                            .orElse(List.of(it.root(), it.resources()));
+            Optional<Fix> fix = it.remedy().map(AuditFinding.Tried::fix);
+            Object cause = fix.<Object>map(Fix::action).orElse(List.of(it.root(), it.resources()));
             // A new policy is the fix of many causes.
-            boolean isOwn =
-                    it.remedies().stream()
-                            .limit(1)
-                            .anyMatch(tried -> tried.remedy().harm() == Remedy.Harm.POLICY);
+            boolean isOwn = fix.filter(known -> known.harm() == Remedy.Harm.POLICY).isPresent();
             alike.computeIfAbsent(
                             List.of(it.effect(), cause, isOwn ? it.root() : ""),
                             _ -> new ArrayList<>())
@@ -97,14 +91,10 @@ public record AuditProblem(List<AuditFinding> findings) {
 
     /// Without a full stop.
     public String cause() {
-        List<String> causes = findings.getFirst().causes();
-        return causes.stream()
-                .limit(MOST_CAUSES)
-                .collect(joining("; ", "", causes.size() > MOST_CAUSES ? "; and more" : ""));
+        return findings.getFirst().cause();
     }
 
-    /// The mildest first.
-    public List<AuditFinding.Tried> fixes() {
-        return findings.getFirst().remedies();
+    public Optional<AuditFinding.Tried> fix() {
+        return findings.getFirst().remedy();
     }
 }

@@ -1,13 +1,13 @@
 package io.systole.control.text;
 
 import io.systole.scheduler.migrationhistory.Doubt;
-import io.systole.scheduler.outage.Fix;
 import io.systole.scheduler.outage.HeldResource;
 import io.systole.scheduler.outage.ImpactReport;
 import io.systole.scheduler.outage.InterruptionCause;
 import io.systole.scheduler.outage.ResourceImpact;
+import io.systole.simulator.remedy.AdvisedImpact;
 import java.util.HashSet;
-import java.util.List;
+import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 
 /// What a plan means for everything that runs: the count on the first line, then every outage with what forces it and
@@ -15,22 +15,33 @@ import java.util.stream.Collectors;
 public final class ImpactText {
     private ImpactText() {}
 
-    public static String render(ImpactReport impact, Display display) {
-        return withTrouble(new WrappedText(display).paragraph(count(impact)), impact, display);
+    public static String render(AdvisedImpact advised, Display display) {
+        return withTrouble(new WrappedText(display).paragraph(count(advised.report())), advised);
     }
 
     /// The same, and before the outages what moves live.
-    public static String withMoves(ImpactReport impact, Display display) {
+    public static String withMoves(AdvisedImpact advised, Display display) {
+        ImpactReport impact = advised.report();
         var text = new WrappedText(display).paragraph(count(impact));
         for (ResourceImpact.Live move : impact.live())
             text.paragraph(
                     "  ",
                     "%s migrates live from %s to %s"
                             .formatted(move.resource(), move.from(), move.to()));
-        return withTrouble(text, impact, display);
+        return withTrouble(text, advised);
     }
 
-    private static String withTrouble(WrappedText text, ImpactReport impact, Display display) {
+    private static String withTrouble(WrappedText text, AdvisedImpact advised) {
+        ImpactReport impact = advised.report();
+        // Resources with one cause have the same fix.
+        var shown = new HashSet<String>();
+        BiConsumer<String, String> advise =
+                (purpose, resource) ->
+                        advised.fix(resource)
+                                .filter(it -> shown.add(it.action()))
+                                .ifPresent(it ->
+                                        text.paragraph("    ", purpose + ": " + it.summary())
+                                                .commands("        ", it.steps()));
         for (ResourceImpact.Outage outage : impact.outages()) {
             text.paragraph("  ", what(outage)).labelled("    why: ", outage.because());
             if (!outage.rules().isEmpty())
@@ -39,7 +50,7 @@ public final class ImpactText {
                         outage.rules().stream()
                                 .map(id -> "'" + id + "'")
                                 .collect(Collectors.joining(", ")));
-            add(text, "to avoid it", outage.avoidableBy(), display);
+            advise.accept("to avoid it", outage.resource());
         }
         for (ResourceImpact.Leaves leaving : impact.leaving())
             text.paragraph(
@@ -49,14 +60,11 @@ public final class ImpactText {
         for (Doubt doubt : impact.doubts())
             text.paragraph("  ", "%s is in doubt: %s".formatted(doubt.resource(), doubt.because()))
                     .labelled("    next step: ", doubt.remedy());
-        var shown = new HashSet<String>();
         for (HeldResource stay : impact.stays()) {
             if (impact.doubts().stream().anyMatch(it -> it.resource().equals(stay.resource())))
                 continue;
             text.paragraph("  ", stay.describe());
-            // Resources that are held for one cause have the same fix.
-            if (stay.remedies().stream().limit(1).anyMatch(it -> shown.add(it.action())))
-                add(text, "to move it", stay.remedies(), display);
+            advise.accept("to move it", stay.resource());
         }
         return text.toString();
     }
@@ -84,21 +92,18 @@ public final class ImpactText {
                                         .map(to ->
                                                 " and starts again"
                                                         + (to.equals(outage.from())
+                                                                        && outage.kind()
+                                                                                != InterruptionCause
+                                                                                        .ACTIVE_TWICE
                                                                 ? " there"
                                                                 : " on " + to)))
                         .orElse(" and stays down");
-        return outage.resource()
-                + (outage.kind() == InterruptionCause.HOST_LOST ? " is lost with " : " stops on ")
-                + outage.from()
-                + end;
-    }
-
-    /// Only the mildest fix has its commands, unless the display is verbose.
-    private static void add(WrappedText text, String purpose, List<Fix> fixes, Display display) {
-        for (int i = 0; i < fixes.size(); i++) {
-            Fix fix = fixes.get(i);
-            text.paragraph("    ", (i == 0 ? purpose : "or") + ": " + fix.summary());
-            if (i == 0 || display.verbose()) text.commands("        ", fix.steps());
-        }
+        String begin =
+                switch (outage.kind()) {
+                    case HOST_LOST -> " is lost with " + outage.from();
+                    case ACTIVE_TWICE -> " stops on every host on which it runs";
+                    default -> " stops on " + outage.from();
+                };
+        return outage.resource() + begin + end;
     }
 }

@@ -4,15 +4,14 @@ import static java.util.stream.Collectors.joining;
 
 import io.systole.control.view.OperatorWords;
 import io.systole.scheduler.explain.Cause;
+import io.systole.scheduler.explain.CauseOutline;
 import io.systole.scheduler.explain.NodeChoice;
 import io.systole.scheduler.explain.NodeRating;
 import io.systole.scheduler.explain.Reason;
 import io.systole.scheduler.explain.ScorePart;
 import io.systole.scheduler.explain.Why;
 import io.systole.scheduler.explain.WhyNot;
-import io.systole.simulator.remedy.Advice;
 import io.systole.simulator.remedy.Advised;
-import io.systole.simulator.remedy.Way;
 import java.util.LinkedHashSet;
 import java.util.List;
 
@@ -31,24 +30,21 @@ public final class WhyText {
         var paragraphs = new LinkedHashSet<String>();
         for (Advised<Why> advised : answers.whys()) {
             Why why = advised.answer();
-            var choice =
-                    answers.choice(why.resource())
-                            .filter(it -> it.answer().place().isPresent() && isChosenByScores(why));
             var text = new WrappedText(display).paragraph(words.what(why));
-            add(text, words.lines(why.causes()));
-            add(text, advised.advice());
-            choice.ifPresent(it -> {
-                add(text, it.answer(), words);
-                add(text, it.advice());
-            });
+            add(text, words.lines(why.causes()), display);
+            add(text, advised);
+            answers.choice(why.resource())
+                    .filter(it ->
+                            display.verbose() && it.place().isPresent() && isChosenByScores(why))
+                    .ifPresent(it -> add(text, it, words));
             paragraphs.add(text.toString());
         }
         for (Advised<WhyNot> advised : answers.whyNots()) {
             WhyNot whyNot = advised.answer();
             var text = new WrappedText(display).paragraph(whyNot.describe());
             whyNot.what().ifPresent(it -> text.paragraph("  ", it));
-            add(text, words.lines(whyNot.obstacles()));
-            add(text, advised.advice());
+            add(text, words.lines(whyNot.obstacles()), display);
+            add(text, advised);
             paragraphs.add(text.toString());
         }
         return String.join("\n", paragraphs);
@@ -60,32 +56,34 @@ public final class WhyText {
                 && why.causes().stream()
                         .map(Cause::reason)
                         .noneMatch(it ->
-                                it instanceof Reason.Kept
+                                it.isHold()
                                         || it.isDoubt()
                                         || it instanceof Reason.Blocked
                                         || it instanceof Reason.BlockedByMigration
                                         || it instanceof Reason.Unmanaged);
     }
 
-    private static void add(WrappedText text, List<Cause.Line> lines) {
+    private static void add(WrappedText text, List<Cause.Line> lines, Display display) {
         int before = -1;
-        for (Cause.Line line : lines) {
+        var shown = display.verbose() ? lines : CauseOutline.ofEach(lines);
+        for (Cause.Line line : shown) {
             text.labelled(
                     "  ".repeat(1 + Math.min(line.depth(), DEEPEST_INDENT))
                             + (line.depth() > before ? "because " : "and "),
                     line.sentence());
             before = line.depth();
         }
+        if (shown.size() < lines.size())
+            text.paragraph(
+                    "  ", "(--verbose shows %d more.)".formatted(lines.size() - shown.size()));
     }
 
-    private static void add(WrappedText text, Advice advice) {
-        String purpose = advice.goal().purpose();
-        for (Way way : advice.ways()) {
-            text.paragraph("  ", purpose + ": " + way.fix().summary())
-                    .commands("      ", way.fix().steps());
-            purpose = "Or";
-        }
-        for (String warning : advice.warnings()) text.paragraph("  ", warning + ".");
+    private static void add(WrappedText text, Advised<?> advised) {
+        advised.fix()
+                .ifPresent(fix ->
+                        text.paragraph("  ", fix.goal().purpose() + ": " + fix.summary())
+                                .commands("      ", fix.steps()));
+        advised.outlook().ifPresent(it -> text.paragraph("  ", it));
     }
 
     private static void add(WrappedText text, NodeChoice choice, OperatorWords words) {

@@ -15,9 +15,10 @@ import io.systole.scheduler.Schedule;
 import io.systole.scheduler.migrationhistory.Doubt;
 import io.systole.scheduler.migrationhistory.MigrationState;
 import io.systole.scheduler.observe.PrimitiveState;
-import io.systole.scheduler.outage.Fix;
 import io.systole.scheduler.outage.HeldResource;
+import io.systole.simulator.remedy.Advised;
 import io.systole.simulator.remedy.Advisor;
+import io.systole.simulator.remedy.Fix;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,7 +41,7 @@ public record ClusterView(
         boolean isSettled,
         Optional<Instant> nextTry,
         Optional<Instant> outdated,
-        List<HeldResource> stays,
+        List<Advised<HeldResource>> stays,
         List<Schedule.Skipped> skippedMoves,
         Outlook outlook) {
 
@@ -57,10 +58,15 @@ public record ClusterView(
 
     /// Quicker, as no remedies are tried for what stays.
     public static ClusterView withoutAdvice(Snapshot snapshot) {
-        return of(snapshot, Schedule::stays);
+        return of(snapshot, ClusterView::staysWithoutAdvice);
     }
 
-    private static ClusterView of(Snapshot snapshot, Function<Schedule, List<HeldResource>> stays) {
+    static List<Advised<HeldResource>> staysWithoutAdvice(Schedule schedule) {
+        return schedule.stays().stream().map(it -> new Advised<>(it, Optional.empty())).toList();
+    }
+
+    private static ClusterView of(
+            Snapshot snapshot, Function<Schedule, List<Advised<HeldResource>>> stays) {
         Element document = snapshot.document();
 
         if (!CibDocument.isAnyHostOnline(document)) return unsettled(snapshot);
@@ -79,7 +85,7 @@ public record ClusterView(
                 decision.schedule().nextRetry(),
                 recheck,
                 decision.graph().hasWork()
-                        ? decision.schedule().stays()
+                        ? staysWithoutAdvice(decision.schedule())
                         : stays.apply(decision.schedule()),
                 decision.schedule().skippedMoves(),
                 outlook);
@@ -287,18 +293,15 @@ public record ClusterView(
         return (isSettled ? stays : outlook.stays())
                 .stream()
                         .filter(stay ->
-                                stay.node().equals(host)
-                                        && InstanceName.base(stay.resource()).equals(id))
+                                stay.answer().node().equals(host)
+                                        && InstanceName.base(stay.answer().resource()).equals(id))
                         .map(stay ->
                                 new HostState.Remaining(
                                         resource,
-                                        stay.because(),
-                                        stay.remedies().stream()
-                                                .findFirst()
-                                                .map(Fix::brief)
-                                                .orElse(""),
+                                        stay.answer().because(),
+                                        stay.fix().map(Fix::brief).orElse(""),
                                         failures,
-                                        stay.kind()))
+                                        stay.answer().kind()))
                         .findFirst()
                         .orElseGet(() ->
                                 new HostState.Remaining(

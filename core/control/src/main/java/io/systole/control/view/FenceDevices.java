@@ -110,12 +110,22 @@ public final class FenceDevices {
 
     /// The new name counts only if the cluster's Pacemaker knows it.
     private static Optional<String> option(Element document, String name, String oldName) {
+        return CibDocument.option(document, nameInUse(document, name))
+                .or(() -> CibDocument.option(document, oldName));
+    }
+
+    /// The name under which fencing has been switched off.
+    public static String enablingOption(Element document) {
+        String name = nameInUse(document, "fencing-enabled");
+        return CibDocument.option(document, name).isPresent() ? name : "stonith-enabled";
+    }
+
+    private static String nameInUse(Element document, String name) {
         var version =
                 CibDocument.option(document, "dc-version")
                         .flatMap(PacemakerVersion::parse)
                         .orElse(PacemakerVersion.NEWEST);
-        return CibDocument.option(document, version.nameInsteadOf(name).orElse(name))
-                .or(() -> CibDocument.option(document, oldName));
+        return version.nameInsteadOf(name).orElse(name);
     }
 
     private static List<Element> devices(Element document) {
@@ -152,6 +162,13 @@ public final class FenceDevices {
         if (list.isEmpty() && map.isEmpty()) return true;
         String names = list.orElse("") + " " + map.orElse("").replaceAll("[:=][^;,\\s]*", " ");
         return Arrays.stream(names.split("[\\s,;]+")).anyMatch(host::isSame);
+    }
+
+    public static Optional<String> parameter(Element document, String device, String name) {
+        return devices(document).stream()
+                .filter(it -> it.id().equals(device))
+                .findFirst()
+                .flatMap(it -> parameter(it, name));
     }
 
     private static Optional<String> parameter(Element device, String name) {

@@ -2,6 +2,7 @@ package io.systole.control.view;
 
 import io.systole.scheduler.Schedule;
 import io.systole.scheduler.outage.HeldResource;
+import io.systole.simulator.remedy.Advised;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -12,14 +13,14 @@ import org.jspecify.annotations.Nullable;
 public final class Outlook {
 
     /// Nothing counts as settled.
-    static final Outlook UNKNOWN = new Outlook(null, Schedule::stays);
+    static final Outlook UNKNOWN = new Outlook(null, ClusterView::staysWithoutAdvice);
 
-    private final Function<Schedule, List<HeldResource>> advice;
+    private final Function<Schedule, List<Advised<HeldResource>>> advice;
     private @Nullable Snapshot unexamined;
     private Optional<RemainingWork> work = Optional.empty();
-    private @Nullable List<HeldResource> stays;
+    private @Nullable List<Advised<HeldResource>> stays;
 
-    Outlook(@Nullable Snapshot cluster, Function<Schedule, List<HeldResource>> advice) {
+    Outlook(@Nullable Snapshot cluster, Function<Schedule, List<Advised<HeldResource>>> advice) {
         this.unexamined = cluster;
         this.advice = advice;
     }
@@ -31,7 +32,7 @@ public final class Outlook {
     }
 
     /// What will still be held on a node that it should leave.
-    synchronized List<HeldResource> stays() {
+    synchronized List<Advised<HeldResource>> stays() {
         if (stays == null) stays = work().map(RemainingWork::atRest).map(advice).orElse(List.of());
         return stays;
     }

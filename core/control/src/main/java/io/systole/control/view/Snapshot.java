@@ -56,6 +56,13 @@ public final class Snapshot {
         this(document, now, choice, DaemonReports.NONE);
     }
 
+    /// Of a document that was saved, at its own time if it has one.
+    public static Snapshot ofSaved(Cib cib, Instant present, Policy policy) {
+        var saved = new Snapshot(cib.root(), cib.executionDate().orElse(present), _ -> policy);
+        saved.cib = cib;
+        return saved;
+    }
+
     public Element document() {
         return document;
     }

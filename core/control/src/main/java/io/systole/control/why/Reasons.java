@@ -4,6 +4,7 @@ import io.systole.control.text.Answers;
 import io.systole.control.view.OperatorWords;
 import io.systole.control.view.Snapshot;
 import io.systole.model.NodeName;
+import io.systole.scheduler.Schedule;
 import io.systole.simulator.remedy.Advised;
 import io.systole.simulator.remedy.Advisor;
 import io.systole.simulator.remedy.Goal;
@@ -14,9 +15,10 @@ import java.util.Optional;
 public final class Reasons {
     private Reasons() {}
 
-    /// Why a resource is on its host, how the hosts compare, and what would change it.
+    /// Why a resource is on its host, how the hosts compare, and what would fix it.
     public static Answers why(Snapshot cluster, String resource) {
-        var advisor = Advisor.of(cluster.schedule());
+        Schedule plan = cluster.schedule();
+        var advisor = Advisor.of(plan);
         var words = OperatorWords.of(cluster);
         var whys =
                 advisor.why(resource).stream()
@@ -25,11 +27,12 @@ public final class Reasons {
                                         ? it
                                         : new Advised<>(
                                                 it.answer(),
-                                                advisor.advise(
+                                                advisor.fix(
                                                         new Goal.RunsUnfenced(
                                                                 it.answer().outcome().name()))))
                         .toList();
-        return new Answers(whys, List.of(), advisor.choices(resource), Optional.empty(), words);
+        return new Answers(
+                whys, List.of(), plan.explanation().choices(resource), Optional.empty(), words);
     }
 
     public static Answers whyNot(Snapshot cluster, String resource, NodeName host) {

@@ -9,7 +9,7 @@ import io.systole.control.view.Snapshot;
 import io.systole.model.NodeName;
 import io.systole.scheduler.explain.NodeRating;
 import io.systole.scheduler.explain.Why;
-import io.systole.simulator.remedy.Advice;
+import io.systole.simulator.remedy.Advised;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -54,21 +54,22 @@ public record WhyReport(
     /// For a group or clone, about all that belongs to it.
     public static List<WhyReport> of(Snapshot cluster, String resource) {
         Answers answers = Reasons.why(cluster, resource);
-        return answers.whys().stream().map(it -> of(it.answer(), it.advice(), answers)).toList();
+        return answers.whys().stream().map(it -> of(it, answers)).toList();
     }
 
-    private static WhyReport of(Why why, Advice advice, Answers answers) {
+    private static WhyReport of(Advised<Why> advised, Answers answers) {
+        Why why = advised.answer();
         var words = answers.words();
         var hosts =
                 answers.choice(why.resource()).stream()
-                        .flatMap(choice -> choice.answer().standings().stream())
+                        .flatMap(choice -> choice.standings().stream())
                         .map(rating -> ComparedHost.of(rating, words))
                         .toList();
         return new WhyReport(
                 why.resource(),
                 words.what(why),
                 words.sentences(why.causes()),
-                advice.sentences(),
+                advised.sentences(),
                 hosts);
     }
 
@@ -81,7 +82,7 @@ public record WhyReport(
                                 it.answer().resource(),
                                 it.answer().describe(),
                                 answers.words().sentences(it.answer().obstacles()),
-                                it.advice().sentences(),
+                                it.sentences(),
                                 List.of()))
                 .toList();
     }

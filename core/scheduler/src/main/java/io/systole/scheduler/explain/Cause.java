@@ -13,8 +13,6 @@ import java.util.stream.Stream;
 
 /// A reason, and the reasons for that: a tree that ends at what a person can touch.
 public record Cause(Reason reason, List<Cause> because) {
-    private static final int MOST_IN_BRIEF = 8;
-
     public Cause {
         because = List.copyOf(because);
     }
@@ -35,12 +33,11 @@ public record Cause(Reason reason, List<Cause> because) {
         return lines(causes, Reason::sentence).stream().map(Line::sentence).toList();
     }
 
-    /// The first sentences, in one line.
+    /// The most telling sentences, in one line.
     public static String inBrief(List<Cause> causes) {
-        var all = sentences(causes);
-        return all.stream()
-                .limit(MOST_IN_BRIEF)
-                .collect(joining("; ", "", all.size() > MOST_IN_BRIEF ? "; and more" : ""));
+        return CauseOutline.of(lines(causes, Reason::sentence)).stream()
+                .map(Line::sentence)
+                .collect(joining("; "));
     }
 
     /// Each sentence once, followed by its causes.

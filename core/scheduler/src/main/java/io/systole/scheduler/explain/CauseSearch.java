@@ -2,10 +2,12 @@ package io.systole.scheduler.explain;
 
 import io.systole.model.Behavior;
 import io.systole.model.Role;
+import io.systole.model.Score;
 import io.systole.model.Task;
 import io.systole.scheduler.constraint.Colocation;
 import io.systole.scheduler.explain.ResourceChange.Verb;
 import io.systole.scheduler.inventory.Clone;
+import io.systole.scheduler.inventory.Group;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.OnDrain;
 import io.systole.scheduler.inventory.Primitive;
@@ -23,6 +25,7 @@ import io.systole.scheduler.situation.Doubts;
 import io.systole.scheduler.situation.Situation;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -93,6 +96,7 @@ final class CauseSearch {
     List<Cause> of(Primitive primitive) {
         var found = new ArrayList<>(outcomeCauses(primitive));
         Outcome outcome = decided.outcome(primitive);
+        if (outcome.is(Verb.START)) found.addAll(0, own.unfenced(primitive));
         if (found.isEmpty() && outcome.is(Verb.START) && !outcome.isStuck())
             found.add(new Reason.ShallRun(outcome.name()).end());
         if (found.isEmpty() && outcome.change().isEmpty())
@@ -161,6 +165,11 @@ final class CauseSearch {
     List<Cause> kept(Primitive primitive) {
         Pin hold = assignment.holds().of(primitive).orElse(null);
         if (hold == null) return List.of();
+        List<Cause> swap =
+                hold instanceof Hold it && it.reason() == HoldReason.Plain.DEADLOCK
+                        ? swap(it)
+                        : List.of();
+        if (!swap.isEmpty()) return swap;
         var why = ask(Topic.HOLD, primitive, Optional.empty(), () -> held(hold));
         return List.of(kept(hold, why));
     }
@@ -202,6 +211,32 @@ final class CauseSearch {
                 .toList();
     }
 
+    /// Empty unless it waits for room that others would leave to it.
+    private List<Cause> swap(Hold hold) {
+        Primitive resource = hold.resource();
+        for (DecidedPlan earlier : decided.without(hold).stream().toList())
+            for (Node target : earlier.place(resource).stream().toList()) {
+                var shortages = new NodeObstacles(this, decided).shortages(resource, target);
+                var leaving =
+                        situation.runningOn(target).stream()
+                                .filter(it ->
+                                        !earlier.isPlaced(it, target)
+                                                && decided.isPlaced(it, target))
+                                .map(Primitive::plainName)
+                                .toList();
+                String name = resource.plainName();
+                if (!shortages.isEmpty() && !leaving.isEmpty())
+                    return List.of(
+                            new Reason.WaitsForRoom(name, target.name(), leaving)
+                                    .from(
+                                            List.of(
+                                                    new Reason.NoRoom(
+                                                                    name, target.name(), shortages)
+                                                            .end())));
+            }
+        return List.of();
+    }
+
     private List<Cause> outcomeCauses(Primitive primitive) {
         return ask(Topic.OUTCOME, primitive, Optional.empty(), () -> findOutcomeCauses(primitive));
     }
@@ -232,7 +267,19 @@ final class CauseSearch {
             found.addAll(own.failedMigrations(primitive, it -> matters(it, outcome)));
         return outcome.change().isEmpty() || (isSettled && !outcome.isStuck())
                 ? found
-                : ofActions(primitive, outcome, found);
+                : decisiveFirst(ofActions(primitive, outcome, found), outcome);
+    }
+
+    /// An interruption is not decided by the choice of the next node, or by an attempt that has only failed.
+    private static List<Cause> decisiveFirst(List<Cause> causes, Outcome outcome) {
+        if (causes.stream().anyMatch(it -> it.reason() instanceof Reason.ActiveTwice))
+            causes.removeIf(it ->
+                    NodeObstacles.isPreference(it.reason())
+                            || it.reason() instanceof Reason.NotLive);
+        if (outcome.disturbed()
+                && causes.stream().anyMatch(it -> it.reason() instanceof Reason.Follows))
+            causes.sort(Comparator.comparing(it -> it.reason() instanceof Reason.MigrationFailed));
+        return causes;
     }
 
     /// After its backoff a failure explains only the next attempt.
@@ -288,8 +335,16 @@ final class CauseSearch {
 
     /// Why it leaves its node, and why it has no other.
     private List<Cause> placement(Primitive primitive, Outcome outcome) {
-        if (assignment.holds().of(primitive).isPresent()) return kept(primitive);
         var home = situation.currentNode(primitive);
+        if (assignment.holds().of(primitive).isPresent()) {
+            List<Cause> kept = kept(primitive);
+            // On a node that is in service, it is a preference that would have made it leave.
+            return home.filter(it -> open.size() == 1 && assignment.of(it).isUsable()).stream()
+                    .flatMap(it -> preferredElsewhere(primitive, it).stream())
+                    .findFirst()
+                    .map(it -> List.of(it.from(kept)))
+                    .orElse(kept);
+        }
         var place = assignment.node(primitive);
         var nodes = new LinkedHashSet<Node>();
         var required = situation.of(primitive).requiredNode();
@@ -329,7 +384,15 @@ final class CauseSearch {
         var found = new ArrayList<Cause>();
         if (decided.plan.moves().get(primitive.index()) instanceof MoveKind.Cold cold) {
             boolean isUnset = cold.because() == MoveKind.Hindrance.NOT_CONFIGURED;
-            found.add(new Reason.NotLive(name, cold.because().reason(), isUnset).end());
+            String detail =
+                    isUnset && !primitive.isVm()
+                            ? "it %s on one host at a time"
+                                    .formatted(
+                                            primitive.agent().type().equals("Filesystem")
+                                                    ? "is mounted"
+                                                    : "runs")
+                            : cold.because().reason();
+            found.add(new Reason.NotLive(name, detail, isUnset && primitive.isVm()).end());
         }
         if (!primitive.isVm()) return found;
         for (Colocation colocation : decided.index.primaries(primitive))
@@ -408,25 +471,62 @@ final class CauseSearch {
     }
 
     private List<Cause> stays(Primitive primitive, Node node) {
-        var scores = assignment.scores(primitive);
+        var found = new ArrayList<Cause>();
+        for (Reason.InVain it : preferredElsewhere(primitive, node))
+            found.add(
+                    it.from(
+                            against(
+                                    leader(primitive),
+                                    decided.inventory.node(it.node().value()).orElseThrow())));
+        var scores = assignment.scores(leader(primitive));
+        var parts = ScorePart.of(scores, node);
+        var against =
+                parts.stream().filter(it -> it.isConstraint() && it.points().isNegative()).toList();
+        if (primitive.isUnique() && !against.isEmpty() && !scores.of(node).isNegative())
+            found.add(
+                    new Reason.Overruled(
+                                    primitive.plainName(),
+                                    node.name(),
+                                    against,
+                                    ScorePart.merged(
+                                            parts.stream()
+                                                    .filter(it -> it.points().points() > 0)
+                                                    .toList()))
+                            .end());
+        if (!found.isEmpty()) return found;
         List<ScorePart> wanted = primitive.isUnique() ? ScorePart.wishes(scores, node) : List.of();
         var others =
                 scores.nodes().stream().filter(it -> it != node && assignment.of(it).isUsable());
         boolean isTied =
                 primitive.parent().isPresent() || !decided.index.primaries(primitive).isEmpty();
         boolean hasChoice = isTied || others.anyMatch(it -> !scores.of(it).isNegative());
-        var found = new ArrayList<Cause>();
-        for (Node other : scores.nodes()) {
-            var parts = ScorePart.wishes(scores, other);
-            if (primitive.isUnique() && ScorePart.sum(parts).compareTo(ScorePart.sum(wanted)) > 0)
-                found.add(
-                        new Reason.InVain(primitive.plainName(), other.name(), parts)
-                                .from(against(primitive, other)));
-        }
         var stays = new Reason.Stays(primitive.plainName(), node.name(), wanted, hasChoice);
-        return found.isEmpty()
-                ? List.of(
-                        stays.from(new NodeObstacles(this, decided).pull(primitive, wanted, node)))
-                : found;
+        return List.of(
+                stays.from(new NodeObstacles(this, decided).pull(leader(primitive), wanted, node)));
+    }
+
+    /// The nodes for which constraints speak more than for this one.
+    private List<Reason.InVain> preferredElsewhere(Primitive primitive, Node node) {
+        var scores = assignment.scores(leader(primitive));
+        Score here = ScorePart.sum(ScorePart.wishes(scores, node));
+        return scores.nodes().stream()
+                .map(other ->
+                        new Reason.InVain(
+                                primitive.plainName(),
+                                other.name(),
+                                ScorePart.wishes(scores, other)))
+                .filter(it ->
+                        primitive.isUnique()
+                                && ScorePart.sum(it.contributions()).compareTo(here) > 0)
+                .toList();
+    }
+
+    /// A group goes where its first member is placed.
+    private Primitive leader(Primitive primitive) {
+        Primitive first = primitive.top().primitives().getFirst();
+        return primitive.top() instanceof Group
+                        && assignment.node(first).equals(assignment.node(primitive))
+                ? first
+                : primitive;
     }
 }

@@ -1,5 +1,6 @@
 package io.systole.scheduler.explain;
 
+import io.systole.model.NameList;
 import io.systole.model.NodeName;
 import io.systole.model.Role;
 import io.systole.scheduler.explain.ResourceChange.Verb;
@@ -16,7 +17,7 @@ final class ChangeText {
         if (it.isStuck()) return it.clause() + ".";
         if (it.is(Verb.MIGRATE) || it.is(Verb.RELOAD)) return it.clause() + ": it keeps running.";
         return it.clause()
-                + (it.is(Verb.RESTART) || it.is(Verb.RECOVER)
+                + ((it.is(Verb.RESTART) || it.is(Verb.RECOVER)) && it.before().size() < 2
                         ? ": it is stopped and started again."
                         : ".");
     }
@@ -30,6 +31,12 @@ final class ChangeText {
                     + (it.role() == Role.UNPROMOTED ? ", and is not promoted" : "");
         }
         Phrase phrase = phrase(it.change().get());
+        if (it.before().size() > 1
+                && it.disturbed()
+                && it.healthy()
+                && it.status() == Outcome.Status.HAPPENS)
+            return "stops on %s and starts again on %s"
+                    .formatted(NameList.and(it.before()), ReasonText.list(it.after()));
         String plain = phrase.verb() + phrase.rest();
         if (it.status() == Outcome.Status.NEVER_BEGINS)
             return "should " + plain + ", but that can never start";

@@ -335,6 +335,15 @@ public final class Explanation {
                 .collect(Collectors.joining());
     }
 
+    /// Whether the node has left the cluster unexpectedly, whether or not it will be fenced.
+    public boolean isLost(NodeName node) {
+        return situation
+                .inventory()
+                .node(node.value())
+                .flatMap(it -> OwnCauses.lostState(situation, it))
+                .isPresent();
+    }
+
     /// Whether the node is to be emptied although nothing has failed.
     public boolean isDrained(NodeName node) {
         return situation

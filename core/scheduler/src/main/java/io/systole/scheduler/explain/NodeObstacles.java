@@ -205,7 +205,7 @@ final class NodeObstacles {
         return found;
     }
 
-    private List<Reason.Shortage> shortages(Resource resource, Node node) {
+    List<Reason.Shortage> shortages(Resource resource, Node node) {
         var found = new ArrayList<Reason.Shortage>();
         for (UtilizationLine line : assignment.utilizationLines())
             if (line instanceof UtilizationLine.Remaining(var where, var free)

@@ -1,5 +1,7 @@
 package io.systole.scheduler.explain;
 
+import io.systole.cib.status.HistoryEntry;
+import io.systole.cib.status.NodeState;
 import io.systole.model.ExecutionStatus;
 import io.systole.model.ExitCode;
 import io.systole.model.LenientParser;
@@ -7,7 +9,6 @@ import io.systole.model.Role;
 import io.systole.model.Task;
 import io.systole.model.TaskName;
 import io.systole.scheduler.constraint.ConstraintIndex;
-import io.systole.scheduler.explain.Reason.NodeState;
 import io.systole.scheduler.inventory.Clone;
 import io.systole.scheduler.inventory.ClusterOptions;
 import io.systole.scheduler.inventory.Inventory;
@@ -23,6 +24,7 @@ import io.systole.scheduler.situation.FencingReason;
 import io.systole.scheduler.situation.NodeCondition;
 import io.systole.scheduler.situation.Situation;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -65,6 +67,9 @@ final class OwnCauses {
                             .end());
         if (activity.isLocationUncertain()) return List.of(new Reason.InDoubt(name).end());
         var found = new ArrayList<Cause>();
+        for (Node node : activity.active())
+            if (situation.of(node).maintenance() && !situation.of(node).online())
+                found.add(new Reason.MayStillRun(name, node.name(), true).end());
         if (primitive.isRemoved()) found.add(new Reason.Removed(name).end());
         if (activity.blocked())
             found.add(
@@ -76,6 +81,39 @@ final class OwnCauses {
             found.add(new Reason.Disabled(name).from(setting(primitive, "target-role")));
         found.addAll(tickets(primitive));
         return found;
+    }
+
+    /// Without fencing, the plan takes what ran on a lost node for stopped.
+    List<Cause> unfenced(Primitive primitive) {
+        if (inventory.options().fencingEnabled() || !primitive.isUnique()) return List.of();
+        return inventory.nodes().stream()
+                .filter(node ->
+                        lostState(situation, node)
+                                .flatMap(it -> it.resource(primitive.id()))
+                                .flatMap(it ->
+                                        it.entries().stream()
+                                                .max(
+                                                        Comparator.comparingLong(
+                                                                HistoryEntry::callId)))
+                                .filter(it ->
+                                        it.exitCode() == ExitCode.OK
+                                                && !it.task().equals(Task.STOP))
+                                .isPresent())
+                .map(node ->
+                        new Reason.MayStillRun(primitive.plainName(), node.name(), false).end())
+                .toList();
+    }
+
+    /// Present if the node has left the cluster unexpectedly, and has not been fenced since.
+    static Optional<NodeState> lostState(Situation situation, Node node) {
+        return situation.of(node).online()
+                ? Optional.empty()
+                : situation
+                        .inventory()
+                        .cib()
+                        .status()
+                        .node(node.name().value())
+                        .filter(it -> it.attribute("expected", "").equals("member"));
     }
 
     private Optional<Cause> blockedByMigration(Primitive primitive) {
@@ -107,7 +145,7 @@ final class OwnCauses {
         if (options.maintenanceMode()) why.add(option("maintenance-mode", "true"));
         for (Node node : situation.of(primitive).active())
             if (situation.of(node).maintenance())
-                why.add(unfit(node, NodeState.MAINTENANCE, List.of()));
+                why.add(unfit(node, Reason.NodeState.MAINTENANCE, List.of()));
         Resource owner =
                 primitive.lineage().stream()
                         .filter(it -> it.options().unmanaged())
@@ -182,7 +220,7 @@ final class OwnCauses {
         var nodes = DecidedPlan.names(activity.active());
         boolean migrates = activity.halfDone().isPresent() || activity.requiredNode().isPresent();
         if (nodes.size() > 1 && !migrates)
-            found.add(new Reason.ActiveTwice(primitive.plainName(), nodes).end());
+            found.add(new Reason.ActiveTwice(primitive.plainName(), nodes, primitive.isVm()).end());
         return found;
     }
 
@@ -305,22 +343,22 @@ final class OwnCauses {
         };
     }
 
-    private Cause unfit(Node node, NodeState state, List<Cause> why) {
+    private Cause unfit(Node node, Reason.NodeState state, List<Cause> why) {
         var condition = assignment.of(node);
         var detail =
                 condition
                         .fencing()
-                        .filter(_ -> state == NodeState.UNCLEAN)
+                        .filter(_ -> state == Reason.NodeState.UNCLEAN)
                         .map(it -> it.reason().words());
         return new Reason.NodeUnfit(node.name(), state, detail, condition.online()).from(why);
     }
 
-    private static NodeState state(NodeCondition condition) {
-        if (condition.unclean()) return NodeState.UNCLEAN;
-        if (condition.pending()) return NodeState.JOINING;
-        if (!condition.online()) return NodeState.OFFLINE;
-        if (condition.shuttingDown()) return NodeState.SHUTTING_DOWN;
-        if (condition.standbyOnFail()) return NodeState.STANDBY_AFTER_FAILURE;
-        return condition.standby() ? NodeState.STANDBY : NodeState.MAINTENANCE;
+    private static Reason.NodeState state(NodeCondition condition) {
+        if (condition.unclean()) return Reason.NodeState.UNCLEAN;
+        if (condition.pending()) return Reason.NodeState.JOINING;
+        if (!condition.online()) return Reason.NodeState.OFFLINE;
+        if (condition.shuttingDown()) return Reason.NodeState.SHUTTING_DOWN;
+        if (condition.standbyOnFail()) return Reason.NodeState.STANDBY_AFTER_FAILURE;
+        return condition.standby() ? Reason.NodeState.STANDBY : Reason.NodeState.MAINTENANCE;
     }
 }

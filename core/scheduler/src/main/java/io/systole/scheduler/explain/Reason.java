@@ -137,7 +137,12 @@ public sealed interface Reason {
     /// @param detail which check has failed, and its words
     record Unhealthy(String resource, NodeName node, String detail) implements Reason {}
 
-    record ActiveTwice(String resource, List<NodeName> nodes) implements Reason {}
+    /// Its node has left the cluster without stopping it, and was not fenced.
+    ///
+    /// @param maintenance because that is in maintenance; otherwise fencing is disabled
+    record MayStillRun(String resource, NodeName node, boolean maintenance) implements Reason {}
+
+    record ActiveTwice(String resource, List<NodeName> nodes, boolean vm) implements Reason {}
 
     record DefinitionChanged(String resource) implements Reason {}
 
@@ -212,6 +217,19 @@ public sealed interface Reason {
     /// Constraints speak for the node, and the resource does not go there.
     record InVain(String resource, NodeName node, List<ScorePart> contributions)
             implements Reason {}
+
+    /// Constraints speak against the node on which it stays.
+    ///
+    /// @param otherContributions what outweighs them
+    record Overruled(
+            String resource,
+            NodeName node,
+            List<ScorePart> contributions,
+            List<ScorePart> otherContributions)
+            implements Reason {}
+
+    /// It can go to the node only when the partners have left that, and they wait for room as well.
+    record WaitsForRoom(String resource, NodeName node, List<String> partners) implements Reason {}
 
     /// The partner arrives, and was placed first.
     record RoomTaken(NodeName node, String partner) implements Reason {}
@@ -349,6 +367,11 @@ public sealed interface Reason {
         ROOM_LOAD_NAME,
         LOAD_NAME,
         NAME
+    }
+
+    /// Whether the resource stays although it should leave.
+    default boolean isHold() {
+        return this instanceof Kept || this instanceof WaitsForRoom;
     }
 
     /// Whether it is unknown where the resource runs, so that no change of the configuration helps.

@@ -2,7 +2,6 @@ package io.systole.scheduler.explain;
 
 import static java.util.stream.Collectors.joining;
 
-import io.systole.model.NodeName;
 import io.systole.model.Score;
 import io.systole.scheduler.migrationhistory.BlockedMigration;
 import io.systole.scheduler.observe.AlarmState;
@@ -101,7 +100,30 @@ final class ReasonText {
                     "%s is left alone: %s"
                             .formatted(it.resource(), it.detail().replaceFirst("\\.$", ""));
             case Reason.ActiveTwice it ->
-                    it.resource() + " is active in more than one place: " + list(it.nodes());
+                    it.resource()
+                            + " is active in more than one place: "
+                            + list(it.nodes())
+                            + (it.vm()
+                                    ? ". Its disk may be damaged. Usually libvirt's autostart has started the second copy"
+                                    : "");
+            case Reason.MayStillRun(var name, var node, var isInMaintenance) ->
+                    isInMaintenance
+                            ? "%s may still run on %s, which has left the cluster in maintenance"
+                                    .formatted(name, node)
+                            : "%s is lost, and %s may still run there, because fencing is disabled"
+                                    .formatted(node, name);
+            case Reason.Overruled(var name, var node, var against, var parts) ->
+                    "%s should not run on %s (%s), but %s"
+                            .formatted(
+                                    name,
+                                    node,
+                                    describe(against),
+                                    parts.isEmpty()
+                                            ? "no other host is better"
+                                            : "that is outweighed by " + describe(parts));
+            case Reason.WaitsForRoom(var name, var node, var partners) ->
+                    "%s and %s can't swap hosts: each needs the room that the other has, and %s has none to spare"
+                            .formatted(name, list(partners), node);
             case Reason.ChangeKept(var name, var confirmed) ->
                     confirmed
                             ? name
@@ -152,21 +174,11 @@ final class ReasonText {
                             .formatted(
                                     name,
                                     node,
-                                    parts.isEmpty()
-                                            ? ""
-                                            : " ("
-                                                    + list(
-                                                            parts.stream()
-                                                                    .map(ScorePart::describe)
-                                                                    .toList())
-                                                    + ")",
+                                    parts.isEmpty() ? "" : " (" + describe(parts) + ")",
                                     spared);
             case Reason.InVain(var name, var node, var parts) ->
                     "%s prefers %s (%s), but does not run there"
-                            .formatted(
-                                    name,
-                                    node,
-                                    list(parts.stream().map(ScorePart::describe).toList()));
+                            .formatted(name, node, describe(parts));
             case Reason.RoomTaken(var node, var partner) -> partner + " gets the room on " + node;
             case Reason.HigherPriority(var name, var node, var partner, var own, var other) ->
                     "%s (priority %d) gives way to %s (priority %d) on %s"
@@ -223,7 +235,7 @@ final class ReasonText {
             case Reason.Note(var name, var text) ->
                     "the latest request for " + name + " had the reason: " + text;
             case Reason.DrbdFence(var id, var node) ->
-                    "DRBD's fence handler set '%s' when replication broke, and removes it after a resync: the data on %s may be old"
+                    "DRBD's fence handler set '%s' when replication broke, and removes it after a resync: the data on %s may be old. Delete it only if the newer data is lost for good"
                             .formatted(id, node);
             case Reason.Rule(var id, var node, var applies, var rule, var until) ->
                     "the rule of '%s' (%s) %s to %s"
@@ -308,15 +320,16 @@ final class ReasonText {
     private static String outweighed(Reason.Outweighed it) {
         var sums = new ArrayList<String>();
         if (!it.otherContributions().isEmpty())
-            sums.add(sum(it.otherNode(), it.otherContributions()));
-        if (!it.contributions().isEmpty()) sums.add(sum(it.node(), it.contributions()));
-        return "%s prefers %s (score %s)".formatted(it.resource(), it.otherNode(), it.otherScore())
-                + " to %s (score %s)".formatted(it.node(), it.score())
+            sums.add(
+                    it.otherNode() + " has " + describe(ScorePart.merged(it.otherContributions())));
+        if (!it.contributions().isEmpty())
+            sums.add(it.node() + " has " + describe(ScorePart.merged(it.contributions())));
+        return "%s prefers %s to %s".formatted(it.resource(), it.otherNode(), it.node())
                 + (sums.isEmpty() ? "" : ": " + String.join("; ", sums));
     }
 
-    private static String sum(NodeName node, List<ScorePart> parts) {
-        return node + " has " + parts.stream().map(ScorePart::describe).collect(joining(", "));
+    private static String describe(List<ScorePart> parts) {
+        return list(parts.stream().map(ScorePart::describe).toList());
     }
 
     private static String tieBreak(Reason.TieBreak by) {

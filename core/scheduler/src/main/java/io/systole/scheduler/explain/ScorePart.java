@@ -5,6 +5,7 @@ import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.placement.NodeScores;
 import io.systole.scheduler.placement.ScoreContribution;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 
 /// One thing that speaks for a node, or against it.
@@ -13,6 +14,7 @@ import java.util.List;
 /// @param points what it adds to the score; −INFINITY is a ban
 public record ScorePart(Kind kind, String by, Score points) {
     static final String HEALTH = "node-health";
+    private static final String GROUP = "#group-members";
 
     public enum Kind {
         NODE("score of the node"),
@@ -50,8 +52,7 @@ public record ScorePart(Kind kind, String by, Score points) {
     /// `location 'loc1'`, `stickiness`; what is implied, as `colocation (group members)`.
     public String name() {
         if (by.equals(HEALTH)) return "node health";
-        if (kind == Kind.PARTNER && by.equals("#group-members"))
-            return "score of a later member of the group";
+        if (kind == Kind.PARTNER && by.equals(GROUP)) return "score of a later member of the group";
         if (kind == Kind.MIGRATION || kind == Kind.HOLD) return by;
         if (by.isEmpty() || kind == Kind.INSTANCE || kind == Kind.ROLE) return kind.words;
         return by.startsWith("#")
@@ -89,6 +90,21 @@ public record ScorePart(Kind kind, String by, Score points) {
 
     static Score sum(List<ScorePart> parts) {
         return parts.stream().map(ScorePart::points).reduce(Score.ZERO, Score::plus);
+    }
+
+    /// The stickiness that the later members of a group hand on is counted with that of the first.
+    static List<ScorePart> merged(List<ScorePart> parts) {
+        var own = parts.stream().filter(it -> it.kind == Kind.STICKINESS).findFirst();
+        var sums = new LinkedHashMap<ScorePart, Score>();
+        for (ScorePart part : parts) {
+            boolean isHandedOn =
+                    part.by.equals(GROUP)
+                            && own.filter(it -> it.points.equals(part.points)).isPresent();
+            sums.merge(isHandedOn ? own.orElseThrow() : part, part.points, Score::plus);
+        }
+        return sums.entrySet().stream()
+                .map(it -> new ScorePart(it.getKey().kind, it.getKey().by, it.getValue()))
+                .toList();
     }
 
     /// What constraints say for the node.

@@ -104,8 +104,7 @@ public final class ImpactAnalysis {
                 interruption.justification(),
                 because.apply(resource),
                 rules(interruption),
-                successor(resource),
-                List.of());
+                successor(resource));
     }
 
     /// The node on which another instance is promoted in its place.
@@ -197,10 +196,7 @@ public final class ImpactAnalysis {
                 .filter(hold -> staysInPlace(hold.resource()))
                 .map(hold ->
                         new HeldResource(
-                                hold.resource().id(),
-                                hold.node().name(),
-                                because.apply(hold),
-                                List.of()))
+                                hold.resource().id(), hold.node().name(), because.apply(hold)))
                 .toList();
     }
 

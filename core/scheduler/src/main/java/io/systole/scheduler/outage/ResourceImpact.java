@@ -26,7 +26,6 @@ public sealed interface ResourceImpact {
     /// @param because     why, as a sentence
     /// @param rules       ids of the constraints that force it, if any do
     /// @param promotedOn  the node that takes over its promoted role
-    /// @param avoidableBy what would avoid it; empty unless that has been simulated
     record Outage(
             String resource,
             boolean canMigrate,
@@ -37,33 +36,16 @@ public sealed interface ResourceImpact {
             Justification justification,
             String because,
             List<String> rules,
-            Optional<NodeName> promotedOn,
-            List<Fix> avoidableBy)
+            Optional<NodeName> promotedOn)
             implements ResourceImpact {
         public Outage {
             rules = List.copyOf(rules);
-            avoidableBy = List.copyOf(avoidableBy);
         }
 
         /// The resource where an interruption begins: the interrupted one, or one that it depends on.
         ///
         /// @param because the causes of what happens to it
         public record Root(String resource, String because) {}
-
-        public Outage avoidableBy(List<Fix> ways) {
-            return new Outage(
-                    resource,
-                    canMigrate,
-                    from,
-                    to,
-                    root,
-                    kind,
-                    justification,
-                    because,
-                    rules,
-                    promotedOn,
-                    ways);
-        }
 
         public Outage endingOn(Optional<NodeName> node) {
             return new Outage(
@@ -76,8 +58,7 @@ public sealed interface ResourceImpact {
                     justification,
                     because,
                     rules,
-                    promotedOn,
-                    avoidableBy);
+                    promotedOn);
         }
 
         /// Whether it has another cause than a failure or loss.

@@ -126,6 +126,13 @@ final class FailureCounts {
                 || !(name.contains("#migrate_to_") || name.contains("#migrate_from_"));
     }
 
+    /// A failure that blocks its resource never expires. That also holds for a failed migration that is not counted.
+    boolean isBlockingMigration(Primitive resource, Node node, HistoryEntry entry) {
+        return entry.task().isMigration()
+                && builder.inventoryBuilder.policy().has(Behavior.PROBE_AFTER_FAILED_MIGRATION)
+                && blocks(resource, node, Optional.of(entry));
+    }
+
     private Attributes on(Node node) {
         return attributes.computeIfAbsent(node, this::attributesOf);
     }

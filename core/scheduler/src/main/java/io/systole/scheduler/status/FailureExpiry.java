@@ -29,6 +29,7 @@ final class FailureExpiry {
     /// Whether the entry's failure no longer counts. Also requests that the fail count is cleared if necessary.
     boolean hasExpired(Primitive resource, NodeConditionBuilder node, HistoryEntry entry) {
         if (entry.status() == ExecutionStatus.NOT_INSTALLED.code()) return false;
+        if (counts.isBlockingMigration(resource, node.node, entry)) return false;
         boolean expired = false;
         int unexpired = 0;
         var judged = Optional.of(entry);

@@ -16,7 +16,6 @@ import io.systole.simulator.audit.AuditFinding.Effect;
 import io.systole.simulator.audit.AuditFinding.Tried;
 import io.systole.simulator.remedy.Advisor;
 import io.systole.simulator.remedy.Goal;
-import io.systole.simulator.remedy.Way;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -24,6 +23,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -32,7 +32,7 @@ import java.util.stream.Stream;
 /// Simulates the drain, the loss and the return of each host, and finds what goes worse than it need.
 ///
 /// @param policy   the one in force
-/// @param trials   one for each policy, event and host
+/// @param trials   one for each policy, event and host; none if the cluster recovers nothing as it is
 /// @param findings under the policy in force, the worst first
 /// @param absent   hosts that were not tried, because they are not in service
 /// @param down     resources of which the trials show nothing, because they should run and do not
@@ -71,6 +71,8 @@ public record Audit(
 
     public static Audit of(Cib cib, Policy policy, Instant present, Workers workers) {
         var events = new EventTrials(cib, present);
+        if (!events.canRecover(policy))
+            return new Audit(policy, List.of(), List.of(), List.of(), List.of());
         var ofHosts = new ArrayList<Supplier<List<Trial>>>();
         for (NodeName host : events.hosts(policy, true))
             ofHosts.add(() -> trialsOf(host, events, policy));
@@ -117,6 +119,19 @@ public record Audit(
     public List<Trial> trials(HostScenario event, Policy of) {
         return trials.stream()
                 .filter(trial -> trial.event() == event && trial.policy() == of)
+                .toList();
+    }
+
+    /// The surprises of a trial that a fix avoids. Only these are needless.
+    public List<Outage> avoidable(Trial trial) {
+        return trial.surprises().stream()
+                .filter(outage ->
+                        findings.stream()
+                                .anyMatch(it ->
+                                        it.remedy().isPresent()
+                                                && it.event() == trial.event()
+                                                && it.hosts().contains(trial.host())
+                                                && it.resources().contains(outage.resource())))
                 .toList();
     }
 
@@ -209,12 +224,12 @@ public record Audit(
                             origin.event(),
                             worst.getFirst().root(),
                             worst.getFirst().because(),
-                            List.of(worst.getFirst().because()),
+                            worst.getFirst().because(),
                             worst.stream().flatMap(it -> it.rules().stream()).distinct().toList(),
                             List.copyOf(byHost.keySet()),
                             harms.stream().map(Harm::resource).distinct().toList(),
                             origin.effect(),
-                            List.of()),
+                            Optional.empty()),
                     worst);
         }
 
@@ -222,28 +237,35 @@ public record Audit(
         AuditFinding advised(EventTrials events) {
             Trial trial = worst.getFirst().trial();
             Schedule schedule = events.schedule(trial.host(), trial.event(), trial.policy());
-            var advisor = Advisor.of(schedule);
+            var advisor = Advisor.of(events.present(trial.policy())).supposing(schedule);
             var goals = worst.stream().map(Harm::goal).toList();
-            var tried = new ArrayList<Tried>();
-            for (Way way : advisor.advise(new Goal.All(goals), Set.of(trial.host())).ways())
-                tried.add(new Tried(way, goals.size(), goals.size()));
-            if (tried.isEmpty() && goals.size() > 1)
-                for (Way way : advisor.advise(goals.getLast(), Set.of(trial.host())).ways()) {
-                    var plan = way.appliedTo(schedule.input()).schedule().explanation();
-                    tried.add(
-                            new Tried(
-                                    way,
-                                    (int) goals.stream().filter(goal -> goal.isMet(plan)).count(),
-                                    goals.size()));
-                }
+            var given = Set.of(trial.host());
+            Optional<Tried> tried =
+                    advisor.fix(new Goal.All(goals), given)
+                            .or(() ->
+                                    goals.size() > 1
+                                            ? advisor.fix(goals.getLast(), given)
+                                            : Optional.empty())
+                            .map(fix -> {
+                                var plan = fix.appliedTo(schedule.input()).schedule().explanation();
+                                return new Tried(
+                                        fix,
+                                        fix.goal() instanceof Goal.All
+                                                ? goals.size()
+                                                : (int)
+                                                        goals.stream()
+                                                                .filter(it -> it.isMet(plan))
+                                                                .count(),
+                                        goals.size());
+                            });
             return finding.with(causes(schedule, trial.host()), tried);
         }
 
         /// Without the event itself, and without what only follows from it.
-        private List<String> causes(Schedule schedule, NodeName host) {
+        private String causes(Schedule schedule, NodeName host) {
             List<Cause> all = worst.getFirst().goal().causes(schedule.explanation());
             var left = withoutEvent(all, host);
-            return left.isEmpty() ? finding.causes() : Cause.sentences(left);
+            return left.isEmpty() ? finding.cause() : Cause.inBrief(left);
         }
 
         private static List<Cause> withoutEvent(List<Cause> causes, NodeName host) {

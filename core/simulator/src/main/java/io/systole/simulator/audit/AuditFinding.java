@@ -1,30 +1,31 @@
 package io.systole.simulator.audit;
 
 import io.systole.model.NodeName;
-import io.systole.simulator.remedy.Way;
+import io.systole.simulator.remedy.Fix;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 
 /// Interruptions that begin with the same resource, on any host.
 ///
 /// @param root      the resource with which they begin, without an instance number
 /// @param because   the causes, for the first of the resources
-/// @param causes    the same as sentences, without the event itself
+/// @param cause     the same without the event itself
 /// @param rules      the constraints through which the others follow
 /// @param hosts     the hosts whose drain or loss causes them
 /// @param resources the resources that would be interrupted
 /// @param effect    what becomes of them
-/// @param remedies  what would avoid them, the best first
+/// @param remedy    what would avoid them
 public record AuditFinding(
         HostScenario event,
         String root,
         String because,
-        List<String> causes,
+        String cause,
         List<String> rules,
         List<NodeName> hosts,
         List<String> resources,
         Effect effect,
-        List<Tried> remedies) {
+        Optional<Tried> remedy) {
     /// The mildest first.
     public enum Effect {
         RESTART,
@@ -44,14 +45,12 @@ public record AuditFinding(
                     .reversed();
 
     public AuditFinding {
-        causes = List.copyOf(causes);
         rules = List.copyOf(rules);
         hosts = List.copyOf(hosts);
         resources = List.copyOf(resources);
-        remedies = List.copyOf(remedies);
     }
 
-    AuditFinding with(List<String> found, List<Tried> tried) {
+    AuditFinding with(String found, Optional<Tried> tried) {
         return new AuditFinding(
                 event, root, because, found, rules, hosts, resources, effect, tried);
     }
@@ -60,5 +59,5 @@ public record AuditFinding(
     ///
     /// @param avoided how many interruptions it avoids, in the trial with the most of them
     /// @param of      how many there are without it
-    public record Tried(Way remedy, int avoided, int of) {}
+    public record Tried(Fix fix, int avoided, int of) {}
 }

@@ -41,7 +41,8 @@ final class EventTrials {
             var known =
                     outcomes.stream()
                             .filter(it ->
-                                    it.disturbed() && !(it.healthy() && it.before().contains(host)))
+                                    it.disturbed()
+                                            && !(it.healthy() && it.before().equals(List.of(host))))
                             .map(Outcome::resource)
                             .collect(Collectors.toSet());
             return outages.stream().filter(it -> !known.contains(it.resource())).toList();
@@ -60,6 +61,22 @@ final class EventTrials {
 
     private Baseline anyway(Policy policy) {
         return Objects.requireNonNull(anyway.get(policy));
+    }
+
+    /// In maintenance mode, without quorum or without a fence device, each trial would only show that again.
+    boolean canRecover(Policy policy) {
+        Observation state = anyway(policy).state();
+        return !state.isInMaintenanceMode()
+                && (cib.hasQuorum()
+                        || state.option("no-quorum-policy")
+                                .filter("ignore"::equalsIgnoreCase)
+                                .isPresent())
+                && (!state.isFencingEnabled() || state.configured().hasFenceDevice());
+    }
+
+    /// The plan without an event.
+    Schedule present(Policy policy) {
+        return Simulation.schedule(cib, List.of(), policy, present);
     }
 
     /// What should run, and has no copy that runs both now and after the plan that is due.
@@ -167,8 +184,7 @@ final class EventTrials {
                 for (Why why : schedule.explanation().why(it.resource()))
                     stays.put(
                             it.resource(),
-                            new HeldResource(
-                                    it.resource(), host, Cause.inBrief(why.causes()), List.of()));
+                            new HeldResource(it.resource(), host, Cause.inBrief(why.causes())));
         return List.copyOf(stays.values());
     }
 }

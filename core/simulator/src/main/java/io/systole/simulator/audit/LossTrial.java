@@ -16,6 +16,7 @@ import io.systole.simulator.TransitionForecast;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -51,6 +52,16 @@ public record LossTrial(List<Outage> outages, List<Trial.Unpromoted> unpromoted)
                 List.copyOf(outages.values()), Trial.Unpromoted.among(promoted, forecast));
     }
 
+    /// The impact of the first plan after hosts were lost, with all that ran on them. Each command counts these outages.
+    public static ImpactReport impact(Schedule plan, Observation before) {
+        ImpactReport impact = plan.impact();
+        var all = new LinkedHashSet<>(impact.impacts());
+        for (NodeName host : before.nodes())
+            if (plan.explanation().isLost(host))
+                all.addAll(firstOutages(host, plan, before).values());
+        return new ImpactReport(List.copyOf(all), impact.stays(), impact.doubts());
+    }
+
     private static Map<String, Outage> firstOutages(
             NodeName host, Schedule plan, Observation before) {
         var outages = new LinkedHashMap<String, Outage>();
@@ -83,8 +94,7 @@ public record LossTrial(List<Outage> outages, List<Trial.Unpromoted> unpromoted)
                 Justification.FORCED,
                 because,
                 List.of(),
-                Optional.empty(),
-                List.of());
+                Optional.empty());
     }
 
     /// Instances of clones and the connection to a remote node are lost with their host anyway.

@@ -1,4 +1,19 @@
 package io.systole.simulator.remedy;
 
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
 /// An answer, and what would change it.
-public record Advised<T>(T answer, Advice advice) {}
+///
+/// @param outlook for a resource in maintenance: what happens when that ends, as a sentence
+public record Advised<T>(T answer, Optional<Fix> fix, Optional<String> outlook) {
+    public Advised(T answer, Optional<Fix> fix) {
+        this(answer, fix, Optional.empty());
+    }
+
+    /// The fix, then the outlook.
+    public List<String> sentences() {
+        return Stream.concat(fix.map(Fix::advice).stream(), outlook.stream()).toList();
+    }
+}

@@ -6,24 +6,25 @@ import io.systole.model.Role;
 import io.systole.scheduler.Schedule;
 import io.systole.scheduler.explain.Cause;
 import io.systole.scheduler.explain.Explanation;
-import io.systole.scheduler.explain.NodeChoice;
 import io.systole.scheduler.explain.Outcome;
 import io.systole.scheduler.explain.Reason;
 import io.systole.scheduler.explain.ResourceChange;
 import io.systole.scheduler.explain.Why;
 import io.systole.scheduler.explain.WhyNot;
-import io.systole.scheduler.outage.Fix;
 import io.systole.scheduler.outage.HeldResource;
-import io.systole.scheduler.outage.ImpactReport;
-import io.systole.scheduler.outage.ResourceImpact.Outage;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/// Finds what would change a plan. All advice that Systole gives about plans comes from here, and has been tried on a copy.
+/// Finds what would change a plan. All advice to change the cluster comes from here, and has passed the [RemedyGate].
 ///
 /// A trial costs as much as a decision, so the larger the cluster, the fewer there are. For one thread.
 public final class Advisor {
@@ -40,24 +41,42 @@ public final class Advisor {
     private final Explanation plan;
     private final Configured configured;
     private final Trials trials;
+    private final RemedyGate gate;
     private final int budget;
     private final Set<NodeName> occupied;
-    private final Map<Goal, Advice> known = new HashMap<>();
+    private final Map<List<Object>, Optional<Fix>> known = new HashMap<>();
 
-    private Advisor(Schedule schedule) {
-        this.schedule = schedule;
+    private Advisor(Trials trials, RemedyGate gate) {
+        this.trials = trials;
+        this.gate = gate;
+        this.schedule = trials.original();
         this.plan = schedule.explanation();
         this.configured = new Configured(schedule);
         var outcomes = plan.outcomes();
-        int resources = outcomes.size();
         this.occupied =
                 outcomes.stream().flatMap(it -> it.before().stream()).collect(Collectors.toSet());
-        this.trials = new Trials(schedule.input(), resources);
-        this.budget = Math.clamp(WORK / Math.max(1, resources), FEWEST_PLANS, MOST_PLANS);
+        this.budget = Math.clamp(WORK / Math.max(1, outcomes.size()), FEWEST_PLANS, MOST_PLANS);
     }
 
     public static Advisor of(Schedule schedule) {
-        return new Advisor(schedule);
+        var trials = new Trials(schedule);
+        return new Advisor(trials, new RemedyGate(trials, trials));
+    }
+
+    public Schedule schedule() {
+        return schedule;
+    }
+
+    /// For a plan after an event that has not happened, such as a drain. A fix is applied to the cluster as it is, so it has to pass
+    /// the gate there as well.
+    public Advisor supposing(Schedule other) {
+        var supposed = new Trials(other);
+        return new Advisor(supposed, new RemedyGate(trials, supposed));
+    }
+
+    /// With all other hosts in service.
+    public Advisor supposingDrain(NodeName host) {
+        return supposing(trials.drains().plan(schedule.input(), host));
     }
 
     /// What happens to a resource and its parts, why, and what would fix it if something is wrong.
@@ -66,7 +85,7 @@ public final class Advisor {
     }
 
     public Advised<Why> advised(Why why) {
-        return new Advised<>(why, goal(why).map(this::advise).orElse(Advice.NONE));
+        return new Advised<>(why, goal(why).flatMap(this::fix), outlook(why));
     }
 
     /// Empty if there is no such resource or node.
@@ -76,61 +95,25 @@ public final class Advisor {
                         new Advised<>(
                                 it,
                                 it.verdict().isThere()
-                                        ? Advice.NONE
-                                        : advise(new Goal.RunsOn(resource, node))));
+                                        ? Optional.empty()
+                                        : fix(new Goal.RunsOn(resource, node))));
     }
 
-    /// How the places were chosen; for a single resource without a problem, also what brings it to the next best node.
-    public List<Advised<NodeChoice>> choices(String resource) {
-        var whys = plan.why(resource);
-        boolean isHealthy =
-                whys.size() == 1
-                        && whys.getFirst().outcome().change().isEmpty()
-                        && goal(whys.getFirst()).isEmpty();
-        return plan.choices(resource).stream()
-                .map(choice ->
-                        new Advised<>(
-                                choice,
-                                choice.alternative()
-                                        .filter(_ -> isHealthy)
-                                        .map(it -> advise(new Goal.RunsOn(resource, it.node())))
-                                        .orElse(Advice.NONE)))
-                .toList();
+    /// What avoids the outage of a resource, or lets it go if it is held.
+    public Optional<Fix> fix(String resource) {
+        if (left() <= 0) return Optional.empty();
+        return plan.why(resource).stream()
+                .findFirst()
+                .flatMap(this::goal)
+                .flatMap(goal -> fix(goal, occupied));
     }
 
-    /// The impact of a plan, with what avoids its outages and what lets held resources go.
-    public static ImpactReport impact(Schedule schedule) {
-        ImpactReport impact = schedule.impact();
-        if (impact.outages().isEmpty() && impact.stays().isEmpty()) return impact;
+    /// The held resources, with what lets them go.
+    public static List<Advised<HeldResource>> stays(Schedule schedule) {
+        if (schedule.stays().isEmpty()) return List.of();
         var advisor = of(schedule);
-        var stays = advisor.advised(impact.stays());
-        return new ImpactReport(
-                impact.impacts().stream()
-                        .map(it ->
-                                it instanceof Outage outage
-                                        ? outage.avoidableBy(advisor.fixes(outage.resource()))
-                                        : it)
-                        .toList(),
-                stays,
-                impact.doubts());
-    }
-
-    /// Only the held resources of that.
-    public static List<HeldResource> stays(Schedule schedule) {
-        return schedule.stays().isEmpty()
-                ? List.of()
-                : of(schedule).advised(schedule.impact().stays());
-    }
-
-    private List<HeldResource> advised(List<HeldResource> stays) {
-        return stays.stream()
-                .map(it ->
-                        new HeldResource(
-                                it.resource(),
-                                it.node(),
-                                it.because(),
-                                fixes(it.resource()),
-                                kind(it)))
+        return schedule.impact().stays().stream()
+                .map(it -> new Advised<>(it.ofKind(advisor.kind(it)), advisor.fix(it.resource())))
                 .toList();
     }
 
@@ -143,36 +126,67 @@ public final class Advisor {
         return kinds.size() > 1 ? String.join(" ", kinds) : held.kind();
     }
 
-    private List<Fix> fixes(String resource) {
-        if (left() <= 0) return List.of();
-        Advice advice =
-                plan.why(resource).stream()
-                        .findFirst()
-                        .flatMap(this::goal)
-                        .map(goal -> advise(goal, occupied))
-                        .orElse(Advice.NONE);
-        return advice.ways().stream().map(advice::fix).toList();
-    }
-
-    public Advice advise(Goal goal) {
+    public Optional<Fix> fix(Goal goal) {
         boolean isAboutLeaving = goal.isToSpare() || goal instanceof Goal.Leaves;
-        return known.computeIfAbsent(goal, _ -> advise(goal, isAboutLeaving ? occupied : Set.of()));
+        return fix(goal, isAboutLeaving ? occupied : Set.of());
     }
 
     /// @param given nodes whose drain or loss is the premise of the question: to undo that is no answer
-    public Advice advise(Goal goal, Set<NodeName> given) {
-        if (goal.isMet(plan)) return Advice.NONE;
-        boolean isDown =
-                given.isEmpty() && (goal instanceof Goal.Runs || goal instanceof Goal.Promoted);
-        var gate = new RemedyGate(configured, plan.constraintEffects(), isDown);
-        return new WaySearch(
-                        schedule,
-                        trials,
-                        goal,
-                        tried -> new RemedyFinder(configured, tried, goal, given),
-                        gate,
-                        Math.min(budget, left()))
-                .run();
+    public Optional<Fix> fix(Goal goal, Set<NodeName> given) {
+        if (goal.isMet(plan)) return Optional.empty();
+        return known.computeIfAbsent(
+                List.of(goal, given),
+                _ ->
+                        new FixSearch(
+                                        trials,
+                                        gate,
+                                        goal,
+                                        tried -> new RemedyFinder(configured, tried, goal, given),
+                                        Math.min(budget, left()))
+                                .run());
+    }
+
+    /// Puts a change through the gate that a check proposes for its own reasons.
+    public Optional<Fix> check(Function<Remedies, Stream<Remedy>> proposal) {
+        return check(Goal.NONE, proposal);
+    }
+
+    public Optional<Fix> check(Goal goal, Function<Remedies, Stream<Remedy>> proposal) {
+        return gate.pass(goal, proposal.apply(new Remedies(configured)).toList());
+    }
+
+    /// What a change would bring about, whether or not it may be advised: `n1 is fenced, erp starts on n2`. Empty if nothing.
+    public Optional<String> preview(Function<Remedies, Stream<Remedy>> proposal) {
+        return preview(proposal.apply(new Remedies(configured)).toList(), _ -> true);
+    }
+
+    private Optional<String> preview(List<Remedy> remedies, Predicate<Outcome> which) {
+        var parts = new ArrayList<String>();
+        trials.fenced(remedies).forEach(it -> parts.add(it + " is fenced"));
+        var changes =
+                trials.changes(remedies).stream()
+                        .filter(which)
+                        .sorted(Comparator.comparing(it -> !it.disturbed()))
+                        .toList();
+        if (!changes.isEmpty()) parts.add(Consequences.clauses(changes));
+        return Optional.of(String.join(", ", parts)).filter(it -> !it.isEmpty());
+    }
+
+    /// For a resource that runs in maintenance.
+    private Optional<String> outlook(Why why) {
+        Outcome own = why.outcome();
+        var ends =
+                why.causes().stream()
+                        .filter(it ->
+                                it.reason() instanceof Reason.Unmanaged left && left.maintenance())
+                        .map(it ->
+                                new RemedyFinder(configured, schedule, Goal.NONE, Set.of())
+                                        .of(List.of(it)))
+                        .findFirst()
+                        .orElse(List.of());
+        if (ends.isEmpty() || own.before().isEmpty() || left() <= 0) return Optional.empty();
+        return preview(ends, it -> it.name().equals(own.name()) && it.before().equals(own.before()))
+                .map("When the maintenance ends, %s."::formatted);
     }
 
     private int left() {
@@ -196,7 +210,10 @@ public final class Advisor {
                     && (plan.isDrained(node)
                             || (it.healthy() && it.isStuck() && !it.is(ResourceChange.Verb.PROMOTE))
                             || (it.change().isEmpty()
-                                    && reasons.stream().anyMatch(Reason.Kept.class::isInstance))))
+                                    && Cause.reasons(why.causes()).stream().anyMatch(Reason::isHold)
+                                    && reasons.stream()
+                                            .anyMatch(own ->
+                                                    own.isHold() || own instanceof Reason.InVain))))
                 return Optional.of(new Goal.Leaves(name, node));
         if (!it.healthy()) return Optional.of(new Goal.Runs(name, Goal.Runs.count(all) + 1));
         if (it.role() == Role.UNPROMOTED

@@ -17,6 +17,9 @@ public sealed interface Change {
             case OptionalOrder it -> Optional.of(it.id());
             case FiniteScore it -> Optional.of(it.id());
             case Meta _,
+                    Parameter _,
+                    MigrationTimeout _,
+                    WithoutOption _,
                     ResourceDefault _,
                     Option _,
                     Location _,
@@ -33,6 +36,13 @@ public sealed interface Change {
     }
 
     record Meta(String resource, String name, String value) implements Change {}
+
+    record Parameter(String resource, String name, String value) implements Change {}
+
+    /// @param id of the operation, which is made if there is none
+    record MigrationTimeout(String resource, String id, String timeout) implements Change {}
+
+    record WithoutOption(String name) implements Change {}
 
     record ResourceDefault(String name, String value) implements Change {}
 

@@ -27,6 +27,28 @@ final class ChangedDocument {
                             "resources",
                             it -> it.id().equals(resource),
                             it -> pair(it, "meta_attributes", name, value));
+            case Change.Parameter(var resource, var name, var value) ->
+                    within(
+                            root,
+                            "resources",
+                            it -> it.id().equals(resource),
+                            it -> pair(it, "instance_attributes", name, value));
+            case Change.MigrationTimeout(var resource, var id, var timeout) -> {
+                var made = Element.of("op", "id", id, "name", "migrate_to", "interval", "0");
+                UnaryOperator<Element> set =
+                        all -> Edit.childWithId(all, made, op -> op.with("timeout", timeout));
+                yield within(
+                        root,
+                        "resources",
+                        it -> it.id().equals(resource),
+                        it -> it.changingChild("operations", set));
+            }
+            case Change.WithoutOption(var name) ->
+                    within(
+                            root,
+                            "crm_config",
+                            it -> it.is("cluster_property_set"),
+                            it -> Edit.withoutPair(it, name));
             case Change.ResourceDefault(var name, var value) ->
                     section(root, "rsc_defaults", it -> pair(it, "meta_attributes", name, value));
             case Change.Option(var name, var value) ->

@@ -6,6 +6,7 @@ import io.systole.cib.config.RemoteNodes;
 import io.systole.cib.config.RequestedLocation;
 import io.systole.cib.config.ResourceDefinition.GroupDefinition;
 import io.systole.cib.config.ResourceTree;
+import io.systole.cib.config.Sbd;
 import io.systole.cib.document.Element;
 import io.systole.model.LenientParser;
 import io.systole.model.NodeName;
@@ -45,6 +46,11 @@ final class Configured {
                 .isPresent();
     }
 
+    /// Whatever `no-quorum-policy` says.
+    boolean resetsWithoutQuorum() {
+        return Sbd.of(cib.root()) == Sbd.WATCHDOG_ONLY;
+    }
+
     boolean isVm(String name) {
         return effective.isVm(name);
     }
@@ -57,6 +63,19 @@ final class Configured {
 
     Optional<Element> constraint(String id) {
         return section("constraints").filter(it -> it.id().equals(id)).findFirst();
+    }
+
+    /// The members of an ordering's sets that wait for another one.
+    List<String> laterInSets(Element order) {
+        var sets = order.children("resource_set").toList();
+        if (sets.isEmpty()) return List.of();
+        Element first = sets.getFirst();
+        boolean isSequential = LenientParser.isTrue(first.attribute("sequential", "true"));
+        return sets.stream()
+                .flatMap(it -> it.children("resource_ref"))
+                .skip(isSequential ? 1 : first.children("resource_ref").count())
+                .map(Element::id)
+                .toList();
     }
 
     /// The ids of the constraints that moves, bans and pins of the resource have left.

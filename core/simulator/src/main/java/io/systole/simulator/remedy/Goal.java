@@ -8,6 +8,7 @@ import io.systole.scheduler.explain.Outcome;
 import io.systole.scheduler.explain.Reason;
 import io.systole.scheduler.explain.WhyNot;
 import java.util.List;
+import java.util.Optional;
 
 /// What a remedy has to bring about. Instances of a clone may swap their numbers from plan to plan, so goals go by plain names.
 public sealed interface Goal {
@@ -34,7 +35,7 @@ public sealed interface Goal {
     /// What runs on that node now is neither stopped nor demoted.
     record Spared(String resource, NodeName node) implements Goal {}
 
-    /// It is gone from that node, and runs on another.
+    /// It is gone from that node, and runs on another unless its `on-drain` is `stop`.
     record Leaves(String resource, NodeName node) implements Goal {}
 
     /// It runs well, and no preference of it is left unmet.
@@ -43,6 +44,9 @@ public sealed interface Goal {
     record Stopped(String resource) implements Goal {}
 
     record All(List<Goal> goals) implements Goal {}
+
+    /// For a change that is advised for its own sake.
+    Goal NONE = new All(List.of());
 
     /// How advice begins.
     default String purpose() {
@@ -78,8 +82,11 @@ public sealed interface Goal {
             case Spared _ ->
                     !outcomes.isEmpty()
                             && outcomes.stream().allMatch(it -> it.healthy() && !it.disturbed());
-            case Leaves(_, var node) ->
-                    outcomes.stream().anyMatch(Outcome::healthy)
+            case Leaves(var name, var node) ->
+                    (outcomes.stream().anyMatch(Outcome::healthy)
+                                    || plan.observation()
+                                            .metaAttribute(name, "on-drain")
+                                            .equals(Optional.of("stop")))
                             && outcomes.stream().noneMatch(it -> it.after().contains(node));
             case Stopped _ -> outcomes.stream().allMatch(it -> it.after().isEmpty());
             case AsPreferred _ ->

@@ -16,14 +16,16 @@ import io.systole.model.XmlText;
 import io.systole.scheduler.explain.Reason;
 import io.systole.simulator.Modification;
 import io.systole.simulator.remedy.Remedy.Harm;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Each kind of remedy, with its words and its commands. A stream is empty where no command would take the name.
-final class Remedies {
+/// Each kind of remedy, with its words and its commands. A stream is empty where no command would take the name. Outside
+/// this package they are proposals for [Advisor#check].
+public final class Remedies {
     private final Configured configured;
 
     Remedies(Configured configured) {
@@ -40,6 +42,10 @@ final class Remedies {
     }
 
     // ---- Settings.
+
+    public Stream<Remedy> meta(String resource, String name, String value) {
+        return meta(resource, name, value, Harm.SETTING);
+    }
 
     Stream<Remedy> meta(String resource, String name, String value, Harm harm) {
         String own =
@@ -70,6 +76,50 @@ final class Remedies {
                                     usual.pacemaker()),
                             new Change.Meta(it.id(), name, value));
                 });
+    }
+
+    public Stream<Remedy> fenceParameter(String device, String name, String value) {
+        return of(
+                "set %s=%s on %s".formatted(name, value, device),
+                Harm.SETTING,
+                new Commands(
+                                "",
+                                "pcs stonith update {0} {1}={2}",
+                                "crm resource param {0} set {1} {2}",
+                                "crm_resource --resource {0} --set-parameter {1} --parameter-value {2}")
+                        .with(device, name, value),
+                new Change.Parameter(device, name, value));
+    }
+
+    /// @param id of the operation `migrate_to`
+    public Stream<Remedy> migrationTimeout(String resource, String id, Duration limit) {
+        String timeout = limit.toSeconds() + "s";
+        String xml =
+                "<primitive id=\"%s\"><operations><op id=\"%s\" name=\"migrate_to\" interval=\"0\" timeout=\"%s\"/></operations></primitive>"
+                        .formatted(XmlText.escaped(resource), XmlText.escaped(id), timeout);
+        return of(
+                "raise the timeout to " + timeout,
+                Harm.SETTING,
+                Commands.of("cibadmin --modify --allow-create --scope resources --xml-text {0}")
+                        .with(xml),
+                new Change.MigrationTimeout(resource, id, timeout));
+    }
+
+    public Stream<Remedy> option(String name, String value) {
+        return option(name, value, Harm.SETTING);
+    }
+
+    public Stream<Remedy> withoutOption(String name) {
+        return of(
+                "remove the cluster option " + name,
+                Harm.NONE,
+                new Commands(
+                                "",
+                                "pcs property unset {0}",
+                                "",
+                                "crm_attribute --type crm_config --name {0} --delete")
+                        .with(name),
+                new Change.WithoutOption(name));
     }
 
     static Stream<Remedy> resourceDefault(String name, String value) {
@@ -181,6 +231,23 @@ final class Remedies {
                 new Change.WithoutConstraint(request.id()));
     }
 
+    /// All pins and bans of the resource.
+    public Stream<Remedy> unpin(String resource) {
+        return deleteAll(
+                "unpin " + resource,
+                new Commands("systole unpin {0}", "", "", "").with(resource),
+                configured.requests(resource));
+    }
+
+    public Stream<Remedy> clearExpired(List<String> ids) {
+        return deleteAll("remove them", Commands.of("crm_resource --clear --expired"), ids);
+    }
+
+    private static Stream<Remedy> deleteAll(String action, Commands commands, List<String> ids) {
+        return ids.stream()
+                .flatMap(id -> of(action, Harm.NONE, commands, new Change.WithoutConstraint(id)));
+    }
+
     Stream<Remedy> move(String resource, NodeName node, boolean isLive) {
         String verb = isLive ? "migrate" : "relocate";
         return movable(resource, node)
@@ -267,6 +334,30 @@ final class Remedies {
                 new Change.CleanUp(resource, node));
     }
 
+    /// On all nodes.
+    public Stream<Remedy> cleanUp(String resource) {
+        var commands = new Commands("systole cleanup {0}", "", "", "").with(resource);
+        return configured.hosts().stream()
+                .flatMap(node ->
+                        of(
+                                "clean up " + resource,
+                                Harm.NONE,
+                                commands,
+                                new Change.CleanUp(resource, node)));
+    }
+
+    public Stream<Remedy> undrain(List<NodeName> hosts) {
+        String names = hosts.stream().map(NodeName::value).collect(joining(" "));
+        var commands = new Commands("systole undrain " + names, "", "", "");
+        return hosts.stream()
+                .flatMap(it ->
+                        of(
+                                "end the drain",
+                                Harm.NONE,
+                                commands,
+                                new Change.Attribute(it, "standby", "off")));
+    }
+
     static Stream<Remedy> ticket(String ticket, boolean isStandby) {
         var event =
                 new Modification.Ticket(
@@ -330,8 +421,16 @@ final class Remedies {
                         : hosts.stream().map(NodeName::value).collect(joining(" and "));
         return byHand(
                 "bring " + names + " back into the cluster" + (isQuorum ? ", for the quorum" : ""),
-                Harm.NONE,
+                Harm.SETTING,
                 new Change.Events(events));
+    }
+
+    /// For a host that has left the cluster in maintenance, with its resources running.
+    static Stream<Remedy> rejoin(NodeName host) {
+        return byHand(
+                "start Pacemaker on " + host,
+                Harm.NONE,
+                new Change.Events(List.of(new Modification.NodeUp(host.value()))));
     }
 
     static Stream<Remedy> confirmOff(NodeName host) {

@@ -1,6 +1,7 @@
 package io.systole.simulator.remedy;
 
 import io.systole.model.Commands;
+import io.systole.model.NameList;
 import java.util.List;
 
 /// One thing that a person may do, and what it changes in the document.
@@ -46,12 +47,58 @@ public record Remedy(String action, Harm harm, String condition, Commands comman
         return commands.equals(Commands.NONE);
     }
 
-    /// Equal for remedies that count as one step: the same setting for several resources, or several orderings made optional.
+    /// Whether its simulation takes for granted that something is repaired.
+    boolean assumesRepair() {
+        return (isRepair() && !(change instanceof Change.Later))
+                || change instanceof Change.CleanUp;
+    }
+
+    /// Whether it only puts a host back in service.
+    boolean returnsHost() {
+        return change instanceof Change.Attribute it
+                ? it.name().equals("standby")
+                : isRepair() && change instanceof Change.Events;
+    }
+
+    /// Equal for remedies that count as one step: the same setting for several resources, several orderings made optional, or the
+    /// capacities of one host.
     Object step() {
         return switch (change) {
-            case Change.Meta it -> List.of(it.name(), it.value());
+            case Change.Meta it -> List.of(it.name(), it.value(), harm);
             case Change.OptionalOrder _ -> List.of(Change.OptionalOrder.class, harm);
+            case Change.Capacity it -> it.node();
             case Change other -> other;
+        };
+    }
+
+    /// A step has one remedy for each subject.
+    Object subject() {
+        return change instanceof Change.Capacity it ? it.name() : change;
+    }
+
+    /// The same change of several resources or orderings is named once.
+    static String action(List<Remedy> step) {
+        Remedy first = step.getFirst();
+        var changes = step.stream().map(Remedy::change).toList();
+        return switch (first.change) {
+            case Change.Meta meta ->
+                    "set %s=%s on %s"
+                            .formatted(
+                                    meta.name(),
+                                    meta.value(),
+                                    NameList.and(
+                                            changes.stream()
+                                                    .map(it -> ((Change.Meta) it).resource())
+                                                    .toList()));
+            case Change.OptionalOrder _ when step.size() > 1 ->
+                    "make the orderings %s optional"
+                            .formatted(
+                                    NameList.and(
+                                            changes.stream()
+                                                    .flatMap(it -> it.constraint().stream())
+                                                    .map("'%s'"::formatted)
+                                                    .toList()));
+            default -> NameList.and(step.stream().map(Remedy::action).distinct().toList());
         };
     }
 }

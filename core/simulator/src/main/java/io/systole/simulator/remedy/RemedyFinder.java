@@ -1,6 +1,7 @@
 package io.systole.simulator.remedy;
 
 import io.systole.cib.config.RequestedLocation;
+import io.systole.model.NameList;
 import io.systole.model.NodeName;
 import io.systole.model.Policy;
 import io.systole.model.Role;
@@ -21,7 +22,6 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -58,28 +58,37 @@ final class RemedyFinder {
         return Stream.of(
                         causes.stream().flatMap(Cause::all).flatMap(this::of),
                         stayInsteadOfStopping(),
+                        stopInsteadOfStaying(Cause.reasons(causes)),
                         when(mayChangePolicy, Remedies.continuity()))
                 .flatMap(Function.identity())
                 .distinct()
                 .toList();
     }
 
-    /// What may work in place of the deletion of a constraint.
-    Optional<Remedy> milder(Remedy remedy) {
-        if (!(remedy.change() instanceof Change.WithoutConstraint(var id))) return Optional.empty();
-        return configured.constraint(id).stream()
-                .flatMap(it -> {
-                    boolean isNegative = it.attribute("score", "").startsWith("-");
-                    if (it.is("rsc_colocation"))
-                        return when(isNegative, remedies.finite(id, PREFER_APART));
-                    return it.is("rsc_location")
-                            ? when(
-                                    !isNegative && remedy.harm() != Harm.NONE,
-                                    remedies.finite(id, MILD_PREFERENCE))
-                            : remedies.optional(id, remedy.harm());
-                })
-                .findFirst()
-                .map(it -> it.provided(remedy.condition()));
+    /// For a resource that keeps a host from being emptied because no other host can run it. If only room is lacking, more room is
+    /// the milder way.
+    private Stream<Remedy> stopInsteadOfStaying(List<Reason> reasons) {
+        boolean isConfined =
+                reasons.stream()
+                        .anyMatch(it ->
+                                it instanceof Reason.NotNamed
+                                        || it instanceof Reason.Confined
+                                        || (it instanceof Reason.Banned ban
+                                                && ban.by().isConstraint()));
+        if (!isConfined && reasons.stream().noneMatch(Reason.NoRoom.class::isInstance))
+            return Stream.empty();
+        return goal.outcomes(plan).stream()
+                .filter(it ->
+                        policy == Policy.CONTINUITY
+                                && it.after().stream().anyMatch(plan::isDrained))
+                .flatMap(it ->
+                        provided(
+                                "if it may be down while its host is drained",
+                                remedies.meta(
+                                        it.name(),
+                                        "on-drain",
+                                        "stop",
+                                        isConfined ? Harm.RELAXATION : Harm.RISK)));
     }
 
     /// For a resource that a drain stops because no other host may run it.
@@ -93,7 +102,7 @@ final class RemedyFinder {
                 .flatMap(it ->
                         provided(
                                 "if it must keep running",
-                                remedies.meta(it.name(), "on-drain", "stay", Harm.SETTING)));
+                                remedies.meta(it.name(), "on-drain", "stay")));
     }
 
     private Stream<Remedy> of(Cause cause) {
@@ -144,8 +153,13 @@ final class RemedyFinder {
                             policy == Policy.CONTINUITY && configured.isVm(name),
                             provided(
                                     "if the change can wait for its next start",
-                                    remedies.meta(name, "on-change", "keep", Harm.SETTING)));
-            case Reason.NotLive it -> when(it.unset(), ofColdMove(it.resource()));
+                                    remedies.meta(name, "on-change", "keep")));
+            case Reason.NotLive it ->
+                    when(
+                            it.unset(),
+                            provided(
+                                    "if its hosts can migrate it live",
+                                    remedies.meta(it.resource(), "allow-migrate", "true")));
             case Reason.Spared(var other) ->
                     when(
                             other.healthy()
@@ -153,7 +167,7 @@ final class RemedyFinder {
                                     && Cause.reasons(cause.because()).stream()
                                             .noneMatch(it ->
                                                     it instanceof Reason.Starting || it.isDoubt()),
-                            remedies.meta(other.name(), "on-drain", "relocate", Harm.SETTING));
+                            remedies.meta(other.name(), "on-drain", "relocate"));
             case Reason.PromotedOnce it ->
                     provided(
                             "if %s is set up for two primaries, with fencing"
@@ -165,17 +179,21 @@ final class RemedyFinder {
             case Reason.EverythingStopped() ->
                     Remedies.option("stop-all-resources", "false", Harm.NONE);
             case Reason.NoFenceDevice() ->
-                    Stream.concat(
-                            Remedies.byHand(
-                                    "configure a fence device",
-                                    Harm.SETTING,
-                                    new Change.FenceDevice()),
-                            provided(
-                                    "only in a test cluster without data of value",
-                                    Remedies.option("stonith-enabled", "false", Harm.RISK)));
+                    Remedies.byHand(
+                            "configure a fence device", Harm.SETTING, new Change.FenceDevice());
             case Reason.NoQuorum it ->
-                    remedies.start(it.nodes(), true)
-                            .filter(_ -> Collections.disjoint(it.nodes(), given));
+                    Stream.concat(
+                            when(
+                                    !configured.resetsWithoutQuorum(),
+                                    remedies.option("no-quorum-policy", "freeze")),
+                            when(
+                                    Collections.disjoint(it.nodes(), given),
+                                    remedies.start(it.nodes(), true)));
+            case Reason.Unfencing(var name) ->
+                    provided(
+                            "if it uses no disk that the fence device has to grant access to first",
+                            remedies.meta(name, "requires", "fencing"));
+            case Reason.MayStillRun it -> when(it.maintenance(), Remedies.rejoin(it.node()));
             case Reason.Outweighed it ->
                     Stream.concat(
                             prefer(it.resource(), it.node(), it.otherScore()),
@@ -183,15 +201,10 @@ final class RemedyFinder {
             case Reason.MerePreference it ->
                     Stream.of(
                                     move(it.resource(), it.node()),
-                                    remedies.meta(
-                                            it.partner(),
-                                            "on-preference",
-                                            "relocate",
-                                            Harm.SETTING),
+                                    remedies.meta(it.partner(), "on-preference", "relocate"),
                                     preferences(it.contributions(), cause))
                             .flatMap(Function.identity());
-            case Reason.FewFailures it ->
-                    remedies.meta(it.resource(), "migration-threshold", "1", Harm.SETTING);
+            case Reason.FewFailures it -> remedies.meta(it.resource(), "migration-threshold", "1");
             case Reason.Disabled(var name) ->
                     when(
                             Cause.reasons(cause.because()).stream()
@@ -227,11 +240,6 @@ final class RemedyFinder {
                     when(
                             it.request().kind() != RequestedLocation.Kind.MOVE,
                             remedies.unpin(it.resource(), it.request()));
-            case Reason.DrbdFence(var id, var node) ->
-                    provided(
-                            "only if the newer data is lost for good and you accept that on "
-                                    + node,
-                            remedies.delete(id, Harm.RISK));
             case Reason.Rule it -> Remedies.waitUntil(it.until());
             case Reason.Attribute it ->
                     it.otherValues().stream()
@@ -243,6 +251,8 @@ final class RemedyFinder {
                     Reason.PartnerElsewhere _,
                     Reason.PartnerBarred _,
                     Reason.InVain _,
+                    Reason.Overruled _,
+                    Reason.WaitsForRoom _,
                     Reason.RoomTaken _,
                     Reason.HigherPriority _,
                     Reason.UnknownNode _,
@@ -274,7 +284,7 @@ final class RemedyFinder {
                     Reason.Prevented _,
                     Reason.Leftover _,
                     Reason.Note _,
-                    Reason.Unfencing _ ->
+                    Reason.DrbdFence _ ->
                     Stream.empty();
         };
     }
@@ -322,7 +332,7 @@ final class RemedyFinder {
         if (failure.isMonitorTimeout() && goal.isToSpare())
             return provided(
                     "if the monitor is only slow at times",
-                    remedies.meta(failure.resource(), "monitor-retries", "3", Harm.SETTING));
+                    remedies.meta(failure.resource(), "monitor-retries", "3"));
         return when(
                 !failure.operation().isMigration() || policy == Policy.PACEMAKER,
                 repair(failure.resource(), failure.node(), failure.operation()));
@@ -354,8 +364,16 @@ final class RemedyFinder {
                 };
         return value.flatMap(it ->
                 setting.resource()
-                        .map(owner -> remedies.meta(owner, name, it, Harm.NONE))
+                        .map(owner -> remedies.meta(owner, name, it, harmOf(setting, owner)))
                         .orElseGet(() -> Remedies.resourceDefault(name, it)));
+    }
+
+    /// Somebody has disabled that other resource on purpose.
+    private Harm harmOf(Reason.Setting setting, String owner) {
+        return setting.name().equals("target-role")
+                        && Collections.disjoint(plan.outcomes(owner), goal.outcomes(plan))
+                ? Harm.CONCESSION
+                : Harm.NONE;
     }
 
     /// What a command or DRBD has made has a remedy of its own.
@@ -395,41 +413,37 @@ final class RemedyFinder {
     private Stream<Remedy> ofOrder(Reason.Follows follows) {
         Outcome other = follows.partnerOutcome();
         if (follows.tie() != Reason.Tie.AFTER) return Stream.empty();
+        boolean isMild =
+                other.resource().equals(other.name())
+                        && (other.healthy() || configured.isVm(other.name()));
+        String time = other.healthy() ? " for a while" : "";
         return follows.bond().flatMap(it -> configured.constraint(it.id())).stream()
                 .flatMap(order -> {
                     String then =
                             order.attribute("then")
                                     .filter(it -> configured.resources().find(it).isPresent())
                                     .orElse(follows.resource());
-                    var keep =
-                            when(
-                                    policy == Policy.CONTINUITY && other.healthy(),
-                                    remedies.meta(then, "on-move", "keep", Harm.SETTING));
-                    return provided(
+                    String condition =
                             "if %s can run without %s%s"
-                                    .formatted(
-                                            then,
-                                            order.attribute("first", other.name()),
-                                            other.healthy() ? " for a while" : ""),
-                            Stream.concat(
-                                    keep,
+                                    .formatted(then, order.attribute("first", other.name()), time);
+                    List<String> later = configured.laterInSets(order);
+                    return Stream.concat(
+                            provided(
+                                    condition,
+                                    when(
+                                            policy == Policy.CONTINUITY && other.healthy(),
+                                            remedies.meta(then, "on-move", "keep"))),
+                            provided(
+                                    later.size() < 2
+                                            ? condition
+                                            : "if %s can each run without those before it%s"
+                                                    .formatted(
+                                                            NameList.and(later, later.size()),
+                                                            time),
                                     remedies.optional(
                                             order.id(),
-                                            other.healthy() && other.resource().equals(other.name())
-                                                    ? Harm.RELAXATION
-                                                    : Harm.LAST_RESORT)));
+                                            isMild ? Harm.RELAXATION : Harm.LAST_RESORT)));
                 });
-    }
-
-    private Stream<Remedy> ofColdMove(String resource) {
-        var live =
-                provided(
-                        "if its hosts can migrate it live",
-                        remedies.meta(resource, "allow-migrate", "true", Harm.SETTING));
-        var stay = remedies.meta(resource, "on-drain", "stay", Harm.RISK);
-        return Stream.concat(
-                when(configured.isVm(resource), live),
-                when(policy == Policy.CONTINUITY && goal.isToSpare(), stay));
     }
 
     /// What lets a node win against one with that score.

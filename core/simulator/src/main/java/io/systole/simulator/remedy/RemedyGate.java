@@ -1,110 +1,124 @@
 package io.systole.simulator.remedy;
 
-import io.systole.model.Score;
-import io.systole.scheduler.explain.ConstraintEffects;
-import java.util.HashMap;
-import java.util.LinkedHashMap;
+import io.systole.model.NodeName;
+import io.systole.scheduler.explain.Explanation;
+import io.systole.scheduler.explain.Outcome;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/// Decides whether remedies may be offered, by comparing the plan that they lead to with the plan without them.
-///
-/// It sees results, not kinds of remedies, so it also covers combinations that nobody has thought of. [WaySearch] adds the two
-/// conditions that need further trials: no step can be left out, and the mildest way comes first.
+/// Decides whether a step may be advised, by comparing the plan that it leads to with the plan without it. It sees results, not
+/// kinds of remedies. [FixSearch] adds that no part of the step is spare, and that it is the mildest.
 final class RemedyGate {
-    enum Objection {
-        BREAKS_COLOCATION,
-        LIFTS_OTHER_BAN,
-        OVERRIDES_PROGRAM
-    }
+    /// The only kind of [Fix].
+    static final class Passed implements Fix {
+        private final Goal goal;
+        private final List<Remedy> remedies;
+        private final Consequences consequences;
 
-    private final Configured configured;
-    private final ConstraintEffects original;
-    private final boolean mayAcceptStaleData;
-
-    /// @param mayAcceptStaleData the resource is down now, so the operator may have to choose between stale data and none
-    RemedyGate(Configured configured, ConstraintEffects original, boolean mayAcceptStaleData) {
-        this.configured = configured;
-        this.original = original;
-        this.mayAcceptStaleData = mayAcceptStaleData;
-    }
-
-    Optional<Objection> objection(List<Remedy> remedies, ConstraintEffects trial) {
-        if (breaksColocation(remedies, trial)) return Optional.of(Objection.BREAKS_COLOCATION);
-        // A repair or a wait lets the programs change their own attributes.
-        boolean isRepair = remedies.stream().anyMatch(Remedy::isRepair);
-        Set<List<Object>> kept =
-                trial.locations().stream().map(RemedyGate::key).collect(Collectors.toSet());
-        for (ConstraintEffects.Located it : original.locations()) {
-            if (kept.contains(key(it)) || mayLift(remedies, it)) continue;
-            return Optional.of(
-                    it.source() == ConstraintEffects.Source.ADMINISTRATOR
-                            ? Objection.LIFTS_OTHER_BAN
-                            : Objection.OVERRIDES_PROGRAM);
+        private Passed(Goal goal, List<Remedy> remedies, Consequences consequences) {
+            this.goal = goal;
+            this.remedies = List.copyOf(remedies);
+            this.consequences = consequences;
         }
-        boolean overrides =
-                !original.forcedPromotions().containsAll(trial.forcedPromotions())
-                        || (!isRepair && losesProgramScore(trial));
-        return overrides ? Optional.of(Objection.OVERRIDES_PROGRAM) : Optional.empty();
+
+        @Override
+        public Goal goal() {
+            return goal;
+        }
+
+        @Override
+        public List<Remedy> remedies() {
+            return remedies;
+        }
+
+        @Override
+        public Consequences consequences() {
+            return consequences;
+        }
     }
 
-    /// An optional colocation must stay met if it was. A mandatory one may be relaxed only if it keeps resources apart.
-    private boolean breaksColocation(List<Remedy> remedies, ConstraintEffects trial) {
-        var states = new HashMap<List<Object>, ConstraintEffects.State>();
-        for (var it : trial.colocations()) states.put(key(it), it.after());
-        return original.colocations().stream()
-                .filter(it ->
-                        it.after() == ConstraintEffects.State.MET
-                                || (it.after() == ConstraintEffects.State.IDLE
-                                        && it.score().isMandatory()))
-                .filter(it -> !it.score().isMinusInfinity() || !changes(remedies, it.id()))
-                .anyMatch(it ->
-                        states.getOrDefault(key(it), ConstraintEffects.State.BROKEN)
-                                == ConstraintEffects.State.BROKEN);
+    private final Trials present;
+    private final Trials supposed;
+
+    /// @param present  the cluster to which the advice is applied
+    /// @param supposed the one that the question is about, such as that with a host lost; often the same
+    RemedyGate(Trials present, Trials supposed) {
+        this.present = present;
+        this.supposed = supposed;
     }
 
-    private boolean mayLift(List<Remedy> remedies, ConstraintEffects.Located location) {
-        boolean isRepair = remedies.stream().anyMatch(Remedy::isRepair);
-        return switch (location.source()) {
-            case ADMINISTRATOR ->
-                    changes(remedies, location.id())
-                            || remedies.stream()
-                                    .anyMatch(it -> it.change() instanceof Change.Later);
-            case ATTRIBUTE -> isRepair;
-            case HEALTH -> isRepair || configured.reportsHealth(location.resource());
-            case DRBD -> mayAcceptStaleData && changes(remedies, location.id());
-        };
+    Optional<Fix> pass(Goal goal, List<Remedy> step) {
+        if (!isOneStep(step) || !supposed.reaches(goal, step)) return Optional.empty();
+        for (Trials cluster : List.of(supposed, present))
+            if (breaksConstraint(cluster, step) || fences(cluster, step)) return Optional.empty();
+        var result = goal.outcomes(supposed.of(step).schedule().explanation());
+        boolean needsDrains =
+                !step.stream().allMatch(it -> it.returnsHost() || cleansFenceDevice(it));
+        if (needsDrains
+                && present.drains()
+                        .worsens(
+                                present.of(step).schedule(),
+                                hostsOf(result, step),
+                                step.getFirst().holds())) return Optional.empty();
+        return Optional.of(
+                new Passed(
+                        goal,
+                        step,
+                        consequences(
+                                step, result, needsDrains ? present.drains().untriedHosts() : 0)));
     }
 
-    private static boolean changes(List<Remedy> remedies, String constraint) {
-        return remedies.stream()
-                .anyMatch(it -> it.change().constraint().equals(Optional.of(constraint)));
+    private boolean cleansFenceDevice(Remedy remedy) {
+        return remedy.change() instanceof Change.CleanUp it
+                && present.original().input().cib().resources().isFenceDevice(it.resource());
     }
 
-    /// Whether a resource ends up on a node that the programs rate lower.
-    private boolean losesProgramScore(ConstraintEffects trial) {
-        Map<String, Score> after = programScores(trial);
-        return programScores(original).entrySet().stream()
-                .anyMatch(it ->
-                        after.getOrDefault(it.getKey(), Score.ZERO).compareTo(it.getValue()) < 0);
+    private static boolean isOneStep(List<Remedy> step) {
+        return step.stream().map(Remedy::step).distinct().count() == 1
+                || step.stream().map(Remedy::commands).distinct().count() == 1;
     }
 
-    private static Map<String, Score> programScores(ConstraintEffects effects) {
-        var scores = new LinkedHashMap<String, Score>();
-        for (var it : effects.locations())
-            if (it.source() != ConstraintEffects.Source.ADMINISTRATOR)
-                scores.merge(it.resource(), it.isUsed() ? it.score() : Score.ZERO, Score::plus);
-        return scores;
+    private static boolean breaksConstraint(Trials cluster, List<Remedy> step) {
+        return new ConstraintGuard(new Configured(cluster.original()), cluster.effects(), step)
+                .objects(cluster.of(step).schedule().explanation().constraintEffects());
     }
 
-    private static List<Object> key(ConstraintEffects.Located it) {
-        return List.of(it.id(), it.resource(), it.node());
+    /// A repair by hand, such as the return of the quorum, only lets the cluster do what is due.
+    private static boolean fences(Trials cluster, List<Remedy> step) {
+        return !step.stream().allMatch(Remedy::isRepair) && !cluster.fenced(step).isEmpty();
     }
 
-    private static List<Object> key(ConstraintEffects.Colocated it) {
-        return List.of(it.id(), it.dependent(), it.primary());
+    /// Where the resources run that the step concerns.
+    private List<NodeName> hostsOf(List<Outcome> result, List<Remedy> step) {
+        Explanation plan = present.of(step).schedule().explanation();
+        var changed =
+                step.stream()
+                        .flatMap(it ->
+                                it.change() instanceof Change.Meta meta
+                                        ? Stream.of(meta.resource())
+                                        : Stream.empty());
+        return Stream.concat(changed, result.stream().map(Outcome::name))
+                .distinct()
+                .flatMap(it -> plan.outcomes(it).stream())
+                .flatMap(it -> it.after().stream())
+                .toList();
+    }
+
+    private Consequences consequences(List<Remedy> step, List<Outcome> result, int untriedHosts) {
+        List<Outcome> interrupted = present.interrupted(step);
+        var names = interrupted.stream().map(Outcome::name).toList();
+        var later =
+                supposed.interrupted(step).stream()
+                        .filter(it -> !names.contains(it.name()))
+                        .toList();
+        var besides =
+                supposed.changes(step).stream()
+                        .filter(it ->
+                                !result.contains(it)
+                                        && !interrupted.contains(it)
+                                        && !later.contains(it))
+                        .toList();
+        return new Consequences(result, besides, interrupted, later, untriedHosts);
     }
 }

@@ -4,8 +4,11 @@ import io.systole.cib.Cib;
 import io.systole.cib.config.RequestedLocation;
 import io.systole.cib.document.Element;
 import io.systole.cib.xml.CibReader;
+import io.systole.model.NodeName;
 import io.systole.model.Policy;
 import io.systole.scheduler.Schedule;
+import io.systole.scheduler.explain.ConstraintEffects;
+import io.systole.scheduler.explain.NodeChange;
 import io.systole.scheduler.explain.Outcome;
 import io.systole.scheduler.explain.ResourceChange;
 import io.systole.simulator.Simulation;
@@ -14,6 +17,10 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Plans copies of one document with remedies applied, each combination once.
@@ -21,19 +28,40 @@ final class Trials {
     /// From this many resources on, the results of probes are most of a document, and are left out.
     private static final int LARGE = 200;
 
+    private final Schedule original;
     private final Schedule.Input input;
+    private final List<Outcome> outcomes;
     private final Map<List<Change>, Attempt> known = new HashMap<>();
     private final boolean isLarge;
     private @Nullable Cib document;
+    private @Nullable ConstraintEffects effects;
+    private @Nullable DrainTrials drains;
     private int plans;
 
     /// @param lasts whether each move that was asked for happens as asked, and is not undone afterwards
     /// @param earlier what a transition before that of the schedule does
     record Attempt(Schedule schedule, boolean lasts, List<Outcome> earlier) {}
 
-    Trials(Schedule.Input input, int resources) {
-        this.input = input;
-        this.isLarge = resources >= LARGE;
+    Trials(Schedule original) {
+        this.original = original;
+        this.input = original.input();
+        this.outcomes = original.explanation().outcomes();
+        this.isLarge = outcomes.size() >= LARGE;
+    }
+
+    /// The plan without any remedy.
+    Schedule original() {
+        return original;
+    }
+
+    DrainTrials drains() {
+        if (drains == null) drains = new DrainTrials(original);
+        return drains;
+    }
+
+    ConstraintEffects effects() {
+        if (effects == null) effects = original.explanation().constraintEffects();
+        return effects;
     }
 
     /// How many plans have been made.
@@ -63,6 +91,61 @@ final class Trials {
 
     Attempt of(List<Remedy> remedies) {
         return known.computeIfAbsent(remedies.stream().map(Remedy::change).toList(), this::attempt);
+    }
+
+    boolean reaches(Goal goal, List<Remedy> remedies) {
+        Attempt attempt = of(remedies);
+        return attempt.lasts() && goal.isMet(attempt.schedule().explanation());
+    }
+
+    /// What happens only with the remedies.
+    List<Outcome> changes(List<Remedy> remedies) {
+        var anyway = outcomes.stream().map(Trials::comparableParts).collect(Collectors.toSet());
+        var starting = names(it -> it.before().isEmpty() && it.healthy());
+        Attempt attempt = of(remedies);
+        return Stream.concat(
+                        attempt.earlier().stream(),
+                        attempt.schedule().explanation().outcomes().stream())
+                .filter(it ->
+                        it.change().isPresent() || (!it.healthy() && starting.contains(it.name())))
+                .filter(it ->
+                        !attempt.schedule().input().cib().resources().isFenceDevice(it.name()))
+                .filter(it -> !anyway.contains(comparableParts(it)))
+                .toList();
+    }
+
+    private static List<Object> comparableParts(Outcome it) {
+        return List.of(it.name(), it.before(), it.after(), it.role(), it.disturbed());
+    }
+
+    private Set<String> names(Predicate<Outcome> which) {
+        return outcomes.stream().filter(which).map(Outcome::name).collect(Collectors.toSet());
+    }
+
+    /// What would have kept running without the remedies.
+    List<Outcome> interrupted(List<Remedy> remedies) {
+        var anyway =
+                outcomes.stream()
+                        .filter(Outcome::disturbed)
+                        .map(it -> List.of(it.name(), it.before()))
+                        .collect(Collectors.toSet());
+        return changes(remedies).stream()
+                .filter(it -> !it.before().stream().allMatch(original.explanation()::isLost))
+                .filter(it -> it.disturbed() && !anyway.contains(List.of(it.name(), it.before())))
+                .toList();
+    }
+
+    /// The hosts that are fenced only with the remedies.
+    List<NodeName> fenced(List<Remedy> remedies) {
+        var anyway = fenced(original);
+        return fenced(of(remedies).schedule()).stream().filter(it -> !anyway.contains(it)).toList();
+    }
+
+    private static List<NodeName> fenced(Schedule plan) {
+        return plan.explanation().summary().nodes().stream()
+                .filter(it -> it instanceof NodeChange.Fence fence && !fence.action().equals("on"))
+                .map(NodeChange::node)
+                .toList();
     }
 
     private Attempt attempt(List<Change> changes) {

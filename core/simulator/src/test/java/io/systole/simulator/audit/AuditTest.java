@@ -61,12 +61,7 @@ class AuditTest {
         assertEquals(HostScenario.DRAINED, worst.event());
         assertEquals(List.of(new NodeName("alpha")), worst.hosts());
         assertEquals(List.of("shop", "wiki"), worst.resources());
-        assertEquals(
-                List.of(Remedy.Harm.RELAXATION, Remedy.Harm.POLICY),
-                worst.remedies().stream().map(it -> it.remedy().harm()).toList());
-        assertEquals(
-                "systole scheduler policy continuity && pcs resource meta shop on-move=keep && pcs resource meta wiki on-move=keep",
-                worst.remedies().getLast().remedy().commands().get(1));
+        assertEquals(Remedy.Harm.RELAXATION, worst.remedy().orElseThrow().fix().harm());
     }
 
     @Test
@@ -217,7 +212,7 @@ class AuditTest {
         Cib cib = example(name);
         var events = new EventTrials(cib, PRESENT);
         for (AuditFinding finding : Audit.of(cib, PRESENT, ONE_BY_ONE).findings())
-            for (AuditFinding.Tried tried : finding.remedies()) {
+            for (AuditFinding.Tried tried : finding.remedy().stream().toList()) {
                 int before =
                         surprises(
                                 finding,
@@ -227,7 +222,7 @@ class AuditTest {
                                 finding,
                                 host -> {
                                     var changed =
-                                            tried.remedy()
+                                            tried.fix()
                                                     .appliedTo(
                                                             new Schedule.Input(
                                                                     cib,
@@ -237,7 +232,7 @@ class AuditTest {
                                     return new EventTrials(changed.cib(), PRESENT)
                                             .play(host, finding.event(), changed.policy());
                                 });
-                assertTrue(after < before, tried.remedy().command());
+                assertTrue(after < before, tried.fix().command());
             }
     }
 

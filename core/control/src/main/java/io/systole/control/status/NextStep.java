@@ -1,0 +1,134 @@
+package io.systole.control.status;
+
+import static java.util.stream.Collectors.joining;
+
+import io.systole.control.report.Autostart;
+import io.systole.control.report.DomainTrouble;
+import io.systole.control.view.Snapshot;
+import io.systole.model.Commands;
+import io.systole.model.NodeName;
+import io.systole.simulator.remedy.Advisor;
+import io.systole.simulator.remedy.Fix;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/// The command that `doctor`, `audit` or `status` suggests. It can't be made from text: it is a [Fix] that has passed the gate, or
+/// one of the known commands that leave the configuration alone.
+public final class NextStep {
+    public static final NextStep NONE =
+            new NextStep(() -> new Content(List.of(), Optional.empty()));
+
+    private static final String REJECTED =
+            "no command is suggested, because the usual one would break a constraint, fence a host or keep one from being emptied";
+
+    /// Commands that only report, or that change a program on one host. A simulation would show nothing of them.
+    public enum Known {
+        HISTORY("systole history {0}"),
+        WHY_NOT("systole why-not {0} {1}"),
+        AUDIT("cibadmin --query | systole audit -"),
+        BALANCE_PLAN("systole balance --plan"),
+        DRAIN_PLAN("systole drain {0} --plan"),
+        FENCE_STATUS("systole fence status"),
+        FENCE_DEVICES("stonith_admin --list-registered"),
+        MAINTENANCE_STATUS("systole maintenance status"),
+        SCHEDULER_STATUS("systole scheduler status"),
+        PACEMAKER_VERSIONS("crm_mon --one-shot --show-detail"),
+        DAEMON_STATUS("ssh {0} systemctl status systoled"),
+        ENABLE_DAEMON("systemctl enable --now systoled"),
+        USE_SYSTOLE("ssh {0} systole scheduler use systole"),
+        FINISH_EXCHANGE("systole scheduler finish"),
+        FINISH_EXCHANGE_ON("ssh {0} systole scheduler finish");
+
+        private final String template;
+
+        Known(String template) {
+            this.template = template;
+        }
+
+        public NextStep with(Object... names) {
+            return line(
+                    names.length == 0 ? template : Commands.of(template).with(names).pacemaker());
+        }
+    }
+
+    private record Content(List<Commands> steps, Optional<String> caution) {}
+
+    private final Supplier<Content> source;
+    private @Nullable Content content;
+
+    private NextStep(Supplier<Content> source) {
+        this.source = source;
+    }
+
+    private static NextStep line(String line) {
+        return new NextStep(() -> new Content(List.of(Commands.of(line)), Optional.empty()));
+    }
+
+    /// @param fix empty if the gate has rejected it. It is asked for on first use
+    public static NextStep checked(Supplier<Optional<Fix>> fix) {
+        return new NextStep(() ->
+                fix.get()
+                        .map(it -> new Content(it.steps(), it.consequences().interruptions()))
+                        .orElseGet(() -> new Content(List.of(), Optional.of(REJECTED))));
+    }
+
+    /// For a report that shows [Fix#text] itself.
+    public static NextStep of(Optional<Fix> fix) {
+        return new NextStep(
+                () -> new Content(fix.map(Fix::steps).orElse(List.of()), Optional.empty()));
+    }
+
+    public static NextStep of(Autostart autostart) {
+        return line(autostart.command());
+    }
+
+    public static NextStep of(DomainTrouble trouble) {
+        return line(trouble.command());
+    }
+
+    /// Only its plan, if the gate rejects it.
+    public static NextStep undrain(Snapshot cluster, List<NodeName> hosts) {
+        Optional<Fix> fix = Advisor.of(cluster.schedule()).check(it -> it.undrain(hosts));
+        return fix.isPresent()
+                ? checked(() -> fix)
+                : line(
+                        hosts.stream()
+                                .map(NodeName::value)
+                                .collect(joining(" ", "systole undrain ", " --plan")));
+    }
+
+    private synchronized Content content() {
+        if (content == null) content = source.get();
+        return content;
+    }
+
+    /// For each tool.
+    public List<Commands> steps() {
+        return content().steps();
+    }
+
+    /// One line that works on every cluster.
+    public Optional<String> command() {
+        return Optional.of(Commands.portable(steps())).filter(it -> !it.isEmpty());
+    }
+
+    /// What the command interrupts, or why there is none, as a clause.
+    public Optional<String> caution() {
+        return content().caution();
+    }
+
+    /// `After the work: systole undrain n1 (this interrupts web)`
+    String after(String lead) {
+        return lead
+                + command().map(": "::concat).orElse("")
+                + caution().map(" (%s)"::formatted).orElse("");
+    }
+
+    /// As JSON has it.
+    @Override
+    public String toString() {
+        return command().orElse("");
+    }
+}

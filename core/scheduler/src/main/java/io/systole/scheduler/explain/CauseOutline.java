@@ -1,0 +1,54 @@
+package io.systole.scheduler.explain;
+
+import io.systole.scheduler.explain.Cause.Line;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/// Shortens a long chain of causes. Its beginning says what decided, and its ends what a person can change, so the middle goes.
+public final class CauseOutline {
+    private static final int MOST_LINES = 5;
+
+    private CauseOutline() {}
+
+    /// At most five lines for each cause of the decision itself, and at most five such causes.
+    public static List<Line> ofEach(List<Line> lines) {
+        var causes = new ArrayList<List<Line>>();
+        for (Line line : lines) {
+            if (line.depth() == 0 || causes.isEmpty()) causes.add(new ArrayList<>());
+            causes.getLast().add(line);
+        }
+        return causes.stream().limit(MOST_LINES).flatMap(it -> of(it).stream()).toList();
+    }
+
+    /// At most five lines in all. One that follows a gap begins with an ellipsis.
+    static List<Line> of(List<Line> lines) {
+        if (lines.size() <= MOST_LINES) return lines;
+        int last = lines.size() - 1;
+        int firstEnd =
+                IntStream.range(0, last)
+                        .filter(it -> lines.get(it + 1).depth() <= lines.get(it).depth())
+                        .findFirst()
+                        .orElse(last);
+        var kept =
+                IntStream.concat(IntStream.of(0, firstEnd), IntStream.iterate(last, it -> it - 1))
+                        .distinct()
+                        .limit(MOST_LINES)
+                        .boxed()
+                        .toList();
+        var outline = new ArrayList<Line>();
+        var keptAbove = new ArrayDeque<Integer>();
+        for (int i = 0; i <= last; i++) {
+            Line line = lines.get(i);
+            keptAbove.removeIf(depth -> depth >= line.depth());
+            if (!kept.contains(i)) continue;
+            outline.add(
+                    new Line(
+                            keptAbove.size(),
+                            (i == 0 || kept.contains(i - 1) ? "" : "… ") + line.sentence()));
+            keptAbove.add(line.depth());
+        }
+        return outline;
+    }
+}

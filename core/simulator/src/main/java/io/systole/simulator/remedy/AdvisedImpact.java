@@ -1,0 +1,36 @@
+package io.systole.simulator.remedy;
+
+import io.systole.scheduler.outage.HeldResource;
+import io.systole.scheduler.outage.ImpactReport;
+import io.systole.scheduler.outage.ResourceImpact;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/// The impact of a plan, with what avoids its outages and what lets held resources go.
+///
+/// @param fixes by resource
+public record AdvisedImpact(ImpactReport report, Map<String, Fix> fixes) {
+    public static AdvisedImpact of(ImpactReport report, Supplier<Advisor> advice) {
+        var names =
+                Stream.concat(
+                                report.stays().stream().map(HeldResource::resource),
+                                report.outages().stream().map(ResourceImpact::resource))
+                        .toList();
+        if (names.isEmpty()) return withoutFixes(report);
+        Advisor advisor = advice.get();
+        var fixes = new LinkedHashMap<String, Fix>();
+        for (String name : names) advisor.fix(name).ifPresent(it -> fixes.put(name, it));
+        return new AdvisedImpact(report, fixes);
+    }
+
+    public static AdvisedImpact withoutFixes(ImpactReport report) {
+        return new AdvisedImpact(report, Map.of());
+    }
+
+    public Optional<Fix> fix(String resource) {
+        return Optional.ofNullable(fixes.get(resource));
+    }
+}

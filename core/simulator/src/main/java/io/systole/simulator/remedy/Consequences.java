@@ -1,0 +1,64 @@
+package io.systole.simulator.remedy;
+
+import io.systole.model.NameList;
+import io.systole.scheduler.explain.Outcome;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/// What the simulation of a fix has shown.
+///
+/// @param result       what then happens to the resources that were asked about
+/// @param besides      what else happens that would not have happened
+/// @param interrupted  what is stopped or demoted because of the fix itself
+/// @param later        what is so only when the event that the question supposes comes
+/// @param untriedHosts of how many hosts the drain was not simulated, because the cluster is too large
+public record Consequences(
+        List<Outcome> result,
+        List<Outcome> besides,
+        List<Outcome> interrupted,
+        List<Outcome> later,
+        int untriedHosts) {
+    private static final int MOST_CLAUSES = 4;
+    private static final int MOST_NAMES = 12;
+
+    int interruptionCount() {
+        return interrupted.size() + later.size();
+    }
+
+    /// `this interrupts db and web`
+    public Optional<String> interruptions() {
+        var stopped = interrupted.stream().filter(it -> it.after().isEmpty()).toList();
+        var restarted = interrupted.stream().filter(it -> !it.after().isEmpty()).toList();
+        var parts = new ArrayList<String>();
+        if (!stopped.isEmpty()) parts.add("this stops " + names(stopped));
+        if (!restarted.isEmpty()) parts.add("this interrupts " + names(restarted));
+        if (!later.isEmpty()) parts.add(names(later) + " would then be interrupted");
+        return Optional.of(String.join("; ", parts)).filter(it -> !it.isEmpty());
+    }
+
+    private static String names(List<Outcome> outcomes) {
+        return NameList.and(outcomes.stream().map(Outcome::name).distinct().toList(), MOST_NAMES);
+    }
+
+    /// `erp starts on n2; also wiki migrates live from n2 to n1`
+    public String effect() {
+        var changed = result.stream().filter(it -> it.change().isPresent()).toList();
+        var parts = new ArrayList<String>();
+        parts.add(result.isEmpty() ? "it is gone" : clauses(changed.isEmpty() ? result : changed));
+        if (!besides.isEmpty()) parts.add("also " + clauses(besides));
+        if (untriedHosts > 0)
+            parts.add("later drains of %d other hosts were not simulated".formatted(untriedHosts));
+        return String.join("; ", parts);
+    }
+
+    static String clauses(List<Outcome> outcomes) {
+        var all = outcomes.stream().map(Outcome::clause).distinct().toList();
+        return all.size() <= MOST_CLAUSES
+                ? String.join(", ", all)
+                : "%s, and %d more"
+                        .formatted(
+                                String.join(", ", all.subList(0, MOST_CLAUSES - 1)),
+                                all.size() - MOST_CLAUSES + 1);
+    }
+}

@@ -1,0 +1,91 @@
+package io.systole.simulator.remedy;
+
+import io.systole.model.Score;
+import io.systole.scheduler.explain.ConstraintEffects;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/// The part of [RemedyGate] that keeps what the administrator and the programs have asked for.
+record ConstraintGuard(Configured configured, ConstraintEffects original, List<Remedy> remedies) {
+    boolean objects(ConstraintEffects trial) {
+        return breaksColocation(trial) || liftsOtherBan(trial) || overridesProgram(trial);
+    }
+
+    private boolean liftsOtherBan(ConstraintEffects trial) {
+        Set<List<Object>> kept =
+                trial.locations().stream().map(ConstraintGuard::key).collect(Collectors.toSet());
+        return original.locations().stream()
+                .anyMatch(it -> !kept.contains(key(it)) && !mayLift(it));
+    }
+
+    private boolean overridesProgram(ConstraintEffects trial) {
+        return !original.forcedPromotions().containsAll(trial.forcedPromotions())
+                || (!isRepair() && losesProgramScore(trial));
+    }
+
+    /// A repair or a wait lets the programs change their own attributes.
+    private boolean isRepair() {
+        return remedies.stream().anyMatch(Remedy::isRepair);
+    }
+
+    /// An optional colocation must stay met if it was. A mandatory one may be relaxed only if it keeps resources apart.
+    private boolean breaksColocation(ConstraintEffects trial) {
+        var states = new HashMap<List<Object>, ConstraintEffects.State>();
+        for (var it : trial.colocations()) states.put(key(it), it.after());
+        return original.colocations().stream()
+                .filter(it ->
+                        it.after() == ConstraintEffects.State.MET
+                                || (it.after() == ConstraintEffects.State.IDLE
+                                        && it.score().isMandatory()))
+                .filter(it -> !it.score().isMinusInfinity() || !changes(it.id()))
+                .anyMatch(it ->
+                        states.getOrDefault(key(it), ConstraintEffects.State.BROKEN)
+                                == ConstraintEffects.State.BROKEN);
+    }
+
+    private boolean mayLift(ConstraintEffects.Located location) {
+        return switch (location.source()) {
+            case ADMINISTRATOR ->
+                    changes(location.id())
+                            || remedies.stream()
+                                    .anyMatch(it -> it.change() instanceof Change.Later);
+            case ATTRIBUTE -> isRepair();
+            case HEALTH -> isRepair() || configured.reportsHealth(location.resource());
+            case DRBD -> false;
+        };
+    }
+
+    private boolean changes(String constraint) {
+        return remedies.stream()
+                .anyMatch(it -> it.change().constraint().equals(Optional.of(constraint)));
+    }
+
+    /// Whether a resource ends up on a node that the programs rate lower.
+    private boolean losesProgramScore(ConstraintEffects trial) {
+        Map<String, Score> after = programScores(trial);
+        return programScores(original).entrySet().stream()
+                .anyMatch(it ->
+                        after.getOrDefault(it.getKey(), Score.ZERO).compareTo(it.getValue()) < 0);
+    }
+
+    private static Map<String, Score> programScores(ConstraintEffects effects) {
+        var scores = new LinkedHashMap<String, Score>();
+        for (var it : effects.locations())
+            if (it.source() != ConstraintEffects.Source.ADMINISTRATOR)
+                scores.merge(it.resource(), it.isUsed() ? it.score() : Score.ZERO, Score::plus);
+        return scores;
+    }
+
+    private static List<Object> key(ConstraintEffects.Located it) {
+        return List.of(it.id(), it.resource(), it.node());
+    }
+
+    private static List<Object> key(ConstraintEffects.Colocated it) {
+        return List.of(it.id(), it.dependent(), it.primary());
+    }
+}

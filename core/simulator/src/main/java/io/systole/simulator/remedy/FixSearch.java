@@ -1,0 +1,120 @@
+package io.systole.simulator.remedy;
+
+import io.systole.scheduler.Schedule;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+
+/// Finds the mildest single step that reaches one goal and passes the gate.
+final class FixSearch {
+    /// Of remedies that differ only in their node or value, this many are tried.
+    private static final int MOST_ALIKE = 4;
+
+    /// How often a setting is extended to the resources that turn out to need it as well.
+    private static final int MOST_EXTENSIONS = 3;
+
+    private final Trials trials;
+    private final RemedyGate gate;
+    private final Goal goal;
+    private final Function<Schedule, RemedyFinder> finder;
+    private final int budget;
+    private final int lastPlan;
+
+    /// @param budget how many plans may be made, besides those of the gate
+    FixSearch(
+            Trials trials,
+            RemedyGate gate,
+            Goal goal,
+            Function<Schedule, RemedyFinder> finder,
+            int budget) {
+        this.trials = trials;
+        this.gate = gate;
+        this.goal = goal;
+        this.finder = finder;
+        this.budget = budget;
+        this.lastPlan = trials.plans() + budget;
+    }
+
+    /// Among equally mild ones, that which interrupts least.
+    Optional<Fix> run() {
+        Fix best = null;
+        for (List<Remedy> step : steps()) {
+            if (trials.plans() >= lastPlan) break;
+            if (best != null
+                    && (best.consequences().interruptionCount() == 0
+                            || tier(step).compareTo(tier(best.remedies())) > 0)) break;
+            Fix fix =
+                    extended(step, MOST_EXTENSIONS)
+                            .flatMap(it -> gate.pass(goal, withoutSpare(it)))
+                            .orElse(null);
+            if (fix != null
+                    && (best == null
+                            || fix.consequences().interruptionCount()
+                                    < best.consequences().interruptionCount())) best = fix;
+        }
+        return Optional.ofNullable(best);
+    }
+
+    /// A setting that interrupts nothing is milder than the end of a passing state that does.
+    private static Remedy.Harm tier(List<Remedy> step) {
+        return Collections.max(List.of(step.getFirst().harm(), Remedy.Harm.SETTING));
+    }
+
+    /// The mildest first.
+    private List<List<Remedy>> steps() {
+        var steps = new LinkedHashMap<Object, List<Remedy>>();
+        var alike = new HashMap<Object, Integer>();
+        for (Remedy remedy : proposed(trials.original())) {
+            Object step = remedy.step();
+            if (!steps.containsKey(step)
+                    && step instanceof Change
+                    && alike.merge(List.of(step.getClass(), remedy.harm()), 1, Integer::sum)
+                            > MOST_ALIKE) continue;
+            steps.merge(step, List.of(remedy), FixSearch::union);
+        }
+        return steps.values().stream()
+                .sorted(
+                        Comparator.comparing((List<Remedy> it) -> it.getFirst().harm())
+                                .thenComparing(it -> it.getFirst().isRepair()))
+                .toList();
+    }
+
+    private List<Remedy> proposed(Schedule plan) {
+        return finder.apply(plan).of(goal.causes(plan.explanation()));
+    }
+
+    private static List<Remedy> union(List<Remedy> some, List<Remedy> more) {
+        var all = new ArrayList<>(some);
+        for (Remedy remedy : more)
+            if (all.stream().noneMatch(it -> it.subject().equals(remedy.subject())))
+                all.add(remedy);
+        return all;
+    }
+
+    /// Empty if the goal takes more than the same change of further resources.
+    private Optional<List<Remedy>> extended(List<Remedy> step, int extensions) {
+        if (trials.reaches(goal, step)) return Optional.of(step);
+        if (extensions == 0 || trials.plans() >= lastPlan) return Optional.empty();
+        var same =
+                proposed(trials.of(step).schedule()).stream()
+                        .filter(it -> it.step().equals(step.getFirst().step()))
+                        .toList();
+        List<Remedy> more = union(step, same);
+        return more.size() > step.size() ? extended(more, extensions - 1) : Optional.empty();
+    }
+
+    /// Skipped only where it would cost more than the whole search.
+    private List<Remedy> withoutSpare(List<Remedy> step) {
+        if (step.size() == 1 || step.size() > budget) return step;
+        for (Remedy spare : step.reversed()) {
+            List<Remedy> others = step.stream().filter(it -> !it.equals(spare)).toList();
+            if (trials.reaches(goal, others)) return withoutSpare(others);
+        }
+        return step;
+    }
+}
