@@ -14,6 +14,7 @@
   <resources>
    <primitive id="fence" class="stonith" type="fence_ipmilan">
     <instance_attributes id="fence-p">
+     <nvpair id="fence-delay" name="pcmk_delay_max" value="15s"/>
      <nvpair id="fence-p-pcmk_host_list" name="pcmk_host_list" value="db1 db2" />
     </instance_attributes>
    </primitive>
@@ -72,7 +73,7 @@
    <lrm id="1">
     <lrm_resources>
      <lrm_resource id="fence" class="stonith" type="fence_ipmilan">
-      <lrm_rsc_op id="fence_last_0" operation_key="fence_start_0" operation="start" crm_feature_set="3.16.1" transition-key="2:-1:0:xxxxxxxx-xxxx-xxxx-xxxx-xxxxxxxxxxxx" transition-magic="0:0;2:-1:0:xxxxxxxx-xxxx-xxxx-xxxx-xxxxxxxxxxxx" call-id="2" rc-code="0" op-status="0" interval="0" last-rc-change="1798223128" op-digest="1c39d7f79aae19be2c0e3ed8a098f554" />
+      <lrm_rsc_op id="fence_last_0" operation_key="fence_start_0" operation="start" crm_feature_set="3.16.1" transition-key="2:-1:0:xxxxxxxx-xxxx-xxxx-xxxx-xxxxxxxxxxxx" transition-magic="0:0;2:-1:0:xxxxxxxx-xxxx-xxxx-xxxx-xxxxxxxxxxxx" call-id="2" rc-code="0" op-status="0" interval="0" last-rc-change="1798223128" op-digest="acb62ea2bf72abc29bbd18f155c96b64" />
      </lrm_resource>
      <lrm_resource id="topo" class="ocf" provider="suse" type="SAPHanaTopology">
       <lrm_rsc_op id="topo_last_0" operation_key="topo_start_0" operation="start" crm_feature_set="3.16.1" transition-key="2:-1:0:xxxxxxxx-xxxx-xxxx-xxxx-xxxxxxxxxxxx" transition-magic="0:0;2:-1:0:xxxxxxxx-xxxx-xxxx-xxxx-xxxxxxxxxxxx" call-id="2" rc-code="0" op-status="0" interval="0" last-rc-change="1798223128" op-digest="f2317cad3d54cec5d7d7aa7d0bf35cf8" />
@@ -102,7 +103,7 @@
    <lrm id="2">
     <lrm_resources>
      <lrm_resource id="fence" class="stonith" type="fence_ipmilan">
-      <lrm_rsc_op id="fence_last_0" operation_key="fence_monitor_0" operation="monitor" crm_feature_set="3.16.1" transition-key="1:-1:7:xxxxxxxx-xxxx-xxxx-xxxx-xxxxxxxxxxxx" transition-magic="0:7;1:-1:7:xxxxxxxx-xxxx-xxxx-xxxx-xxxxxxxxxxxx" call-id="1" rc-code="7" op-status="0" interval="0" last-rc-change="1798223128" op-digest="1c39d7f79aae19be2c0e3ed8a098f554" />
+      <lrm_rsc_op id="fence_last_0" operation_key="fence_monitor_0" operation="monitor" crm_feature_set="3.16.1" transition-key="1:-1:7:xxxxxxxx-xxxx-xxxx-xxxx-xxxxxxxxxxxx" transition-magic="0:7;1:-1:7:xxxxxxxx-xxxx-xxxx-xxxx-xxxxxxxxxxxx" call-id="1" rc-code="7" op-status="0" interval="0" last-rc-change="1798223128" op-digest="acb62ea2bf72abc29bbd18f155c96b64" />
      </lrm_resource>
      <lrm_resource id="topo" class="ocf" provider="suse" type="SAPHanaTopology">
       <lrm_rsc_op id="topo_last_0" operation_key="topo_start_0" operation="start" crm_feature_set="3.16.1" transition-key="2:-1:0:xxxxxxxx-xxxx-xxxx-xxxx-xxxxxxxxxxxx" transition-magic="0:0;2:-1:0:xxxxxxxx-xxxx-xxxx-xxxx-xxxxxxxxxxxx" call-id="2" rc-code="0" op-status="0" interval="0" last-rc-change="1798223128" op-digest="f2317cad3d54cec5d7d7aa7d0bf35cf8" />

@@ -8,6 +8,7 @@
     <resources>
       <primitive id="fence" class="stonith" type="fence_ipmilan">
         <instance_attributes id="fence-p">
+          <nvpair id="fence-delay" name="pcmk_delay_max" value="15s"/>
           <nvpair id="fence-hosts" name="pcmk_host_list" value="nfs1 nfs2"/>
         </instance_attributes>
       </primitive>
@@ -66,7 +67,7 @@
       <lrm id="1">
         <lrm_resources>
           <lrm_resource id="fence" class="stonith" type="fence_ipmilan">
-            <lrm_rsc_op id="fence_last_0" operation_key="fence_start_0" operation="start" crm-debug-origin="crm_simulate" crm_feature_set="3.16.1" transition-key="2:-1:0:xxxxxxxx-xxxx-xxxx-xxxx-xxxxxxxxxxxx" transition-magic="0:0;2:-1:0:xxxxxxxx-xxxx-xxxx-xxxx-xxxxxxxxxxxx" exit-reason="" call-id="2" rc-code="0" op-status="0" interval="0" last-rc-change="1798270896" exec-time="0" queue-time="0" op-digest="7516818eb61de8a0bdd15ba2e5a67159"/>
+            <lrm_rsc_op id="fence_last_0" operation_key="fence_start_0" operation="start" crm-debug-origin="crm_simulate" crm_feature_set="3.16.1" transition-key="2:-1:0:xxxxxxxx-xxxx-xxxx-xxxx-xxxxxxxxxxxx" transition-magic="0:0;2:-1:0:xxxxxxxx-xxxx-xxxx-xxxx-xxxxxxxxxxxx" exit-reason="" call-id="2" rc-code="0" op-status="0" interval="0" last-rc-change="1798270896" exec-time="0" queue-time="0" op-digest="a6133770f42b09e1e041584d1a8d666b"/>
           </lrm_resource>
           <lrm_resource id="drbd" class="ocf" provider="linbit" type="drbd">
             <lrm_rsc_op id="drbd_last_0" operation_key="drbd_start_0" operation="start" crm-debug-origin="crm_simulate" crm_feature_set="3.16.1" transition-key="2:-1:0:xxxxxxxx-xxxx-xxxx-xxxx-xxxxxxxxxxxx" transition-magic="0:0;2:-1:0:xxxxxxxx-xxxx-xxxx-xxxx-xxxxxxxxxxxx" exit-reason="" call-id="2" rc-code="0" op-status="0" interval="0" last-rc-change="1798270896" exec-time="0" queue-time="0" op-digest="f2317cad3d54cec5d7d7aa7d0bf35cf8"/>
@@ -99,7 +100,7 @@
       <lrm id="2">
         <lrm_resources>
           <lrm_resource id="fence" class="stonith" type="fence_ipmilan">
-            <lrm_rsc_op id="fence_last_0" operation_key="fence_monitor_0" operation="monitor" crm-debug-origin="crm_simulate" crm_feature_set="3.16.1" transition-key="1:-1:7:xxxxxxxx-xxxx-xxxx-xxxx-xxxxxxxxxxxx" transition-magic="0:7;1:-1:7:xxxxxxxx-xxxx-xxxx-xxxx-xxxxxxxxxxxx" exit-reason="" call-id="1" rc-code="7" op-status="0" interval="0" last-rc-change="1798270896" exec-time="0" queue-time="0" op-digest="7516818eb61de8a0bdd15ba2e5a67159"/>
+            <lrm_rsc_op id="fence_last_0" operation_key="fence_monitor_0" operation="monitor" crm-debug-origin="crm_simulate" crm_feature_set="3.16.1" transition-key="1:-1:7:xxxxxxxx-xxxx-xxxx-xxxx-xxxxxxxxxxxx" transition-magic="0:7;1:-1:7:xxxxxxxx-xxxx-xxxx-xxxx-xxxxxxxxxxxx" exit-reason="" call-id="1" rc-code="7" op-status="0" interval="0" last-rc-change="1798270896" exec-time="0" queue-time="0" op-digest="a6133770f42b09e1e041584d1a8d666b"/>
           </lrm_resource>
           <lrm_resource id="drbd" class="ocf" provider="linbit" type="drbd">
             <lrm_rsc_op id="drbd_last_0" operation_key="drbd_promote_0" operation="promote" crm-debug-origin="crm_simulate" crm_feature_set="3.16.1" transition-key="5:-1:0:xxxxxxxx-xxxx-xxxx-xxxx-xxxxxxxxxxxx" transition-magic="0:0;5:-1:0:xxxxxxxx-xxxx-xxxx-xxxx-xxxxxxxxxxxx" exit-reason="" call-id="5" rc-code="0" op-status="0" interval="0" last-rc-change="1798270896" exec-time="0" queue-time="0" op-digest="f2317cad3d54cec5d7d7aa7d0bf35cf8"/>

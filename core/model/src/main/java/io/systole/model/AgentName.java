@@ -46,6 +46,14 @@ public record AgentName(String standard, String provider, String type) {
         return isOcf() && (type.equals("VirtualDomain") || type.equals("Xen"));
     }
 
+    /// Whether it is known to have no live migration, like the agents of addresses, file systems and daemons.
+    public boolean neverMigrates() {
+        return !isOcf()
+                || (provider.matches("heartbeat|linbit|suse")
+                        && !isVm(false)
+                        && !type.equals("Dummy"));
+    }
+
     /// Whether the agent sets a `#health` attribute of its node.
     public boolean reportsHealth() {
         String name = type.toLowerCase(Locale.ROOT);

@@ -56,7 +56,7 @@ class ApiTest {
         var refused = server.send("POST", "/v1/drains", "{\"hosts\":[\"kvm1\"]}");
         assertRefused(
                 409,
-                "admin-ip would be interrupted: kvm1 is on standby; admin-ip can't migrate live: allow-migrate is not set.",
+                "admin-ip would be interrupted: kvm1 is on standby; admin-ip can't migrate live: it runs on one host at a time.",
                 refused);
         assertEquals("urn:systole:would-interrupt", TestServer.json(refused).get("type"));
         var accepted =

@@ -165,7 +165,8 @@ class FailedMigrationTest {
         pass(600);
 
         assertFalse(why().contains("has failed once"), this::why);
-        assertSays(why(), "failed migration to n2 no longer applies (Cannot access storage file");
+        assertSays(
+                whyNot(), "failed migration to n2 no longer applies (Cannot access storage file");
     }
 
     @Test
@@ -178,7 +179,7 @@ class FailedMigrationTest {
         migrate();
         pass(600);
 
-        assertSays(why(), "no longer applies (see `systole history db`)");
+        assertSays(whyNot(), "no longer applies (see `systole history db`)");
     }
 
     @Test
@@ -256,6 +257,10 @@ class FailedMigrationTest {
 
     private int stops(String vm) {
         return cluster.running().measured(vm, cluster.now()).stops();
+    }
+
+    private String whyNot() {
+        return WhyText.render(Reasons.whyNot(now(), "db", N2)).replaceAll("\\s+", " ");
     }
 
     private String why() {

@@ -10,6 +10,7 @@ import io.systole.control.status.HostFencing;
 import io.systole.control.status.Protection;
 import io.systole.control.view.ClusterView;
 import io.systole.control.view.Snapshot;
+import io.systole.model.LenientParser;
 import io.systole.model.NodeName;
 import io.systole.model.Policy;
 import io.systole.model.Role;
@@ -31,10 +32,12 @@ import io.systole.simulator.remedy.Fix;
 import io.systole.simulator.remedy.Goal;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BinaryOperator;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -77,7 +80,9 @@ final class AnswerJudge {
     }
 
     void judge(String name, Cib cib, Policy policy, boolean withAdvice) {
-        Schedule schedule = Scheduler.schedule(cib, cib.executionDate().orElse(PRESENT), policy);
+        Schedule schedule =
+                Scheduler.schedule(
+                        cib, cib.executionDate().orElseGet(() -> afterHistory(cib)), policy);
         var conditions = new AdviceJudge(schedule);
         var asked = new HashSet<Optional<Goal>>();
         for (Outcome outcome : schedule.explanation().outcomes()) {
@@ -109,6 +114,17 @@ final class AnswerJudge {
             }
         }
         if (withAdvice) judgeReports(name + " " + policy, schedule, conditions);
+    }
+
+    /// An operation that is simulated at an earlier time than the recorded ones does not count.
+    private static Instant afterHistory(Cib cib) {
+        return cib.root()
+                .everything()
+                .map(it ->
+                        Instant.ofEpochSecond(
+                                LenientParser.integer(it.attribute("last-rc-change", "")).orElse(0)
+                                        + 1))
+                .reduce(PRESENT, BinaryOperator.maxBy(Comparator.naturalOrder()));
     }
 
     /// `audit`, `doctor` and `status`.
@@ -238,7 +254,7 @@ final class AnswerJudge {
                             !nodes.apply(name).isEmpty()
                                     && input.with(after).schedule().skippedMoves().stream()
                                             .noneMatch(it -> it.resource().equals(name));
-                    case Goal.RunsOn _, Goal.RunsUnfenced _, Goal.All _ ->
+                    case Goal.RunsOn _, Goal.MayRunOn _, Goal.RunsUnfenced _, Goal.All _ ->
                             throw new AssertionError("no answer to why: " + goal);
                 };
         return holds

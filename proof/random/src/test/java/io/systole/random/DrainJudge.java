@@ -26,13 +26,11 @@ final class DrainJudge {
     List<NodeName> blockedBy(Schedule advised) {
         Schedule before = new TransitionForecast(original).last();
         Schedule after = new TransitionForecast(advised).last();
-        var running = active(before, _ -> true);
+        var running = active(before, it -> !it.failed() && !it.nodes().isEmpty());
         return hosts(before).stream()
                 .filter(host -> remaining(after, host).stream().anyMatch(running::contains))
                 .filter(host ->
-                        emptiable.computeIfAbsent(
-                                host,
-                                _ -> remaining(before, host).stream().noneMatch(running::contains)))
+                        emptiable.computeIfAbsent(host, _ -> remaining(before, host).isEmpty()))
                 .toList();
     }
 
@@ -60,12 +58,14 @@ final class DrainJudge {
         // With some very old histories a simulated stop is not recorded, and is planned again and
         // again.
         var stopping = AdviceJudge.subjects(last, Task.STOP);
-        return active(last, host::equals).stream().filter(it -> !stopping.contains(it)).toList();
+        return active(last, it -> it.nodes().contains(host)).stream()
+                .filter(it -> !stopping.contains(it))
+                .toList();
     }
 
-    private static List<String> active(Schedule plan, Predicate<NodeName> where) {
+    private static List<String> active(Schedule plan, Predicate<PrimitiveState> which) {
         return plan.explanation().observation().primitives().stream()
-                .filter(it -> !it.failed() && it.nodes().stream().anyMatch(where))
+                .filter(which)
                 .map(PrimitiveState::id)
                 .toList();
     }

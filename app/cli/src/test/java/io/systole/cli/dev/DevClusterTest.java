@@ -287,7 +287,6 @@ class DevClusterTest {
         drain(XEN2);
         dev.runTo(dev.now().plusSeconds(5));
         String why = dev.why("domU2");
-        assertTrue(why.contains("because xen2 is drained\n  How the nodes compare"), why);
-        assertTrue(why.contains("it is migrating to xen1"), why);
+        assertTrue(why.endsWith("because xen2 is drained\n"), why);
     }
 }

@@ -109,7 +109,10 @@ class ReportedClustersTest {
         dev("remote-hosts", "status", "drain cmp1", "kill cmp1", "status");
         assertShown(
                 "if cmp1 were lost, gpu would stay down",
-                "cmp1 can NOT be emptied: gpu stays there. To move the other VMs anyway",
+                "drain cmp1 cmp1 can NOT be emptied: gpu stays",
+                "location 'gpu-not-on-cmp2'",
+                "set on-drain=stop on gpu",
+                "To move the other VMs anyway",
                 "cmp1 down · was fenced",
                 "tenant cmp2 running");
     }
@@ -138,8 +141,30 @@ class ReportedClustersTest {
         dev("utilization-without-strategy", "doctor --tool pcs");
         assertShown(
                 "Utilization is configured, but has no effect without placement-strategy",
-                "pcs node utilization n1 hv_memory=MEGABYTES");
+                "First give each host its capacity (the utilization hv_memory)");
         // The VMs would all be stopped, because no host offers hv_memory.
         assertFalse(out.toString().contains("pcs property set placement-strategy"), out::toString);
+    }
+
+    @Test
+    void liveMigrationIsNotAdvisedWhereItWouldBlockADrain() {
+        dev("vm-in-group-on-drbd", "doctor");
+        assertShown("1. Danger: Fencing is disabled.");
+        assertFalse(out.toString().contains("allow-migrate"), out::toString);
+    }
+
+    @Test
+    void aBlockedMigrationOutlastsTheFailureTimeout() {
+        String vm = "VM_dns.infra.example.org";
+        dev(
+                "block-with-failure-timeout",
+                "fail-migration " + vm + " n3",
+                "drain n2",
+                "wait 120",
+                "why " + vm);
+        assertShown(
+                "why %s Nothing happens to %s".formatted(vm, vm),
+                "on-fail=block prevents a new attempt",
+                "0 migrations");
     }
 }

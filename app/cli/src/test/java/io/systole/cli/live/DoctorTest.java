@@ -21,10 +21,8 @@ class DoctorTest extends RehearsedCommands {
 
     @Test
     void aHealthyClusterHasOnlyItsFencingToProve() {
-        isFound(
-                0,
-                "Fencing of xen1 and xen2 has not been tested",
-                "systole drain xen1 && systole fence test xen1 && systole undrain xen1");
+        isFound(0, "Fencing of xen1 and xen2 has not been tested", "systole drain xen1 --plan");
+        assertReported("`systole fence test xen1`");
         assertFalse(out.contains("Danger") || out.contains("Warning"), out);
     }
 

@@ -50,13 +50,13 @@ class ReportedAnswersTest {
         assertReported(
                 "simulate vm-on-single-primary-not-migratable --standby n1 --policy continuity",
                 "on-drain=relocate",
-                "promoted-max=2",
-                "It is not enough to set allow-migrate=true on erp");
+                "only one instance may be promoted (promoted-max=1)",
+                "!allow-migrate=true");
         assertReported(
                 "simulate vm-on-single-primary --standby n1 --policy continuity --why erp",
                 "only one instance may be promoted",
-                "pcs resource meta erp on-drain=relocate",
-                "pcs resource meta ms-r0 promoted-max=2");
+                "set on-drain=relocate on erp; this interrupts r0 and erp",
+                "!Or:");
     }
 
     @Test
@@ -65,12 +65,14 @@ class ReportedAnswersTest {
                 "simulate drbd-fence-constraint --why erp",
                 "the data on n2 may be old",
                 "bring n1 back",
-                "pcs constraint delete drbd-fence-by-handler-r0-ms-r0");
+                "Delete it only if the newer data is lost",
+                "!pcs constraint delete");
         assertReported(
                 "simulate drbd-fence-constraint --why ms-r0",
                 "the data on n2 may be old",
                 "bring n1 back",
-                "pcs constraint delete drbd-fence-by-handler-r0-ms-r0");
+                "Delete it only if the newer data is lost",
+                "!pcs constraint delete");
     }
 
     @Test
@@ -165,6 +167,10 @@ class ReportedAnswersTest {
                 "cli-ban-mail-on-n1",
                 "systole unpin mail",
                 "pcs resource clear mail");
+        assertReported(
+                "simulate ban-left-by-move --standby n2 --policy continuity",
+                "remove the ban of mail",
+                "!on-drain=stay");
         assertReported("audit ban-left-by-move", "n2 is drained or fails, mail stays down");
     }
 
@@ -190,7 +196,7 @@ class ReportedAnswersTest {
         assertReported(
                 "audit drbd-fence-constraint",
                 "Not in service, so not checked: n1.",
-                "Not running, or about to stop: erp.");
+                "Not known to run, or about to stop: erp.");
     }
 
     @Test
@@ -209,7 +215,7 @@ class ReportedAnswersTest {
     @Test
     void aSingleMigrationMakesRoom() {
         assertReported(
-                "simulate one-migration-makes-room --why kvm-c", "systole migrate kvm-a large");
+                "simulate one-migration-makes-room --why kvm-c", "systole migrate kvm-b small");
         assertReported(
                 "simulate one-migration-makes-room --policy continuity --why kvm-c --why kvm-a",
                 "kvm-c starts on small",
@@ -221,7 +227,6 @@ class ReportedAnswersTest {
         assertReported(
                 "simulate preferred-host-returns --policy continuity --why job",
                 "it stays on n2",
-                "systole relocate job n1",
                 "give the constraint 'location-job-n1-INFINITY' the finite score");
     }
 
@@ -249,7 +254,7 @@ class ReportedAnswersTest {
     void theFenceOfAStalePeerIsNeverLifted() {
         assertReported(
                 "audit drbd-fenced-attribute --verbose",
-                "1 problem found",
+                "2 problems found",
                 "the data on sub2 may be stale",
                 "restore the replication to sub2",
                 "!drbd-fenced_books=0",
@@ -292,7 +297,7 @@ class ReportedAnswersTest {
     void aPrimaryWithoutASuccessorIsAFinding() {
         assertReported(
                 "audit secondary-cannot-take-over",
-                "1 problem found",
+                "2 problems found",
                 "If db1 is drained or fails, hdb has no promoted instance",
                 "promotion score -INFINITY on db2",
                 "!stickiness");
@@ -366,5 +371,121 @@ class ReportedAnswersTest {
         var lines = answer("audit ../../../../../../examples/office/cib").lines().toList();
         assertTrue(lines.getFirst().startsWith("4 problems found"), lines.getFirst());
         assertEquals(List.of(), lines.stream().filter(it -> it.length() > 100).toList());
+    }
+
+    @Test
+    void aLossWithoutFencingIsAnOutageInEachCommand() {
+        assertReported(
+                "simulate lost-without-fencing --fail n1 --policy continuity",
+                "0 resources move live, 1 outage",
+                "desk may still run there, because fencing is disabled");
+        assertReported(
+                "simulate lost-without-fencing --node-down n1 --policy continuity",
+                "0 outages",
+                "!may still run");
+        assertReported(
+                "audit lost-without-fencing",
+                "1. Danger: Fencing is disabled.",
+                "n1 none 1 outage none");
+    }
+
+    @Test
+    void anOutweighedConstraintIsNamedAlsoThroughAGroup() {
+        assertReported(
+                "simulate ers-stays-with-ascs --why ers",
+                "(colocation 'g-ers-with-g-ascs' -5000), but that is outweighed by stickiness +9000",
+                "!To run it",
+                "!How the nodes compare");
+        assertReported("simulate ers-stays-with-ascs --why ers --verbose", "How the nodes compare");
+    }
+
+    @Test
+    void aSwapWithoutRoomBeginsWithThePreferenceAndHasOneFix() {
+        assertReported(
+                "simulate swap-without-room --policy continuity --why big1",
+                "stays on n1. because big1 prefers n2 (location 'big1-home' +1000)",
+                "big1 and big2 can't swap hosts",
+                "pcs node utilization n2 hv_memory=12000",
+                "!stickiness",
+                "!systole migrate");
+    }
+
+    @Test
+    void aRestartForUnfencingCanBeAvoidedUnderACondition() {
+        assertReported(
+                "simulate scsi-devices-changed --policy continuity --why fs",
+                "set requires=fencing on fs, if it uses no disk");
+        assertReported(
+                "simulate scsi-devices-changed --policy continuity --why wiki",
+                "Nothing happens to wiki",
+                "!pcs ",
+                "!on-drain");
+    }
+
+    @Test
+    void maintenanceModeIsOneProblemAndItsEndIsForetold() {
+        assertReported(
+                "audit maintenance-scores-lost",
+                "1. Danger: The whole cluster is in maintenance mode.",
+                "When the mode ends, hana is demoted on n1.",
+                "were not simulated",
+                "!stays down",
+                "!can NOT be emptied");
+        assertReported(
+                "simulate maintenance-scores-lost --why hana",
+                "When the maintenance ends, hana is demoted on n1.");
+    }
+
+    @Test
+    void noFixFencesAHostThatLeftInMaintenance() {
+        assertReported(
+                "simulate maintenance-node-stopped --policy continuity --why erp",
+                "because erp may still run on n1",
+                "start Pacemaker on n1",
+                "When the maintenance ends, n1 is fenced",
+                "!unmaintenance");
+    }
+
+    @Test
+    void theConditionOfAnOptionalSetNamesAllThatItAffects() {
+        String condition =
+                "make the ordering 'boot-order' optional, if files, print and erp can each run";
+        assertReported("audit start-chain", condition);
+        assertReported("simulate start-chain-disabled --policy continuity --why erp", condition);
+    }
+
+    @Test
+    void aVmThatRunsTwiceComesFirst() {
+        assertReported(
+                "audit autostart-twice",
+                "1. Danger: erp runs on n1 and n2 at once. Its disk may be damaged",
+                "autostart",
+                "erp stops on n1 and n2",
+                "!needless",
+                "!avoidable");
+        assertReported(
+                "simulate autostart-twice --policy continuity",
+                "erp stops on every host on which it runs",
+                "!comes first by name");
+    }
+
+    @Test
+    void whatStillRunsWithoutQuorumCanBeFrozen() {
+        assertReported(
+                "simulate two-nodes-no-quorum --policy continuity --why erp",
+                "pcs property set no-quorum-policy=freeze");
+        assertReported(
+                "audit two-nodes-no-quorum", "1. Danger: The cluster has no quorum without n2.");
+    }
+
+    @Test
+    void aRestartWithoutAFixIsNotNeedless() {
+        assertReported(
+                "audit vm-on-exclusive-fs",
+                "it is mounted on one host at a time",
+                "!needless",
+                "!avoidable",
+                "!allow-migrate",
+                "!continuity");
     }
 }

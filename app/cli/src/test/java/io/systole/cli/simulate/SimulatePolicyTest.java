@@ -38,7 +38,6 @@ class SimulatePolicyTest extends SimulateFixture {
                                     to avoid it: set allow-migrate=true on domU1, if its hosts can migrate it live (simulated: domU1
                                       migrates live from xen1 to xen2)
                                         pcs resource meta domU1 allow-migrate=true
-                                    or: set on-drain=stay on domU1 (simulated: domU1 stays on xen1; but xen1 can't be emptied)
                                 """),
                 answer.out());
         assertEquals(0, simulate("--standby", "xen1", "--policy", "pacemaker").exitCode());

@@ -24,13 +24,6 @@ class SimulateWhyTest extends SimulateFixture {
                   To avoid it: set allow-migrate=true on domU1, if its hosts can migrate it live (simulated: domU2
                     stays on xen2; also domU1 migrates live from xen1 to xen2)
                       pcs resource meta domU1 allow-migrate=true
-                  Or: make the ordering 'someid' optional, if domU2 can run without domU1 for a while (simulated:
-                    domU2 stays on xen2)
-                      cibadmin --modify --xml-text '<rsc_order id="someid" kind="Optional"/>'
-                  Or: switch to the policy continuity, and set on-move=keep on domU2, if domU2 can run without domU1
-                    for a while (simulated: domU2 stays on xen2)
-                      systole scheduler policy continuity
-                      pcs resource meta domU2 on-move=keep
                 """;
         assertTrue(answer.out().endsWith(why), answer.out());
         var classical = simulate("-S", "--standby", "xen1");
@@ -49,9 +42,6 @@ class SimulateWhyTest extends SimulateFixture {
                   To avoid it: set allow-migrate=true on domU1, if its hosts can migrate it live (simulated: domU1
                     migrates live from xen1 to xen2)
                       pcs resource meta domU1 allow-migrate=true
-                  How the nodes compare:
-                    xen2  score 0, chosen
-                    xen1  score 110 (location 'domU1-home' +100, stickiness +10): xen1 is on standby
                 """,
                 answer.out());
     }
@@ -61,14 +51,9 @@ class SimulateWhyTest extends SimulateFixture {
         assertEquals(
                 """
                 domU1 will not run on xen2.
-                  because domU1 prefers xen1 (score 110) to xen2 (score 0): xen1 has location 'domU1-home' +100,
-                          stickiness +10
+                  because domU1 prefers xen1 to xen2: xen1 has location 'domU1-home' +100, stickiness +10
                   To run it on xen2: pin domU1 to xen2 (simulated: domU1 migrates live from xen1 to xen2)
                       systole pin domU1 xen2
-                  Or: delete the constraint 'domU1-home', and migrate domU1 to xen2, if that constraint is no longer
-                    needed (simulated: domU1 migrates live from xen1 to xen2)
-                      pcs constraint delete domU1-home
-                      systole migrate domU1 xen2
 
                 domU1 runs on xen1, and stays there.
                 """,

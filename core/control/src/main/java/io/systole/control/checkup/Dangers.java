@@ -175,7 +175,9 @@ public final class Dangers {
                 "%s can't be fenced: %s."
                         .formatted(
                                 NameList.and(hosts.stream().map(HostFencing::host).toList()),
-                                trouble.reason()),
+                                hosts.size() == 1
+                                        ? trouble.reason()
+                                        : trouble.reason().replaceFirst(" it$", " them")),
                 DOWN + " " + trouble.remedy() + ".",
                 trouble.command());
     }

@@ -98,13 +98,20 @@ final class MachineCheck {
     /// Not for a VM that could not migrate anyway, such as one on a file system that only one host mounts.
     private void liveMigration(Consumer<Finding> found) {
         var cold = new ArrayList<>(those(machine -> !allowsMigration(machine)));
-        Optional<Fix> first = Optional.empty();
+        var helped = new ArrayList<String>();
+        var fixes = new ArrayList<Fix>();
         for (String vm : cold.stream().limit(MOST_TRIED).toList()) {
-            Optional<Fix> fix = allowMigration(vm);
-            if (fix.isEmpty()) cold.remove(vm);
-            else if (first.isEmpty()) first = fix;
+            // It may depend on an earlier one.
+            helped.add(vm);
+            allowMigration(vm, helped)
+                    .ifPresentOrElse(
+                            fixes::add,
+                            () -> {
+                                helped.remove(vm);
+                                cold.remove(vm);
+                            });
         }
-        Optional<Fix> fix = first;
+        Optional<Fix> fix = fixes.stream().findFirst();
         if (fix.isPresent())
             found.accept(
                     Finding.warning(
@@ -114,8 +121,9 @@ final class MachineCheck {
                             NextStep.checked(() -> fix)));
     }
 
-    private Optional<Fix> allowMigration(String vm) {
-        Function<Remedies, Stream<Remedy>> change = it -> it.meta(vm, "allow-migrate", "true");
+    private Optional<Fix> allowMigration(String vm, List<String> all) {
+        Function<Remedies, Stream<Remedy>> change =
+                it -> all.stream().flatMap(each -> it.meta(each, "allow-migrate", "true"));
         var hosts = ActiveOnHost.hosts(cluster.document(), vm);
         return hosts.isEmpty()
                 ? cluster.advisor().check(change)

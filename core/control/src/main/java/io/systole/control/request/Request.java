@@ -26,7 +26,6 @@ import io.systole.scheduler.outage.HeldResource;
 import io.systole.scheduler.outage.ResourceImpact.Outage;
 import io.systole.simulator.remedy.Advised;
 import io.systole.simulator.remedy.Advisor;
-import io.systole.simulator.remedy.Goal;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -424,7 +423,7 @@ public sealed interface Request
                         WhyText.render(Reasons.whyNot(plan.before(), resource, target)).strip());
             // The causes are those with the request in place; the remedies start from the cluster
             // as it is.
-            var fix = Advisor.of(plan.before().schedule()).fix(new Goal.RunsOn(resource, target));
+            var fix = Advisor.of(plan.before().schedule()).fixFor(resource, target);
             var whyNot =
                     plan.schedule()
                             .explanation()

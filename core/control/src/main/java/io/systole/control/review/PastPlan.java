@@ -173,7 +173,10 @@ final class PastPlan {
         var because =
                 OperatorWords.of(input.document()).lines(causes).stream()
                         .map(line ->
-                                new Cause.Line(line.depth(), secrets.maskedIn(line.sentence())))
+                                new Cause.Line(
+                                        line.depth(),
+                                        secrets.maskedIn(line.sentence()),
+                                        line.isLink()))
                         .toList();
         return new Diagnosis(
                 kind(outage, origin),

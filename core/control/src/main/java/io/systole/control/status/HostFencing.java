@@ -3,6 +3,7 @@ package io.systole.control.status;
 import io.systole.cib.document.Element;
 import io.systole.control.Cluster;
 import io.systole.control.edit.CibDocument;
+import io.systole.control.edit.TargetRole;
 import io.systole.control.report.PastFencing;
 import io.systole.control.report.Reported;
 import io.systole.control.view.FenceDevices;
@@ -131,12 +132,7 @@ public record HostFencing(
             List<String> devices,
             List<PrimitiveState> states,
             BiPredicate<String, NodeName> bans) {
-        if (devices.isEmpty())
-            return Optional.of(
-                    new FencingTrouble(
-                            "no fence device can reach it",
-                            "Set one up",
-                            NextStep.Known.FENCE_STATUS.with()));
+        if (devices.isEmpty()) return Optional.of(withoutDevice(snapshot, host));
         List<List<String>> levels = FenceDevices.levels(snapshot.document(), host);
         var troubles = new ArrayList<FencingTrouble>();
         for (List<String> level :
@@ -159,6 +155,26 @@ public record HostFencing(
             troubles.add(trouble.get());
         }
         return Optional.of(troubles.getFirst());
+    }
+
+    /// Names the device that was probably meant for it.
+    private static FencingTrouble withoutDevice(Snapshot snapshot, NodeName host) {
+        Element document = snapshot.document();
+        for (String device : FenceDevices.configuredFor(document, host))
+            if (TargetRole.isStopped(document, device))
+                return new FencingTrouble(
+                        "the fence device %s is disabled".formatted(device),
+                        "Enable it",
+                        NextStep.checked(() ->
+                                Advisor.of(snapshot.schedule())
+                                        .check(it -> it.meta(device, "target-role", "Started"))));
+        var shortName = new NodeName(host.value().replaceFirst("\\..*", ""));
+        String remedy =
+                FenceDevices.reaching(document, shortName).isEmpty()
+                        ? "Set one up"
+                        : "Name hosts in pcmk_host_list and pcmk_host_map as the cluster does, with their domain";
+        return new FencingTrouble(
+                "no fence device can reach it", remedy, NextStep.Known.FENCE_STATUS.with());
     }
 
     /// A device that has failed and has not been started since.

@@ -112,7 +112,7 @@ final class HostLosses {
     }
 
     private Optional<HostLoss> evident(NodeName host) {
-        if (online.size() == 1 && !running.isEmpty())
+        if (online.size() == 1 && !on(host).isEmpty())
             return Optional.of(new HostLoss.StayDown(host, on(host)));
         Votes left = votes.without(List.of(host));
         QuorumLoss then = snapshot.quorumLoss();

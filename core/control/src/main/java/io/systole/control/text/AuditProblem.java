@@ -6,8 +6,8 @@ import io.systole.model.InstanceName;
 import io.systole.model.NameList;
 import io.systole.simulator.audit.AuditFinding;
 import io.systole.simulator.audit.HostScenario;
+import io.systole.simulator.remedy.Change;
 import io.systole.simulator.remedy.Fix;
-import io.systole.simulator.remedy.Remedy;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -24,7 +24,11 @@ public record AuditProblem(List<AuditFinding> findings) {
             Optional<Fix> fix = it.remedy().map(AuditFinding.Tried::fix);
             Object cause = fix.<Object>map(Fix::action).orElse(List.of(it.root(), it.resources()));
             // A new policy is the fix of many causes.
-            boolean isOwn = fix.filter(known -> known.harm() == Remedy.Harm.POLICY).isPresent();
+            boolean isOwn =
+                    fix.filter(known ->
+                                    known.remedies().getFirst().change()
+                                            instanceof Change.Continuity)
+                            .isPresent();
             alike.computeIfAbsent(
                             List.of(it.effect(), cause, isOwn ? it.root() : ""),
                             _ -> new ArrayList<>())

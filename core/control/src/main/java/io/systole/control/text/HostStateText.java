@@ -5,11 +5,13 @@ import io.systole.control.report.PastFencing;
 import io.systole.control.view.ClusterView;
 import io.systole.control.view.HostState;
 import io.systole.control.workflow.MaintenanceRun;
+import io.systole.model.NameList;
 import io.systole.model.NodeName;
 import io.systole.scheduler.migrationhistory.Doubt;
 import io.systole.scheduler.observe.PrimitiveState;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -128,14 +130,7 @@ public final class HostStateText {
                                     .collect(Collectors.joining(" ")));
         var reasons = new ArrayList<String>();
         for (HostState.Remaining remaining : blocked.remaining())
-            reasons.add(
-                    "%s stays: %s%s"
-                            .formatted(
-                                    remaining.resource(),
-                                    because(remaining),
-                                    remaining.remedy().isEmpty() || blocked.awaitsRetry()
-                                            ? ""
-                                            : ". To move it: " + remaining.remedy()));
+            reasons.add("%s stays: %s".formatted(remaining.resource(), because(remaining)));
         if (blocked.awaitsRetry() && !blocked.isWorthWaitingFor())
             return "%s can NOT be emptied: %s. The cluster tries again at %s. To retry now after a repair: systole cleanup %s"
                     .formatted(
@@ -146,6 +141,18 @@ public final class HostStateText {
         if (blocked.awaitsRetry())
             return "%s is not empty yet: %s. Next attempt at %s."
                     .formatted(host, String.join("; ", reasons), blocked.nextTry().orElseThrow());
-        return "%s can NOT be emptied: %s.".formatted(host, String.join("; ", reasons));
+        // Resources with one cause have the same fix.
+        var fixes = new LinkedHashMap<String, List<String>>();
+        for (HostState.Remaining it : blocked.remaining())
+            if (!it.remedy().isEmpty())
+                fixes.computeIfAbsent(it.remedy(), _ -> new ArrayList<>()).add(it.resource());
+        var text =
+                new StringBuilder(
+                        "%s can NOT be emptied: %s.".formatted(host, String.join("; ", reasons)));
+        fixes.forEach((fix, names) ->
+                text.append(
+                        " To move %s: %s."
+                                .formatted(reasons.size() == 1 ? "it" : NameList.and(names), fix)));
+        return text.toString();
     }
 }

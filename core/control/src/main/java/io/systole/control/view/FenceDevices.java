@@ -39,6 +39,14 @@ public final class FenceDevices {
                 .toList();
     }
 
+    /// Also those that can't be used.
+    public static List<String> configuredFor(Element document, NodeName host) {
+        return devices(document).stream()
+                .filter(it -> isConfiguredFor(it, host))
+                .map(Element::id)
+                .toList();
+    }
+
     /// The devices without a list of hosts: only they themselves know which hosts they reach.
     public static List<String> withoutHostList(Element document) {
         return devices(document).stream()

@@ -100,7 +100,7 @@ class PlanReportTest {
         assertEquals(List.of(), plan.steps());
         String reason = plan.blockers().getFirst().reason();
         assertEquals(
-                "It would move back immediately: web prefers xen1 (score 100) to xen2 (score 10): xen1 has location 'home' +100; xen2 has stickiness +10. To keep it there: pin web to xen2: `systole pin web xen2`",
+                "It would move back immediately: web prefers xen1 to xen2: xen1 has location 'home' +100; xen2 has stickiness +10. To keep it there: pin web to xen2: `systole pin web xen2`",
                 reason);
     }
 }

@@ -109,7 +109,8 @@ class WhyReportTest {
 
     @Test
     void aMigrationIsAdvisedRatherThanALastingConstraint() {
-        String text = WhyText.render(Reasons.why(cluster(Documents.settled()), "web"));
+        assertEquals(List.of(), why(Documents.settled()).advice());
+        String text = WhyText.render(Reasons.whyNot(cluster(Documents.settled()), "web", XEN2));
         assertHas("To run it on xen2: migrate web to xen2", text);
         assertHas("systole migrate web xen2", text);
     }

@@ -18,7 +18,8 @@ public record Cause(Reason reason, List<Cause> because) {
     }
 
     /// @param depth 0 for a cause of the decision itself
-    public record Line(int depth, String sentence) {}
+    /// @param isLink it only leads from the line above to those below
+    public record Line(int depth, String sentence, boolean isLink) {}
 
     /// This cause and all beneath it, each before its own causes.
     public Stream<Cause> all() {
@@ -53,6 +54,8 @@ public record Cause(Reason reason, List<Cause> because) {
             Function<Reason, String> words,
             Map<String, Line> lines) {
         var merged = new LinkedHashMap<String, List<Cause>>();
+        var links =
+                causes.stream().filter(Cause::isLink).map(it -> words.apply(it.reason)).toList();
         for (Cause cause : causes)
             for (Cause part : cause.isOnlyPoints() ? cause.because : List.of(cause)) {
                 List<NodeName> banned = part.bannedAlike(causes);
@@ -66,9 +69,18 @@ public record Cause(Reason reason, List<Cause> because) {
                             .addAll(part.because);
             }
         merged.forEach((sentence, beneath) -> {
-            boolean isNew = lines.putIfAbsent(sentence, new Line(depth, sentence)) == null;
+            boolean isNew =
+                    lines.putIfAbsent(sentence, new Line(depth, sentence, links.contains(sentence)))
+                            == null;
             collect(beneath, isNew ? depth + 1 : depth, words, lines);
         });
+    }
+
+    private boolean isLink() {
+        return !because.isEmpty()
+                && (reason instanceof Reason.Spared
+                        || reason instanceof Reason.Rule
+                        || reason instanceof Reason.Disabled);
     }
 
     private List<NodeName> bannedAlike(List<Cause> causes) {

@@ -3,8 +3,10 @@ package io.systole.scheduler.explain;
 import io.systole.scheduler.explain.Cause.Line;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /// Shortens a long chain of causes. Its beginning says what decided, and its ends what a person can change, so the middle goes.
 public final class CauseOutline {
@@ -31,11 +33,16 @@ public final class CauseOutline {
                         .filter(it -> lines.get(it + 1).depth() <= lines.get(it).depth())
                         .findFirst()
                         .orElse(last);
+        var upwards =
+                IntStream.iterate(last, it -> it > 0, it -> it - 1)
+                        .boxed()
+                        .sorted(
+                                Comparator.comparing((Integer it) -> lines.get(it).isLink())
+                                        .thenComparing(it -> lines.get(it).depth() > 1));
         var kept =
-                IntStream.concat(IntStream.of(0, firstEnd), IntStream.iterate(last, it -> it - 1))
+                Stream.concat(Stream.of(0, firstEnd), upwards)
                         .distinct()
                         .limit(MOST_LINES)
-                        .boxed()
                         .toList();
         var outline = new ArrayList<Line>();
         var keptAbove = new ArrayDeque<Integer>();
@@ -46,7 +53,8 @@ public final class CauseOutline {
             outline.add(
                     new Line(
                             keptAbove.size(),
-                            (i == 0 || kept.contains(i - 1) ? "" : "… ") + line.sentence()));
+                            (i == 0 || kept.contains(i - 1) ? "" : "… ") + line.sentence(),
+                            line.isLink()));
             keptAbove.add(line.depth());
         }
         return outline;

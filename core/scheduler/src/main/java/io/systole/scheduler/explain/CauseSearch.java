@@ -385,7 +385,7 @@ final class CauseSearch {
         if (decided.plan.moves().get(primitive.index()) instanceof MoveKind.Cold cold) {
             boolean isUnset = cold.because() == MoveKind.Hindrance.NOT_CONFIGURED;
             String detail =
-                    isUnset && !primitive.isVm()
+                    isUnset && primitive.agent().neverMigrates()
                             ? "it %s on one host at a time"
                                     .formatted(
                                             primitive.agent().type().equals("Filesystem")

@@ -67,7 +67,7 @@ class WhyNotTest {
         var answer = ask(cluster, "web", "b");
         assertEquals(
                 List.of(
-                        "web prefers a (score 150) to b (score 30): a has location 'loc1' +100, stickiness +50; b has"
+                        "web prefers a to b: a has location 'loc1' +100, stickiness +50; b has"
                                 + " location 'loc2' +30"),
                 obstacles(answer));
 
@@ -93,9 +93,7 @@ class WhyNotTest {
                 .constraint(location("home", "web", "a", "10"));
         var answer = ask(cluster, "web", "b");
         assertEquals(
-                List.of(
-                        "b is on standby",
-                        "web prefers a (score 10) to b (score 0): a has location 'home' +10"),
+                List.of("b is on standby", "web prefers a to b: a has location 'home' +10"),
                 obstacles(answer));
     }
 
@@ -184,9 +182,7 @@ class WhyNotTest {
                 .constraint(location("home", "pair", "a", "10"));
         var answer = ask(cluster, "pair", "b");
         assertEquals("one", answer.resource());
-        assertEquals(
-                List.of("one prefers a (score 10) to b (score 0): a has location 'home' +10"),
-                obstacles(answer));
+        assertEquals(List.of("one prefers a to b: a has location 'home' +10"), obstacles(answer));
         assertEquals(Verdict.COMES, ask(cluster, "pair", "a").verdict());
     }
 

@@ -96,7 +96,18 @@ public final class Advisor {
                                 it,
                                 it.verdict().isThere()
                                         ? Optional.empty()
-                                        : fix(new Goal.RunsOn(resource, node))));
+                                        : fixFor(resource, node)));
+    }
+
+    /// What brings the resource to the node; if more than a preference is in the way, what removes that.
+    public Optional<Fix> fixFor(String resource, NodeName node) {
+        var allowed = new Goal.MayRunOn(resource, node);
+        var there = new Goal.RunsOn(resource, node);
+        if (allowed.isMet(plan)) return fix(there);
+        Optional<Fix> fix = fix(allowed);
+        // One step often does both.
+        return fix.flatMap(
+                it -> trials.reaches(there, it.remedies()) ? gate.pass(there, it.remedies()) : fix);
     }
 
     /// What avoids the outage of a resource, or lets it go if it is held.
@@ -126,9 +137,15 @@ public final class Advisor {
         return kinds.size() > 1 ? String.join(" ", kinds) : held.kind();
     }
 
+    /// To end a drain that is under way is advised only for what it would leave stopped, if nothing else helps.
     public Optional<Fix> fix(Goal goal) {
-        boolean isAboutLeaving = goal.isToSpare() || goal instanceof Goal.Leaves;
-        return fix(goal, isAboutLeaving ? occupied : Set.of());
+        if (goal.isToSpare() || goal instanceof Goal.Leaves) return fix(goal, occupied);
+        var draining =
+                goal.outcomes(plan).stream()
+                        .flatMap(it -> it.before().stream())
+                        .filter(it -> goal instanceof Goal.Runs && plan.isDrained(it))
+                        .collect(Collectors.toSet());
+        return fix(goal, draining).or(() -> fix(goal, Set.of()));
     }
 
     /// @param given nodes whose drain or loss is the premise of the question: to undo that is no answer

@@ -51,6 +51,10 @@ final class Configured {
         return Sbd.of(cib.root()) == Sbd.WATCHDOG_ONLY;
     }
 
+    List<String> promotable() {
+        return effective.promotable().stream().sorted().toList();
+    }
+
     boolean isVm(String name) {
         return effective.isVm(name);
     }

@@ -22,19 +22,20 @@ public record Consequences(
     private static final int MOST_CLAUSES = 4;
     private static final int MOST_NAMES = 12;
 
-    int interruptionCount() {
-        return interrupted.size() + later.size();
-    }
-
     /// `this interrupts db and web`
     public Optional<String> interruptions() {
-        var stopped = interrupted.stream().filter(it -> it.after().isEmpty()).toList();
-        var restarted = interrupted.stream().filter(it -> !it.after().isEmpty()).toList();
+        var stopped = interrupted.stream().filter(Consequences::staysDown).toList();
+        var restarted = interrupted.stream().filter(it -> !staysDown(it)).toList();
         var parts = new ArrayList<String>();
         if (!stopped.isEmpty()) parts.add("this stops " + names(stopped));
         if (!restarted.isEmpty()) parts.add("this interrupts " + names(restarted));
         if (!later.isEmpty()) parts.add(names(later) + " would then be interrupted");
         return Optional.of(String.join("; ", parts)).filter(it -> !it.isEmpty());
+    }
+
+    /// Of a clone, other instances keep running.
+    private static boolean staysDown(Outcome it) {
+        return it.after().isEmpty() && it.resource().equals(it.name());
     }
 
     private static String names(List<Outcome> outcomes) {

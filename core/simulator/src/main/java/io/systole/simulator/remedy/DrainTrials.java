@@ -15,8 +15,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// Finds out whether a remedy makes a later drain worse. Each host is drained alone, with the others in service.
 final class DrainTrials {
@@ -24,15 +26,19 @@ final class DrainTrials {
     private static final int MOST_TRIED = 2_000;
 
     /// @param remaining what can't leave the host
-    /// @param down      what leaves it, or another host, and does not run again
-    private record Drain(Set<String> remaining, Set<String> down) {}
+    /// @param down      what ran before the drain, and does not run after it
+    private record Drain(Set<String> remaining, Set<String> down) {
+        boolean isClean() {
+            return remaining.isEmpty() && down.isEmpty();
+        }
+    }
 
     private final Schedule original;
     private final List<NodeName> hosts;
     private final List<NodeName> drained;
-    private final Set<String> running;
     private final int mostHosts;
     private final Map<NodeName, Drain> without = new HashMap<>();
+    private @Nullable Schedule atRest;
 
     DrainTrials(Schedule original) {
         this.original = original;
@@ -43,13 +49,7 @@ final class DrainTrials {
                         .toList();
         this.hosts = online.stream().map(NodeStatus::name).toList();
         this.drained = hosts.stream().filter(plan::isDrained).toList();
-        var outcomes = plan.outcomes();
-        this.running =
-                outcomes.stream()
-                        .filter(Outcome::healthy)
-                        .map(Outcome::name)
-                        .collect(Collectors.toSet());
-        this.mostHosts = Math.max(1, MOST_TRIED / Math.max(1, outcomes.size()));
+        this.mostHosts = Math.max(1, MOST_TRIED / Math.max(1, plan.outcomes().size()));
     }
 
     int untriedHosts() {
@@ -61,28 +61,29 @@ final class DrainTrials {
     /// @param likely  the hosts to begin with
     /// @param mayHold the remedy says that a resource shall stay where the drain would leave it stopped
     boolean worsens(Schedule tried, List<NodeName> likely, boolean mayHold) {
-        Schedule.Input changed = after(tried);
+        Schedule changed = new TransitionForecast(tried).last();
         return Stream.concat(likely.stream().filter(hosts::contains), hosts.stream())
                 .distinct()
                 .limit(mostHosts)
-                .anyMatch(host -> {
-                    Drain with = drain(changed, host);
-                    if (with.remaining().isEmpty() && with.down().isEmpty()) return false;
-                    Drain before = without.computeIfAbsent(host, _ -> drain(after(original), host));
-                    boolean blocks =
-                            before.remaining().isEmpty()
-                                    && !with.remaining().isEmpty()
-                                    && !(mayHold
-                                            && !Collections.disjoint(
-                                                    before.down(), with.remaining()));
-                    return blocks
-                            || (before.remaining().isEmpty()
-                                    && with.down().size() > before.down().size());
-                });
+                .anyMatch(host -> isWorse(drain(changed, host), host, mayHold));
     }
 
-    private static Schedule.Input after(Schedule plan) {
-        return plan.graph().hasWork() ? plan.input().with(Simulation.after(plan)) : plan.input();
+    private boolean isWorse(Drain with, NodeName host, boolean mayHold) {
+        if (with.isClean()) return false;
+        Drain before = without.computeIfAbsent(host, _ -> drain(atRest(), host));
+        Set<String> running = active(atRest(), _ -> true);
+        boolean blocks =
+                !Collections.disjoint(with.remaining(), running)
+                        && !(mayHold && !Collections.disjoint(before.down(), with.remaining()));
+        return before.remaining().isEmpty()
+                && (blocks
+                        || with.down().stream().filter(running::contains).count()
+                                > before.down().size());
+    }
+
+    private Schedule atRest() {
+        if (atRest == null) atRest = new TransitionForecast(original).last();
+        return atRest;
     }
 
     Schedule plan(Schedule.Input cluster, NodeName host) {
@@ -93,22 +94,26 @@ final class DrainTrials {
         return cluster.with(Simulation.modified(cluster.cib(), events, cluster.now())).schedule();
     }
 
-    private Drain drain(Schedule.Input cluster, NodeName host) {
-        Schedule first = plan(cluster, host);
-        Drain drain = result(first, host);
-        return drain.remaining().isEmpty() && drain.down().isEmpty()
+    private Drain drain(Schedule cluster, NodeName host) {
+        Schedule first = plan(cluster.input(), host);
+        Drain drain = result(cluster, first, host);
+        return drain.isClean()
                 ? drain
-                : result(new TransitionForecast(first).last(), host);
+                : result(cluster, new TransitionForecast(first).last(), host);
     }
 
-    private Drain result(Schedule plan, NodeName host) {
-        var remaining = new TreeSet<String>();
-        var down = new TreeSet<>(running);
-        for (Outcome it : plan.explanation().outcomes()) {
-            if (it.after().contains(host) && running.contains(it.name())) remaining.add(it.name());
-            if (!it.after().isEmpty()) down.remove(it.name());
-        }
+    private static Drain result(Schedule cluster, Schedule plan, NodeName host) {
+        Set<String> down = active(cluster, _ -> true);
+        down.removeAll(active(plan, _ -> true));
         down.removeIf(plan.input().cib().resources()::isFenceDevice);
-        return new Drain(remaining, down);
+        return new Drain(active(plan, host::equals), down);
+    }
+
+    /// After the plan.
+    private static Set<String> active(Schedule plan, Predicate<NodeName> where) {
+        return plan.explanation().outcomes().stream()
+                .filter(it -> it.after().stream().anyMatch(where))
+                .map(Outcome::name)
+                .collect(Collectors.toCollection(TreeSet::new));
     }
 }

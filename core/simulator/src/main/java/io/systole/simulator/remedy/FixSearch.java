@@ -1,6 +1,7 @@
 package io.systole.simulator.remedy;
 
 import io.systole.scheduler.Schedule;
+import io.systole.scheduler.explain.Outcome;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -40,29 +41,33 @@ final class FixSearch {
         this.lastPlan = trials.plans() + budget;
     }
 
-    /// Among equally mild ones, that which interrupts least.
+    /// Among equally mild ones, that which leaves the fewest resources interrupted.
     Optional<Fix> run() {
         Fix best = null;
         for (List<Remedy> step : steps()) {
             if (trials.plans() >= lastPlan) break;
             if (best != null
-                    && (best.consequences().interruptionCount() == 0
+                    && (interruptions(best.remedies()) == 0
                             || tier(step).compareTo(tier(best.remedies())) > 0)) break;
-            Fix fix =
+            long fewest = best == null ? Long.MAX_VALUE : interruptions(best.remedies());
+            best =
                     extended(step, MOST_EXTENSIONS)
+                            .filter(it -> interruptions(it) < fewest)
                             .flatMap(it -> gate.pass(goal, withoutSpare(it)))
-                            .orElse(null);
-            if (fix != null
-                    && (best == null
-                            || fix.consequences().interruptionCount()
-                                    < best.consequences().interruptionCount())) best = fix;
+                            .orElse(best);
         }
         return Optional.ofNullable(best);
     }
 
-    /// A setting that interrupts nothing is milder than the end of a passing state that does.
+    private long interruptions(List<Remedy> step) {
+        return trials.of(step).schedule().explanation().outcomes().stream()
+                .filter(Outcome::disturbed)
+                .count();
+    }
+
+    /// A setting or a relaxed constraint that interrupts nothing is milder than a repair or a move that does.
     private static Remedy.Harm tier(List<Remedy> step) {
-        return Collections.max(List.of(step.getFirst().harm(), Remedy.Harm.SETTING));
+        return Collections.max(List.of(step.getFirst().harm(), Remedy.Harm.RELAXATION));
     }
 
     /// The mildest first.

@@ -30,6 +30,9 @@ public sealed interface Goal {
 
     record RunsOn(String resource, NodeName node) implements Goal {}
 
+    /// Nothing but finite preferences keeps it from that node, so that a move would work.
+    record MayRunOn(String resource, NodeName node) implements Goal {}
+
     record Promoted(String resource) implements Goal {}
 
     /// What runs on that node now is neither stopped nor demoted.
@@ -53,6 +56,7 @@ public sealed interface Goal {
         return switch (this) {
             case Runs _, RunsUnfenced _ -> "To run it";
             case RunsOn it -> "To run it on " + it.node();
+            case MayRunOn it -> "To allow it on " + it.node();
             case Promoted _ -> "To promote it";
             case Spared _, All _ -> "To avoid it";
             case AsPreferred _ -> "To resolve it";
@@ -77,11 +81,20 @@ public sealed interface Goal {
             case RunsOn(var name, var node) ->
                     plan.whyNot(name, node).filter(it -> it.verdict().isThere()).isPresent()
                             && outcomes.stream().allMatch(Outcome::healthy);
+            case MayRunOn _ ->
+                    outcomes.stream().anyMatch(Outcome::healthy)
+                            && causes(plan).stream()
+                                    .map(Cause::reason)
+                                    .allMatch(Goal::yieldsToMove);
             case Promoted _ ->
                     outcomes.stream().anyMatch(it -> it.healthy() && it.role() == Role.PROMOTED);
             case Spared _ ->
                     !outcomes.isEmpty()
-                            && outcomes.stream().allMatch(it -> it.healthy() && !it.disturbed());
+                            && outcomes.stream()
+                                    .allMatch(it ->
+                                            it.healthy()
+                                                    && !it.disturbed()
+                                                    && it.status() == Outcome.Status.HAPPENS);
             case Leaves(var name, var node) ->
                     (outcomes.stream().anyMatch(Outcome::healthy)
                                     || plan.observation()
@@ -97,12 +110,28 @@ public sealed interface Goal {
         };
     }
 
+    private static boolean yieldsToMove(Reason reason) {
+        return switch (reason) {
+            case Reason.Outweighed it -> !it.otherScore().isInfinity();
+            case Reason.Tied it -> !it.score().isInfinity();
+            case Reason.PlacedEarlier _,
+                    Reason.MerePreference _,
+                    Reason.FewFailures _,
+                    Reason.UnknownNode _,
+                    Reason.AnyRole _,
+                    Reason.OnlyOrdered _ ->
+                    true;
+            default -> false;
+        };
+    }
+
     /// The outcomes that it is about.
     default List<Outcome> outcomes(Explanation plan) {
         return switch (this) {
             case Runs it -> plan.outcomes(it.resource());
             case RunsUnfenced it -> plan.outcomes(it.resource());
             case Promoted it -> plan.outcomes(it.resource());
+            case MayRunOn it -> plan.outcomes(it.resource());
             case AsPreferred it -> plan.outcomes(it.resource());
             case Leaves it -> plan.outcomes(it.resource());
             case Stopped it -> plan.outcomes(it.resource());
@@ -119,6 +148,8 @@ public sealed interface Goal {
     default List<Cause> causes(Explanation plan) {
         if (this instanceof RunsOn(var name, var node))
             return plan.whyNot(name, node).map(WhyNot::obstacles).orElse(List.of());
+        if (this instanceof MayRunOn(var name, var node))
+            return new RunsOn(name, node).causes(plan);
         if (this instanceof All(var goals))
             return goals.stream()
                     .filter(it -> !it.isMet(plan))

@@ -413,6 +413,10 @@ public final class Remedies {
         for (NodeName host : hosts) {
             events.add(new Modification.NodeDown(host.value()));
             events.add(new Modification.NodeUp(host.value()));
+            // The agents there report that they can be promoted.
+            for (String name : configured.promotable())
+                if (configured.attribute(host, "master-" + name).isEmpty())
+                    events.add(new Modification.NodeAttribute(host.value(), "master-" + name, "1"));
         }
         if (isQuorum) events.add(new Modification.Quorum("true"));
         String names =

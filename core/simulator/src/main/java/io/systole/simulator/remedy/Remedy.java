@@ -17,7 +17,7 @@ public record Remedy(String action, Harm harm, String condition, Commands comman
         SETTING,
         /// Makes a constraint optional, or its score finite.
         RELAXATION,
-        /// Changes the scheduling policy of the whole cluster.
+        /// Changes the scheduling policy of the whole cluster, or keeps a host from being emptied.
         POLICY,
         /// Gives up something that somebody has configured on purpose, or needs new hardware.
         CONCESSION,

@@ -58,7 +58,7 @@ final class RemedyFinder {
         return Stream.of(
                         causes.stream().flatMap(Cause::all).flatMap(this::of),
                         stayInsteadOfStopping(),
-                        stopInsteadOfStaying(Cause.reasons(causes)),
+                        Cause.reasons(causes).stream().flatMap(this::stopInsteadOfStaying),
                         when(mayChangePolicy, Remedies.continuity()))
                 .flatMap(Function.identity())
                 .distinct()
@@ -67,28 +67,24 @@ final class RemedyFinder {
 
     /// For a resource that keeps a host from being emptied because no other host can run it. If only room is lacking, more room is
     /// the milder way.
-    private Stream<Remedy> stopInsteadOfStaying(List<Reason> reasons) {
-        boolean isConfined =
-                reasons.stream()
-                        .anyMatch(it ->
-                                it instanceof Reason.NotNamed
-                                        || it instanceof Reason.Confined
-                                        || (it instanceof Reason.Banned ban
-                                                && ban.by().isConstraint()));
-        if (!isConfined && reasons.stream().noneMatch(Reason.NoRoom.class::isInstance))
-            return Stream.empty();
-        return goal.outcomes(plan).stream()
-                .filter(it ->
-                        policy == Policy.CONTINUITY
-                                && it.after().stream().anyMatch(plan::isDrained))
-                .flatMap(it ->
+    private Stream<Remedy> stopInsteadOfStaying(Reason reason) {
+        Stream<String> confined =
+                switch (reason) {
+                    case Reason.NotNamed it -> Stream.of(it.resource());
+                    case Reason.Confined it -> Stream.of(it.resource());
+                    case Reason.NoRoom it -> Stream.of(it.resource());
+                    case Reason.Banned it when it.by().isConstraint() -> Stream.of(it.resource());
+                    default -> Stream.empty();
+                };
+        Harm harm = reason instanceof Reason.NoRoom ? Harm.RISK : Harm.RELAXATION;
+        return confined.filter(_ -> policy == Policy.CONTINUITY)
+                .filter(name ->
+                        plan.outcomes(name).stream()
+                                .anyMatch(it -> it.after().stream().anyMatch(plan::isDrained)))
+                .flatMap(name ->
                         provided(
                                 "if it may be down while its host is drained",
-                                remedies.meta(
-                                        it.name(),
-                                        "on-drain",
-                                        "stop",
-                                        isConfined ? Harm.RELAXATION : Harm.RISK)));
+                                remedies.meta(name, "on-drain", "stop", harm)));
     }
 
     /// For a resource that a drain stops because no other host may run it.
@@ -102,7 +98,7 @@ final class RemedyFinder {
                 .flatMap(it ->
                         provided(
                                 "if it must keep running",
-                                remedies.meta(it.name(), "on-drain", "stay")));
+                                remedies.meta(it.name(), "on-drain", "stay", Harm.POLICY)));
     }
 
     private Stream<Remedy> of(Cause cause) {
@@ -130,11 +126,7 @@ final class RemedyFinder {
                                             "placement-strategy", "balanced", Harm.SETTING)));
 
             case Reason.PartnerThere it ->
-                    Stream.concat(
-                            away(it.partner(), it.node()),
-                            provided(
-                                    "if the two may share a host when there is no other",
-                                    remedies.finite(it.bond().id(), PREFER_APART)));
+                    Stream.concat(away(it.partner(), it.node()), sharing(it.bond()));
             case Reason.AllInstancesPlaced(var name, var most) ->
                     configured.resources().top(name).stream()
                             .flatMap(top ->
@@ -305,7 +297,9 @@ final class RemedyFinder {
             case UNCLEAN ->
                     when(
                             !unfit.answers() && configured.clusterNodes().contains(node),
-                            Remedies.confirmOff(node));
+                            goal instanceof Goal.MayRunOn
+                                    ? remedies.start(List.of(node), false)
+                                    : Remedies.confirmOff(node));
             case OFFLINE, JOINING, SHUTTING_DOWN -> remedies.start(List.of(node), false);
             case STANDBY -> remedies.end("standby", node);
             case MAINTENANCE -> remedies.end("maintenance", node);
@@ -403,19 +397,32 @@ final class RemedyFinder {
     }
 
     private Stream<Remedy> separate(ResourceLink bond, String resource, String partner) {
+        boolean keepsApart =
+                configured
+                        .constraint(bond.id())
+                        .filter(it ->
+                                it.is("rsc_colocation")
+                                        && it.attribute("score", "").startsWith("-"))
+                        .isPresent();
+        return keepsApart
+                ? sharing(bond)
+                : provided(
+                        "only if %s does not need %s".formatted(resource, partner),
+                        Stream.concat(
+                                remedies.optional(bond.id(), Harm.RISK),
+                                remedies.delete(bond.id(), Harm.LAST_RESORT)));
+    }
+
+    private Stream<Remedy> sharing(ResourceLink bond) {
         return provided(
-                "only if %s does not need %s".formatted(resource, partner),
-                Stream.concat(
-                        remedies.optional(bond.id(), Harm.RISK),
-                        remedies.delete(bond.id(), Harm.LAST_RESORT)));
+                "if the two may share a host when there is no other",
+                remedies.finite(bond.id(), PREFER_APART));
     }
 
     private Stream<Remedy> ofOrder(Reason.Follows follows) {
         Outcome other = follows.partnerOutcome();
         if (follows.tie() != Reason.Tie.AFTER) return Stream.empty();
-        boolean isMild =
-                other.resource().equals(other.name())
-                        && (other.healthy() || configured.isVm(other.name()));
+
         String time = other.healthy() ? " for a while" : "";
         return follows.bond().flatMap(it -> configured.constraint(it.id())).stream()
                 .flatMap(order -> {
@@ -427,6 +434,10 @@ final class RemedyFinder {
                             "if %s can run without %s%s"
                                     .formatted(then, order.attribute("first", other.name()), time);
                     List<String> later = configured.laterInSets(order);
+                    // A chain of VMs usually only staggers their starts.
+                    boolean isChain = later.size() > 1 && configured.isVm(other.name());
+                    boolean isMild =
+                            other.resource().equals(other.name()) && (other.healthy() || isChain);
                     return Stream.concat(
                             provided(
                                     condition,
