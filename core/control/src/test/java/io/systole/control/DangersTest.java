@@ -20,20 +20,22 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// What `audit` and `doctor` say first about fencing.
 class DangersTest {
-    private static final String CIB =
-            """
-            <cib validate-with="pacemaker-3.9" have-quorum="1">
-              <configuration>
-                <crm_config><cluster_property_set id="options">%s</cluster_property_set></crm_config>
-                <nodes><node id="1" uname="n1"/><node id="2" uname="n2"/></nodes>
-                <resources>%s</resources>
-              </configuration>
-              <status>
-                <node_state id="1" uname="n1" in_ccm="true" crmd="online" join="member" expected="member"/>
-                <node_state id="2" uname="n2" in_ccm="true" crmd="online" join="member" expected="member"/>
-              </status>
-            </cib>
-            """;
+    private static String document(String options, String resources) {
+        return """
+        <cib validate-with="pacemaker-3.9" have-quorum="1">
+          <configuration>
+            <crm_config><cluster_property_set id="options">%s</cluster_property_set></crm_config>
+            <nodes><node id="1" uname="n1"/><node id="2" uname="n2"/></nodes>
+            <resources>%s</resources>
+          </configuration>
+          <status>
+            <node_state id="1" uname="n1" in_ccm="true" crmd="online" join="member" expected="member"/>
+            <node_state id="2" uname="n2" in_ccm="true" crmd="online" join="member" expected="member"/>
+          </status>
+        </cib>
+        """
+                .formatted(pairs("option", options), resources);
+    }
 
     private static final String RACE = "n1 and n2 may fence each other at once";
 
@@ -58,12 +60,7 @@ class DangersTest {
     }
 
     private static List<Finding> dangers(String options, String resources) {
-        var cib =
-                ((ReadResult.Read)
-                                CibReader.read(
-                                        CIB.formatted(pairs("option", options), resources),
-                                        "cib.xml"))
-                        .cib();
+        var cib = ((ReadResult.Read) CibReader.read(document(options, resources), "cib.xml")).cib();
         return Dangers.of(
                 Snapshot.ofSaved(cib, Instant.parse("2026-07-01T08:00:00Z"), Policy.CONTINUITY));
     }

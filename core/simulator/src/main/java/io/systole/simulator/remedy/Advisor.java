@@ -165,7 +165,7 @@ public final class Advisor {
 
     /// Puts a change through the gate that a check proposes for its own reasons.
     public Optional<Fix> check(Function<Remedies, Stream<Remedy>> proposal) {
-        return check(Goal.NONE, proposal);
+        return check(Goal.none(), proposal);
     }
 
     public Optional<Fix> check(Goal goal, Function<Remedies, Stream<Remedy>> proposal) {
@@ -197,7 +197,7 @@ public final class Advisor {
                         .filter(it ->
                                 it.reason() instanceof Reason.Unmanaged left && left.maintenance())
                         .map(it ->
-                                new RemedyFinder(configured, schedule, Goal.NONE, Set.of())
+                                new RemedyFinder(configured, schedule, Goal.none(), Set.of())
                                         .of(List.of(it)))
                         .findFirst()
                         .orElse(List.of());

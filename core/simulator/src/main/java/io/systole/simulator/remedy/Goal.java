@@ -49,7 +49,9 @@ public sealed interface Goal {
     record All(List<Goal> goals) implements Goal {}
 
     /// For a change that is advised for its own sake.
-    Goal NONE = new All(List.of());
+    static Goal none() {
+        return new All(List.of());
+    }
 
     /// How advice begins.
     default String purpose() {
