@@ -10,7 +10,7 @@
   <packaging>pom</packaging>
 
   <name>Systole</name>
-  <description>A high-availability cluster manager that keeps virtual machines running while hosts come and go.</description>
+  <description>A scheduler for Pacemaker that keeps virtual machines running while hosts come and go.</description>
   <inceptionYear>2025</inceptionYear>
   <licenses>
     <license>
@@ -353,6 +353,11 @@
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>exec-maven-plugin</artifactId>
           <version>3.6.3</version>
+        </plugin>
+        <plugin>
+          <groupId>org.cyclonedx</groupId>
+          <artifactId>cyclonedx-maven-plugin</artifactId>
+          <version>2.9.3</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>

@@ -12,7 +12,6 @@
   </parent>
 
   <artifactId>systole-packages</artifactId>
-  <packaging>pom</packaging>
   <name>Systole · app/packages</name>
   <description>The Debian package and the RPM: both daemons and the command line, with a Java runtime of their own.</description>
 
@@ -36,6 +35,24 @@
   <build>
     <plugins>
       <plugin>
+        <groupId>org.cyclonedx</groupId>
+        <artifactId>cyclonedx-maven-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>libraries</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>makeBom</goal>
+            </goals>
+            <configuration>
+              <outputFormat>json</outputFormat>
+              <outputName>libraries</outputName>
+              <skipAttach>true</skipAttach>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>exec-maven-plugin</artifactId>
         <executions>
@@ -53,6 +70,7 @@
                 <argument>${project.basedir}/../cli/${build.folder}</argument>
                 <argument>${project.version}</argument>
                 <argument>${project.build.directory}</argument>
+                <argument>${lit-html.version}</argument>
               </arguments>
             </configuration>
           </execution>
