@@ -1,6 +1,6 @@
 package io.systole.model;
 
-/// How much Systole reads. All limits are far above what real clusters have; docs/limits.md states them.
+/// How much Systole reads. All limits are far above what real clusters have; docs/reference/limits.md states them.
 ///
 /// @param bytes of one document, unpacked
 public record Limits(int bytes) {

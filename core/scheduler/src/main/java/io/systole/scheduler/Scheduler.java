@@ -54,7 +54,7 @@ import java.util.Optional;
 
 /// Makes a transition graph from a document and a time.
 ///
-/// `docs/algorithm.md` follows this file from top to bottom, with an example.
+/// `docs/development/algorithm.md` follows this file from top to bottom, with an example.
 public final class Scheduler {
     private final Schedule.Input input;
     private final Situation situation;

@@ -41,6 +41,9 @@ public record ManageResource(String resource, boolean isManaged) implements Reso
 
     @Override
     public String meanwhile() {
-        return "The cluster may act on %s now.".formatted(resource);
+        return (isManaged
+                        ? "The cluster manages %s again."
+                        : "%s is unmanaged: the cluster only observes it.")
+                .formatted(resource);
     }
 }

@@ -200,7 +200,7 @@ final class PlacedResources {
         if (status.migration().isInDoubt() && status.pending().isEmpty())
             return Optional.of("the hosts are being probed for it");
         if (alarms.containsKey(status.id())) return Optional.of(alarms.get(status.id()).describe());
-        if (!status.managed()) return Optional.of("the cluster may not act on it");
+        if (!status.managed()) return Optional.of("unmanaged: the cluster may not act on it");
         boolean shallLeave = status.nodes().stream().anyMatch(host -> Drain.isOn(document, host));
         var failures = status.failedMigrations();
         if (state != State.RUNNING

@@ -8,7 +8,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/// How far the latest live migration of a resource has come. `docs/migration-states.md` has the diagram.
+/// How far the latest live migration of a resource has come. `docs/reference/migrations.md` has the diagram.
 ///
 /// Failed targets and leftover copies are no states: they occur beside any of them.
 public sealed interface MigrationState {
