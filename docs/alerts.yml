@@ -1,4 +1,4 @@
-# Alert rules for Prometheus: see metrics.md.
+# Alert rules for Prometheus: see operate/monitoring.md.
 groups:
   - name: systole
     rules:

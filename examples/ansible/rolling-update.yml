@@ -3,7 +3,7 @@
 #   ansible-playbook -i kvm1,kvm2,kvm3 rolling-update.yml
 #   ansible-playbook -i kvm1,kvm2,kvm3 rolling-update.yml -e '{"update_command": "dnf -y upgrade"}'
 #
-# The first failure ends the whole run. If that host was drained, it stays drained. See docs/automation.md.
+# The first failure ends the whole run. If that host was drained, it stays drained. See docs/reference/maintenance.md.
 - name: Rolling update
   hosts: "{{ cluster_hosts | default('all') }}"
   serial: 1

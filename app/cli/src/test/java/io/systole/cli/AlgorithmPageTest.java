@@ -15,7 +15,7 @@ class AlgorithmPageTest {
     @Test
     void theCommandsPrintWhatThePageShows() throws IOException {
         Path home = Path.of(System.getProperty("systole.home"));
-        String page = Files.readString(home.resolve("docs/algorithm.md"));
+        String page = Files.readString(home.resolve("docs/development/algorithm.md"));
         var examples = EXAMPLE.matcher(page).results().toList();
         assertEquals(3, examples.size());
         for (var example : examples) {

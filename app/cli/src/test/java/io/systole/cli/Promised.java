@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
 
-/// What an earlier version has offered or written, and users may rely on. Its files only grow: see docs/compatibility.md.
+/// What an earlier version has offered or written, and users may rely on. Its files only grow: see docs/reference/exchange.md.
 public final class Promised {
     /// What a script gets of a command.
     public record Answer(int exitCode, String output) {}

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
-/// Compares `docs/continuity-cases.md`, which shows what either policy does with small clusters, with the scheduler's answers.
+/// Compares `examples/continuity/README.md`, which shows what either policy does with small clusters, with the scheduler's answers.
 ///
 /// Each document of `examples/continuity` begins with the scenario statements it is generated from. `-Drewrite=true` writes
 /// the documents and the answers on the page again; review the changes before you keep them.
@@ -37,7 +37,7 @@ class ContinuityPageTest {
             Pattern.compile("```(pacemaker|continuity) ([a-z-]+)\n(.*?)```", Pattern.DOTALL);
 
     private static Path page() {
-        return ProjectDirectory.path().resolve("docs/continuity-cases.md");
+        return ProjectDirectory.path().resolve("examples/continuity/README.md");
     }
 
     private static Path directory() {

@@ -21,7 +21,7 @@ import java.util.Optional;
 
 /// The simulation report as JSON.
 ///
-/// `docs/simulate-json.md` describes every member; a test holds the two together.
+/// `docs/reference/simulate-json.md` describes every member; a test holds the two together.
 public final class ReportJson {
     /// Members may be added under this name; nothing that is there changes its meaning or goes away.
     public static final String SCHEMA = "systole.simulate/1";

@@ -37,16 +37,16 @@ class ApiManualTest {
         for (var path : ((Map<?, ?>) Objects.requireNonNull(api.get("paths"))).entrySet())
             for (Object verb : ((Map<?, ?>) path.getValue()).keySet())
                 routes.add(verb.toString().toUpperCase(Locale.ROOT) + " " + path.getKey());
-        assertEquals(routes, found("`([A-Z]+ /[^`]+)`", page("api.md")));
+        assertEquals(routes, found("`([A-Z]+ /[^`]+)`", page("reference/api.md")));
     }
 
     @Test
     void pageAndRulesNameMetricsAndStatesThatAreServed() throws Exception {
         String served = PromisedApiTest.served("/metrics");
         String name = "(systole_\\w+)";
-        assertEquals(found(name, served), found(name, page("metrics.md")));
+        assertEquals(found(name, served), found(name, page("operate/monitoring.md")));
         for (String state : found("state=\"([\\w-]+)", served))
-            assertTrue(page("metrics.md").contains("`" + state + "`"), state);
+            assertTrue(page("operate/monitoring.md").contains("`" + state + "`"), state);
         for (String series : found("(systole_[^)]+)", page("alerts.yml"))) {
             String[] words = series.replace("state=", "").split("\\W+");
             assertTrue(found(name, served).contains(words[0]), series);

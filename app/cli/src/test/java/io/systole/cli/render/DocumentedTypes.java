@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 
-/// The tables of `docs/simulate-json.md`, by which a real output can be judged.
+/// The tables of `docs/reference/simulate-json.md`, by which a real output can be judged.
 final class DocumentedTypes {
     private static final Pattern MEMBER =
             Pattern.compile("\\| `([a-z-]+)`( \\?)? \\| ([a-z ,-]+) \\|.*");

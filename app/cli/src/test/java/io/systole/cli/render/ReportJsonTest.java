@@ -32,16 +32,16 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/// What programs read is what `docs/simulate-json.md` says.
+/// What programs read is what `docs/reference/simulate-json.md` says.
 class ReportJsonTest {
     private static final Instant NOW = Instant.parse("2026-07-01T12:00:00Z");
 
     private static String document() throws IOException {
         for (Path at = Path.of("").toAbsolutePath(); at != null; at = at.getParent()) {
-            Path file = at.resolve("docs/simulate-json.md");
+            Path file = at.resolve("docs/reference/simulate-json.md");
             if (Files.exists(file)) return Files.readString(file);
         }
-        throw new AssertionError("docs/simulate-json.md is neither here nor above");
+        throw new AssertionError("docs/reference/simulate-json.md is neither here nor above");
     }
 
     private static SimulationReport play(String example, Modification... modifications)

@@ -1,4 +1,4 @@
-/// Time and memory on real hosts, for docs/performance.md. Each class runs only when it is named by `-Dtest`.
+/// Time and memory on real hosts, for docs/development/performance.md. Each class runs only when it is named by `-Dtest`.
 @NullMarked
 package io.systole.hosts.benchmark;
 

@@ -20,7 +20,7 @@ import java.util.function.Function;
 
 /// Never worse than Pacemaker: on the same input, `continuity` stops no healthy resource that the policy `pacemaker` keeps
 /// running or migrates live. Where resources compete for room, it may lose others than Pacemaker, but not more, and that includes
-/// what stays down. `docs/continuity.md` lists the exceptions.
+/// what stays down. `docs/reference/continuity.md` lists the exceptions.
 record PacemakerComparison(
         Cib cib, Instant now, DocumentFacts facts, ImpactJudge judge, PlannedChanges changes) {
     private static final Set<Necessity> EXCEPTIONS =

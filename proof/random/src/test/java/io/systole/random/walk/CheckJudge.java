@@ -66,7 +66,7 @@ final class CheckJudge {
         found.remove(vm);
     }
 
-    /// Until `systoled` has written its note, only the host's history has the failure. `docs/checks.md` names this limit.
+    /// Until `systoled` has written its note, only the host's history has the failure. `docs/reference/vms.md` names this limit.
     void historyLost(NodeName host) {
         var noted =
                 FailedChecks.noted(cluster.document()).stream().map(FailedCheck::resource).toList();

@@ -70,7 +70,7 @@ final class StatusJudge {
                             .formatted(resource, state, hosts, really));
     }
 
-    /// Always watched: the monitors of what runs really run. `docs/migration-states.md` lists the exceptions.
+    /// Always watched: the monitors of what runs really run. `docs/reference/limits.md` lists the exceptions.
     void checkMonitors() {
         for (Host host : cluster.hosts())
             for (String resource : cluster.running().on(host.name()))
