@@ -5,6 +5,9 @@ import java.util.List;
 
 /// Rows of text as a table.
 public final class Columns {
+    /// A longer cell, such as an error message, shifts the rest of its own row only.
+    private static final int WIDEST = 80;
+
     private Columns() {}
 
     /// @param rows each with the same number of cells
@@ -22,6 +25,10 @@ public final class Columns {
     }
 
     private static int width(List<List<String>> rows, int column) {
-        return rows.stream().mapToInt(row -> row.get(column).length()).max().orElse(1);
+        return rows.stream()
+                .mapToInt(row -> row.get(column).length())
+                .filter(it -> it <= WIDEST)
+                .max()
+                .orElse(1);
     }
 }
