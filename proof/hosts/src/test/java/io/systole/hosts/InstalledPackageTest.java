@@ -73,6 +73,17 @@ class InstalledPackageTest {
     }
 
     @Test
+    void theBillOfMaterialsAndTheNoticesNameLibrariesAndRuntime() throws IOException {
+        Packages.install(host, Packages.systole());
+        String bill = host.run("cat /usr/share/doc/systole/sbom.cdx.json");
+        String notices = host.run("cat /usr/share/doc/systole/THIRD-PARTY-NOTICES");
+        for (String name : List.of("picocli", "jetty-server", "OpenJDK", "lit-html")) {
+            assertTrue(bill.contains("\"name\": \"" + name + "\""), name);
+            assertTrue(notices.contains("\n" + name + " "), name);
+        }
+    }
+
+    @Test
     void systoleStandsInTheDirectoryOfTheControllerAndFollowsIt() throws IOException {
         Packages.install(host, Packages.systole());
         host.run("mkdir -p /usr/libexec/pacemaker; /usr/lib/systole/switch-scheduler systole");
