@@ -165,6 +165,8 @@ class FailedMigrationTest {
         pass(600);
 
         assertFalse(why().contains("has failed once"), this::why);
+        cluster.resourceFaults().restoreDisk("db", N2);
+        pass(120);
         assertSays(
                 whyNot(), "failed migration to n2 no longer applies (Cannot access storage file");
     }

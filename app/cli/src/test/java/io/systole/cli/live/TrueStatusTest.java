@@ -226,7 +226,10 @@ class TrueStatusTest extends TextbookCommands {
     @Test
     void aFenceDeviceThatFailsIsNamedUntilTheAdviceIsFollowed() {
         change(document -> TargetRole.stopped(document, "fence-kvm3"));
-        expect("status", 0, "At risk: kvm3 can't be fenced: no fence device can reach it.");
+        expect(
+                "status",
+                0,
+                "At risk: kvm3 can't be fenced: the fence device fence-kvm3 is disabled.");
         fail("fence-kvm3", Task.START);
         change(document -> TargetRole.started(document, "fence-kvm3"));
         String trouble = "kvm3 can't be fenced: the start of fence-kvm3 has failed on kvm";

@@ -72,12 +72,13 @@ final class DrainTrials {
         if (with.isClean()) return false;
         Drain before = without.computeIfAbsent(host, _ -> drain(atRest(), host));
         Set<String> running = active(atRest(), _ -> true);
+        Set<String> reachable = active(atRest(), it -> !atRest().explanation().isLost(it));
         boolean blocks =
                 !Collections.disjoint(with.remaining(), running)
                         && !(mayHold && !Collections.disjoint(before.down(), with.remaining()));
         return before.remaining().isEmpty()
                 && (blocks
-                        || with.down().stream().filter(running::contains).count()
+                        || with.down().stream().filter(reachable::contains).count()
                                 > before.down().size());
     }
 
