@@ -272,12 +272,12 @@ final class CauseSearch {
 
     /// An interruption is not decided by the choice of the next node, or by an attempt that has only failed.
     private static List<Cause> decisiveFirst(List<Cause> causes, Outcome outcome) {
+        if (!outcome.disturbed()) return causes;
         if (causes.stream().anyMatch(it -> it.reason() instanceof Reason.ActiveTwice))
             causes.removeIf(it ->
                     NodeObstacles.isPreference(it.reason())
                             || it.reason() instanceof Reason.NotLive);
-        if (outcome.disturbed()
-                && causes.stream().anyMatch(it -> it.reason() instanceof Reason.Follows))
+        if (causes.stream().anyMatch(it -> it.reason() instanceof Reason.Follows))
             causes.sort(Comparator.comparing(it -> it.reason() instanceof Reason.MigrationFailed));
         return causes;
     }
