@@ -110,7 +110,7 @@ final class AnswerJudge {
                         fix.text(),
                         it -> fix.goal().isMet(it.explanation()));
                 if (!comesTrue(fix.goal(), fix.appliedTo(schedule.input()), 2))
-                    fault(about + " is not mended by: " + fix.summary());
+                    fault(about + " is not fixed by: " + fix.summary());
             }
         }
         if (withReports) judgeReports(name + " " + policy, schedule, conditions);

@@ -81,7 +81,7 @@ public final class Dangers {
         return Finding.danger(
                 "%s runs on %s at once.".formatted(twice.resource(), NameList.and(twice.nodes())),
                 (twice.vm()
-                                ? "Its disk may be damaged: check its file systems. Usually libvirt's autostart has started the second copy, so turn that off on each host. "
+                                ? "Its disk may be damaged: check its file systems. Usually the hypervisor's autostart has started the second copy, so turn that off on each host. "
                                 : "Its data may be damaged. Find out what has started it outside the cluster. ")
                         + why.what(),
                 NextStep.NONE);

@@ -104,7 +104,7 @@ final class ReasonText {
                             + " is active in more than one place: "
                             + list(it.nodes())
                             + (it.vm()
-                                    ? ". Its disk may be damaged. Usually libvirt's autostart has started the second copy"
+                                    ? ". Its disk may be damaged. Usually the hypervisor's autostart has started the second copy"
                                     : "");
             case Reason.MayStillRun(var name, var node, var isInMaintenance) ->
                     isInMaintenance
