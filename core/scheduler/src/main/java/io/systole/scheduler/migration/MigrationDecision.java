@@ -3,6 +3,7 @@ package io.systole.scheduler.migration;
 import io.systole.model.Behavior;
 import io.systole.model.Role;
 import io.systole.scheduler.drift.Drift;
+import io.systole.scheduler.inventory.MultipleActive;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.migrationhistory.MigrationState;
@@ -15,8 +16,7 @@ import java.util.Optional;
 
 /// Decides whether a resource moves, and whether it can migrate live.
 ///
-/// As in Pacemaker, a live migration is not prevented by multiple activity or a changed definition, and of the target's
-/// states only by "unclean".
+/// As in Pacemaker, a live migration is not prevented by a changed definition, and of the target's states only by "unclean".
 public final class MigrationDecision {
     private final Situation situation;
     private final Assignment assignment;
@@ -63,6 +63,7 @@ public final class MigrationDecision {
         if (!assignment.isManaged(resource)) return Optional.of(Hindrance.UNMANAGED);
         if (activity.failed()) return Optional.of(Hindrance.FAILED);
         if (activity.startPending()) return Optional.of(Hindrance.START_PENDING);
+        if (keepsOneOfSeveralCopies(resource, activity)) return Optional.of(Hindrance.ACTIVE_TWICE);
         if (drift.isReplaced(resource)) return Optional.of(Hindrance.REPLACED);
         if (drift.agentChanged(resource)) return Optional.of(Hindrance.AGENT_CHANGED);
         var source = assignment.of(from);
@@ -71,6 +72,14 @@ public final class MigrationDecision {
         if (assignment.of(to).unclean() && !isUnderWay(activity, to))
             return Optional.of(Hindrance.TARGET_UNCLEAN);
         return Optional.empty();
+    }
+
+    /// Pacemaker plans a migration all the same, also onto another copy.
+    private boolean keepsOneOfSeveralCopies(Primitive resource, Activity activity) {
+        return situation.inventory().policy().has(Behavior.RESPECT_STRAY_GUESTS)
+                && resource.options().multipleActive() == MultipleActive.STOP_UNEXPECTED
+                && activity.active().size() > 1
+                && activity.halfDone().isEmpty();
     }
 
     private boolean isGivenUp(Node from) {
