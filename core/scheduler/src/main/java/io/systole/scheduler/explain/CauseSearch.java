@@ -2,12 +2,10 @@ package io.systole.scheduler.explain;
 
 import io.systole.model.Behavior;
 import io.systole.model.Role;
-import io.systole.model.Score;
 import io.systole.model.Task;
 import io.systole.scheduler.constraint.Colocation;
 import io.systole.scheduler.explain.ResourceChange.Verb;
 import io.systole.scheduler.inventory.Clone;
-import io.systole.scheduler.inventory.Group;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.OnDrain;
 import io.systole.scheduler.inventory.Primitive;
@@ -53,6 +51,7 @@ final class CauseSearch {
     private final Situation situation;
     private final Assignment assignment;
     private final OwnCauses own;
+    private final StayCauses stays;
     private final int deepest;
     private final Set<Question> asked = new HashSet<>();
     private final List<Question> open = new ArrayList<>();
@@ -66,6 +65,7 @@ final class CauseSearch {
         this.situation = decided.situation;
         this.assignment = decided.assignment;
         this.own = new OwnCauses(decided);
+        this.stays = new StayCauses(this, decided);
         this.deepest = deepest;
     }
 
@@ -100,7 +100,7 @@ final class CauseSearch {
         if (found.isEmpty() && outcome.is(Verb.START) && !outcome.isStuck())
             found.add(new Reason.ShallRun(outcome.name()).end());
         if (found.isEmpty() && outcome.change().isEmpty())
-            assignment.node(primitive).ifPresent(node -> found.addAll(stays(primitive, node)));
+            assignment.node(primitive).ifPresent(node -> found.addAll(stays.of(primitive, node)));
         return found;
     }
 
@@ -340,7 +340,7 @@ final class CauseSearch {
             List<Cause> kept = kept(primitive);
             // On a node that is in service, it is a preference that would have made it leave.
             return home.filter(it -> open.size() == 1 && assignment.of(it).isUsable()).stream()
-                    .flatMap(it -> preferredElsewhere(primitive, it).stream())
+                    .flatMap(it -> stays.preferredElsewhere(primitive, it).stream())
                     .findFirst()
                     .map(it -> List.of(it.from(kept)))
                     .orElse(kept);
@@ -468,65 +468,5 @@ final class CauseSearch {
                 tie,
                 after.or(() -> before).or(() -> with),
                 decided.outcome(other));
-    }
-
-    private List<Cause> stays(Primitive primitive, Node node) {
-        var found = new ArrayList<Cause>();
-        for (Reason.InVain it : preferredElsewhere(primitive, node))
-            found.add(
-                    it.from(
-                            against(
-                                    leader(primitive),
-                                    decided.inventory.node(it.node().value()).orElseThrow())));
-        var scores = assignment.scores(leader(primitive));
-        var parts = ScorePart.of(scores, node);
-        var against =
-                parts.stream().filter(it -> it.isConstraint() && it.points().isNegative()).toList();
-        if (primitive.isUnique() && !against.isEmpty() && !scores.of(node).isNegative())
-            found.add(
-                    new Reason.Overruled(
-                                    primitive.plainName(),
-                                    node.name(),
-                                    against,
-                                    ScorePart.merged(
-                                            parts.stream()
-                                                    .filter(it -> it.points().points() > 0)
-                                                    .toList()))
-                            .end());
-        if (!found.isEmpty()) return found;
-        List<ScorePart> wanted = primitive.isUnique() ? ScorePart.wishes(scores, node) : List.of();
-        var others =
-                scores.nodes().stream().filter(it -> it != node && assignment.of(it).isUsable());
-        boolean isTied =
-                primitive.parent().isPresent() || !decided.index.primaries(primitive).isEmpty();
-        boolean hasChoice = isTied || others.anyMatch(it -> !scores.of(it).isNegative());
-        var stays = new Reason.Stays(primitive.plainName(), node.name(), wanted, hasChoice);
-        return List.of(
-                stays.from(new NodeObstacles(this, decided).pull(leader(primitive), wanted, node)));
-    }
-
-    /// The nodes for which constraints speak more than for this one.
-    private List<Reason.InVain> preferredElsewhere(Primitive primitive, Node node) {
-        var scores = assignment.scores(leader(primitive));
-        Score here = ScorePart.sum(ScorePart.wishes(scores, node));
-        return scores.nodes().stream()
-                .map(other ->
-                        new Reason.InVain(
-                                primitive.plainName(),
-                                other.name(),
-                                ScorePart.wishes(scores, other)))
-                .filter(it ->
-                        primitive.isUnique()
-                                && ScorePart.sum(it.contributions()).compareTo(here) > 0)
-                .toList();
-    }
-
-    /// A group goes where its first member is placed.
-    private Primitive leader(Primitive primitive) {
-        Primitive first = primitive.top().primitives().getFirst();
-        return primitive.top() instanceof Group
-                        && assignment.node(first).equals(assignment.node(primitive))
-                ? first
-                : primitive;
     }
 }

@@ -11,16 +11,12 @@ import io.systole.model.TaskName;
 import io.systole.scheduler.Schedule;
 import io.systole.scheduler.explain.Cause;
 import io.systole.scheduler.explain.Explanation;
-import io.systole.scheduler.explain.NodeRating;
 import io.systole.scheduler.explain.Outcome;
 import io.systole.scheduler.explain.Reason;
 import io.systole.scheduler.explain.ResourceLink;
 import io.systole.scheduler.explain.ScorePart;
 import io.systole.simulator.remedy.Remedy.Harm;
-import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
@@ -28,7 +24,7 @@ import java.util.stream.Stream;
 
 /// Proposes remedies for causes. It may propose what does not help, for each one is tried.
 final class RemedyFinder {
-    private static final int MOST_ALIKE = 2;
+    private static final int MOST_VALUES = 3;
 
     /// Outweighs the usual stickiness, so that two resources separate again when they can.
     private static final int PREFER_APART = -5000;
@@ -38,6 +34,7 @@ final class RemedyFinder {
 
     private final Configured configured;
     private final Remedies remedies;
+    private final PlacementRemedies placement;
     private final Explanation plan;
     private final Policy policy;
     private final Goal goal;
@@ -48,6 +45,7 @@ final class RemedyFinder {
         this.configured = configured;
         this.remedies = new Remedies(configured);
         this.plan = schedule.explanation();
+        this.placement = new PlacementRemedies(configured, plan, goal);
         this.policy = schedule.input().policy();
         this.goal = goal;
         this.given = given;
@@ -119,14 +117,15 @@ final class RemedyFinder {
                                     .formatted(it.resource(), it.node()));
             case Reason.NoRoom it ->
                     Stream.concat(
-                            it.shortages().stream().flatMap(lack -> room(it.node(), lack)),
+                            it.shortages().stream()
+                                    .flatMap(lack -> placement.room(it.node(), lack)),
                             when(
                                     !it.shortages().isEmpty(),
                                     Remedies.option(
                                             "placement-strategy", "balanced", Harm.SETTING)));
 
             case Reason.PartnerThere it ->
-                    Stream.concat(away(it.partner(), it.node()), sharing(it.bond()));
+                    Stream.concat(placement.away(it.partner(), it.node()), sharing(it.bond()));
             case Reason.AllInstancesPlaced(var name, var most) ->
                     configured.resources().top(name).stream()
                             .flatMap(top ->
@@ -188,11 +187,11 @@ final class RemedyFinder {
             case Reason.MayStillRun it -> when(it.maintenance(), Remedies.rejoin(it.node()));
             case Reason.Outweighed it ->
                     Stream.concat(
-                            prefer(it.resource(), it.node(), it.otherScore()),
+                            placement.prefer(it.resource(), it.node(), it.otherScore()),
                             preferences(it.otherContributions(), cause));
             case Reason.MerePreference it ->
                     Stream.of(
-                                    move(it.resource(), it.node()),
+                                    placement.move(it.resource(), it.node()),
                                     remedies.meta(it.partner(), "on-preference", "relocate"),
                                     preferences(it.contributions(), cause))
                             .flatMap(Function.identity());
@@ -204,7 +203,7 @@ final class RemedyFinder {
                                             it instanceof Reason.Setting setting
                                                     && setting.resource().isEmpty()),
                             remedies.meta(name, "target-role", "Started", Harm.NONE));
-            case Reason.Tied it -> prefer(it.resource(), it.node(), it.score());
+            case Reason.Tied it -> placement.prefer(it.resource(), it.node(), it.score());
             case Reason.Stays it -> preferences(it.contributions(), cause);
             case Reason.PromotionScore it ->
                     when(
@@ -236,7 +235,7 @@ final class RemedyFinder {
             case Reason.Attribute it ->
                     it.otherValues().stream()
                             .filter(_ -> cause.because().isEmpty())
-                            .limit(MOST_ALIKE + 1)
+                            .limit(MOST_VALUES)
                             .flatMap(value -> Remedies.repairBehind(it, value));
             case Reason.NoNodeForIt _,
                     Reason.Confined _,
@@ -281,11 +280,11 @@ final class RemedyFinder {
         };
     }
 
-    private static Stream<Remedy> when(boolean applies, Stream<Remedy> remedies) {
+    static Stream<Remedy> when(boolean applies, Stream<Remedy> remedies) {
         return applies ? remedies : Stream.empty();
     }
 
-    private static Stream<Remedy> provided(String condition, Stream<Remedy> remedies) {
+    static Stream<Remedy> provided(String condition, Stream<Remedy> remedies) {
         return remedies.map(it -> it.provided(condition));
     }
 
@@ -455,92 +454,5 @@ final class RemedyFinder {
                                             order.id(),
                                             isMild ? Harm.RELAXATION : Harm.LAST_RESORT)));
                 });
-    }
-
-    /// What lets a node win against one with that score.
-    private Stream<Remedy> prefer(String resource, NodeName node, Score other) {
-        var now = plan.outcomes(resource).stream().flatMap(it -> it.before().stream()).toList();
-        if (now.contains(node))
-            return Stream.concat(
-                    when(
-                            goal instanceof Goal.RunsOn,
-                            remedies.pin(resource, node).map(it -> it.as(Harm.SETTING))),
-                    remedies.meta(
-                            resource,
-                            "resource-stickiness",
-                            Score.of(Math.max(0, other.points()) + 100L).toString(),
-                            Harm.SETTING));
-        return Stream.concat(
-                when(!now.isEmpty(), move(resource, node)),
-                unlessItFailsAgain(resource, node, remedies.pin(resource, node)));
-    }
-
-    private Stream<Remedy> move(String resource, NodeName node) {
-        return unlessItFailsAgain(
-                resource, node, remedies.move(resource, node, canMigrate(resource)));
-    }
-
-    /// A trial can't tell whether a migration would fail again. Until one has succeeded, the cause may also apply to other targets.
-    private Stream<Remedy> unlessItFailsAgain(
-            String resource, NodeName node, Stream<Remedy> moves) {
-        return plan.observation().primitives().stream()
-                .filter(it -> it.id().equals(resource))
-                .flatMap(it -> it.failedMigrations().stream())
-                .filter(it -> it.to().equals(node) || !it.hasMigratedSince())
-                .max(Comparator.comparing(it -> it.to().equals(node)))
-                .map(it ->
-                        provided(
-                                "if the cause of its failed migration to %s no longer applies (%s)"
-                                        .formatted(
-                                                it.to(),
-                                                it.error()
-                                                        .orElse(
-                                                                "see `systole history %s`"
-                                                                        .formatted(resource))),
-                                moves))
-                .orElse(moves);
-    }
-
-    private boolean canMigrate(String resource) {
-        return plan.outcomes(configured.resources().movable(resource).orElse(resource)).stream()
-                .allMatch(Outcome::canMigrate);
-    }
-
-    private Stream<Remedy> away(String resource, NodeName from) {
-        return targets(resource, from).limit(MOST_ALIKE).flatMap(node -> move(resource, node));
-    }
-
-    private Stream<NodeName> targets(String resource, NodeName from) {
-        return plan.choices(resource).stream()
-                .limit(1)
-                .flatMap(it -> it.standings().stream())
-                .filter(it -> it.isPossible() && !it.node().equals(from))
-                .map(NodeRating::node);
-    }
-
-    /// The smallest VMs that free enough go to the hosts with the most room; or the node gets more.
-    private Stream<Remedy> room(NodeName node, Reason.Shortage lack) {
-        long missing = (long) lack.needed() - lack.free();
-        var used = new HashMap<NodeName, Long>();
-        var residents = new ArrayList<String>();
-        for (Outcome it : plan.outcomes()) {
-            long need = configured.need(it.name(), lack.what());
-            for (NodeName host : it.after()) used.merge(host, need, Long::sum);
-            if (need >= missing
-                    && it.canMigrate()
-                    && it.before().contains(node)
-                    && it.after().contains(node)) residents.add(it.name());
-        }
-        Comparator<NodeName> byRoom =
-                Comparator.comparingLong(host ->
-                        configured.capacity(host, lack.what()) - used.getOrDefault(host, 0L));
-        var moves =
-                residents.stream()
-                        .sorted(Comparator.comparingLong(it -> configured.need(it, lack.what())))
-                        .limit(MOST_ALIKE)
-                        .flatMap(it ->
-                                targets(it, node).max(byRoom).stream()
-                                        .flatMap(target -> move(it, target)));
-        return Stream.concat(moves, remedies.capacity(node, lack.what(), missing));
     }
 }

@@ -1,0 +1,83 @@
+package io.systole.scheduler.explain;
+
+import io.systole.model.Score;
+import io.systole.scheduler.inventory.Group;
+import io.systole.scheduler.inventory.Node;
+import io.systole.scheduler.inventory.Primitive;
+import io.systole.scheduler.placement.Assignment;
+import java.util.ArrayList;
+import java.util.List;
+
+/// Why a resource stays on its node, and which preferences for other nodes have no effect.
+final class StayCauses {
+    private final CauseSearch search;
+    private final DecidedPlan decided;
+    private final Assignment assignment;
+
+    StayCauses(CauseSearch search, DecidedPlan decided) {
+        this.search = search;
+        this.decided = decided;
+        this.assignment = decided.assignment;
+    }
+
+    List<Cause> of(Primitive primitive, Node node) {
+        var found = new ArrayList<Cause>();
+        for (Reason.InVain it : preferredElsewhere(primitive, node))
+            found.add(
+                    it.from(
+                            search.against(
+                                    leader(primitive),
+                                    decided.inventory.node(it.node().value()).orElseThrow())));
+        var scores = assignment.scores(leader(primitive));
+        var parts = ScorePart.of(scores, node);
+        var against =
+                parts.stream().filter(it -> it.isConstraint() && it.points().isNegative()).toList();
+        if (primitive.isUnique() && !against.isEmpty() && !scores.of(node).isNegative())
+            found.add(
+                    new Reason.Overruled(
+                                    primitive.plainName(),
+                                    node.name(),
+                                    against,
+                                    ScorePart.merged(
+                                            parts.stream()
+                                                    .filter(it -> it.points().points() > 0)
+                                                    .toList()))
+                            .end());
+        if (!found.isEmpty()) return found;
+        List<ScorePart> wanted = primitive.isUnique() ? ScorePart.wishes(scores, node) : List.of();
+        var others =
+                scores.nodes().stream().filter(it -> it != node && assignment.of(it).isUsable());
+        boolean isTied =
+                primitive.parent().isPresent() || !decided.index.primaries(primitive).isEmpty();
+        boolean hasChoice = isTied || others.anyMatch(it -> !scores.of(it).isNegative());
+        var stays = new Reason.Stays(primitive.plainName(), node.name(), wanted, hasChoice);
+        return List.of(
+                stays.from(
+                        new NodeObstacles(search, decided).pull(leader(primitive), wanted, node)));
+    }
+
+    /// The nodes for which constraints speak more than for this one.
+    List<Reason.InVain> preferredElsewhere(Primitive primitive, Node node) {
+        var scores = assignment.scores(leader(primitive));
+        Score here = ScorePart.sum(ScorePart.wishes(scores, node));
+        return scores.nodes().stream()
+                .map(other ->
+                        new Reason.InVain(
+                                primitive.plainName(),
+                                other.name(),
+                                ScorePart.wishes(scores, other)))
+                .filter(it ->
+                        primitive.isUnique()
+                                && ScorePart.sum(it.contributions()).compareTo(here) > 0)
+                .toList();
+    }
+
+    /// A group goes where its first member is placed.
+    private Primitive leader(Primitive primitive) {
+        Primitive first = primitive.top().primitives().getFirst();
+        return primitive.top() instanceof Group
+                        && assignment.node(first).equals(assignment.node(primitive))
+                ? first
+                : primitive;
+    }
+}

@@ -1,0 +1,120 @@
+package io.systole.simulator.remedy;
+
+import static io.systole.simulator.remedy.RemedyFinder.provided;
+import static io.systole.simulator.remedy.RemedyFinder.when;
+
+import io.systole.model.NodeName;
+import io.systole.model.Score;
+import io.systole.scheduler.explain.Explanation;
+import io.systole.scheduler.explain.NodeRating;
+import io.systole.scheduler.explain.Outcome;
+import io.systole.scheduler.explain.Reason;
+import io.systole.simulator.remedy.Remedy.Harm;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.stream.Stream;
+
+/// Proposes what brings a resource to a node, keeps it there, or makes room for it.
+final class PlacementRemedies {
+    private static final int MOST_ALIKE = 2;
+
+    private final Configured configured;
+    private final Remedies remedies;
+    private final Explanation plan;
+    private final Goal goal;
+
+    PlacementRemedies(Configured configured, Explanation plan, Goal goal) {
+        this.configured = configured;
+        this.remedies = new Remedies(configured);
+        this.plan = plan;
+        this.goal = goal;
+    }
+
+    /// What lets a node win against one with that score.
+    Stream<Remedy> prefer(String resource, NodeName node, Score other) {
+        var now = plan.outcomes(resource).stream().flatMap(it -> it.before().stream()).toList();
+        if (now.contains(node))
+            return Stream.concat(
+                    when(
+                            goal instanceof Goal.RunsOn,
+                            remedies.pin(resource, node).map(it -> it.as(Harm.SETTING))),
+                    remedies.meta(
+                            resource,
+                            "resource-stickiness",
+                            Score.of(Math.max(0, other.points()) + 100L).toString(),
+                            Harm.SETTING));
+        return Stream.concat(
+                when(!now.isEmpty(), move(resource, node)),
+                unlessItFailsAgain(resource, node, remedies.pin(resource, node)));
+    }
+
+    Stream<Remedy> move(String resource, NodeName node) {
+        return unlessItFailsAgain(
+                resource, node, remedies.move(resource, node, canMigrate(resource)));
+    }
+
+    /// A trial can't tell whether a migration would fail again. Until one has succeeded, the cause may also apply to other targets.
+    private Stream<Remedy> unlessItFailsAgain(
+            String resource, NodeName node, Stream<Remedy> moves) {
+        return plan.observation().primitives().stream()
+                .filter(it -> it.id().equals(resource))
+                .flatMap(it -> it.failedMigrations().stream())
+                .filter(it -> it.to().equals(node) || !it.hasMigratedSince())
+                .max(Comparator.comparing(it -> it.to().equals(node)))
+                .map(it ->
+                        provided(
+                                "if the cause of its failed migration to %s no longer applies (%s)"
+                                        .formatted(
+                                                it.to(),
+                                                it.error()
+                                                        .orElse(
+                                                                "see `systole history %s`"
+                                                                        .formatted(resource))),
+                                moves))
+                .orElse(moves);
+    }
+
+    private boolean canMigrate(String resource) {
+        return plan.outcomes(configured.resources().movable(resource).orElse(resource)).stream()
+                .allMatch(Outcome::canMigrate);
+    }
+
+    Stream<Remedy> away(String resource, NodeName from) {
+        return targets(resource, from).limit(MOST_ALIKE).flatMap(node -> move(resource, node));
+    }
+
+    private Stream<NodeName> targets(String resource, NodeName from) {
+        return plan.choices(resource).stream()
+                .limit(1)
+                .flatMap(it -> it.standings().stream())
+                .filter(it -> it.isPossible() && !it.node().equals(from))
+                .map(NodeRating::node);
+    }
+
+    /// The smallest VMs that free enough go to the hosts with the most room; or the node gets more.
+    Stream<Remedy> room(NodeName node, Reason.Shortage lack) {
+        long missing = (long) lack.needed() - lack.free();
+        var used = new HashMap<NodeName, Long>();
+        var residents = new ArrayList<String>();
+        for (Outcome it : plan.outcomes()) {
+            long need = configured.need(it.name(), lack.what());
+            for (NodeName host : it.after()) used.merge(host, need, Long::sum);
+            if (need >= missing
+                    && it.canMigrate()
+                    && it.before().contains(node)
+                    && it.after().contains(node)) residents.add(it.name());
+        }
+        Comparator<NodeName> byRoom =
+                Comparator.comparingLong(host ->
+                        configured.capacity(host, lack.what()) - used.getOrDefault(host, 0L));
+        var moves =
+                residents.stream()
+                        .sorted(Comparator.comparingLong(it -> configured.need(it, lack.what())))
+                        .limit(MOST_ALIKE)
+                        .flatMap(it ->
+                                targets(it, node).max(byRoom).stream()
+                                        .flatMap(target -> move(it, target)));
+        return Stream.concat(moves, remedies.capacity(node, lack.what(), missing));
+    }
+}
