@@ -2,6 +2,7 @@ package io.systole.control;
 
 import static java.util.stream.Collectors.joining;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.cib.xml.CibReader;
@@ -13,6 +14,7 @@ import io.systole.model.Policy;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -95,7 +97,16 @@ class DangersTest {
         assertDanger(
                 RACE,
                 "pcmk_delay_max --parameter-value 15s",
-                dangers("", device("sbd", "fence_sbd", "pcmk_delay_base=5s")));
+                dangers("", device("sbd", "fence_sbd", "")));
+        // The maximum includes the base.
+        assertDanger(
+                RACE,
+                "pcmk_delay_max --parameter-value 35s",
+                dangers("", device("sbd", "fence_sbd", "pcmk_delay_base=20s")));
+        assertDanger(
+                RACE,
+                "pcmk_delay_max --parameter-value 35s",
+                dangers("", device("sbd", "fence_sbd", "pcmk_delay_base=20s,pcmk_delay_max=15s")));
         assertEquals(
                 List.of(), dangers("", device("sbd", "fence_sbd", "pcmk_delay_base=n1:0s;n2:10s")));
     }
@@ -113,6 +124,20 @@ class DangersTest {
                         .formatted(pairs("db", "priority=1"));
         assertDanger(RACE, "15s", dangers("priority-fencing-delay=15s", devices));
         assertEquals(List.of(), dangers("priority-fencing-delay=15s", devices + vm));
+    }
+
+    @Test
+    void drainsThatWereNotSimulatedAreMentioned() {
+        String devices = ipmi("n1", "") + ipmi("n2", "");
+        String many =
+                IntStream.range(0, 1_000)
+                        .mapToObj(
+                                "<primitive id='r%d' class='ocf' provider='pacemaker' type='Dummy'/>"
+                                        ::formatted)
+                        .collect(joining());
+        String large = dangers("", devices + many).getFirst().why();
+        assertTrue(large.endsWith("the later drain of one other host was not simulated."), large);
+        assertFalse(dangers("", devices).getFirst().why().contains("not simulated"));
     }
 
     @Test

@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 final class FenceRace {
     private static final String BASE = "pcmk_delay_base";
     private static final String RANDOM = "pcmk_delay_max";
-    private static final String DELAY = "15s";
+    private static final Duration DELAY = Duration.ofSeconds(15);
 
     /// They switch nothing off, or have a single winner.
     private static final List<String> HARMLESS =
@@ -50,15 +50,17 @@ final class FenceRace {
         if (devices(busy).isEmpty()
                 || devices(other).isEmpty()
                 || !delay(busy).equals(delay(other))
-                || hosts.stream().anyMatch(it -> delay(it, RANDOM).isPositive())
+                || hosts.stream().anyMatch(this::hasRandomDelay)
                 || hasPriorityDelay()) return Optional.empty();
         String device = devices(busy).getFirst();
         Function<Remedies, Stream<Remedy>> change =
                 devices(other).contains(device)
-                        ? it -> it.fenceParameter(device, RANDOM, DELAY)
+                        ? it ->
+                                it.fenceParameter(
+                                        device, RANDOM, text(delay(busy, BASE).plus(DELAY)))
                         : delay(other, BASE).isPositive()
                                 ? it -> it.fenceParameter(devices(other).getFirst(), BASE, "0")
-                                : it -> it.fenceParameter(device, BASE, DELAY);
+                                : it -> it.fenceParameter(device, BASE, text(DELAY));
         return Optional.of(
                 Finding.danger(
                         "%s may fence each other at once: %s."
@@ -82,6 +84,15 @@ final class FenceRace {
                                 .filter(agent -> HARMLESS.contains(agent.type()))
                                 .isEmpty())
                 .toList();
+    }
+
+    private static String text(Duration delay) {
+        return delay.toSeconds() + "s";
+    }
+
+    /// The maximum includes the base.
+    private boolean hasRandomDelay(NodeName host) {
+        return delay(host, RANDOM).compareTo(delay(host, BASE)) > 0;
     }
 
     /// Pacemaker's own, and that of the agent.

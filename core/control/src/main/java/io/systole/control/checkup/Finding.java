@@ -44,9 +44,11 @@ public record Finding(Severity severity, String what, String reason, NextStep ne
         return new Finding(Severity.ADVICE, what, reason, next);
     }
 
-    /// The reason, and what the command interrupts.
+    /// The reason, what the command interrupts, and what is not known about it.
     public String why() {
-        return reason + next.caution().map(" As the cluster is now, %s."::formatted).orElse("");
+        return reason
+                + next.caution().map(" As the cluster is now, %s."::formatted).orElse("")
+                + next.untried().map(" Because the cluster is large, %s."::formatted).orElse("");
     }
 
     public Data data() {

@@ -32,15 +32,16 @@ final class HostLossCheck {
                 cluster.snapshot().hosts().stream()
                         .filter(it -> Drain.isOn(cluster.document(), it))
                         .toList();
-        // After a drain, that host comes back first.
+        NextStep progress = NextStep.Known.MAINTENANCE_STATUS.with();
+        // After a drain, that host comes back first. A maintenance run sees to that itself.
         Optional<NextStep> undrain =
                 protection
                         .command()
                         .filter(_ -> protection.level() == Level.IN_MAINTENANCE)
-                        .map(it ->
-                                it.contains("undrain")
-                                        ? NextStep.undrain(cluster.snapshot(), drained)
-                                        : NextStep.Known.MAINTENANCE_STATUS.with());
+                        .map(_ ->
+                                protection.command().equals(progress.command())
+                                        ? progress
+                                        : NextStep.undrain(cluster.snapshot(), drained));
         var homeless = homeless(cluster);
         var unpromoted =
                 cluster.audit().stream()

@@ -38,7 +38,7 @@ public record HostFencing(
     /// @param remedy  what is to be done before the command, as a sentence without a full stop
     public record FencingTrouble(String reason, String remedy, NextStep command) {
         public String advice() {
-            return command.after(remedy + ". Next");
+            return command.following(remedy);
         }
     }
 

@@ -17,8 +17,7 @@ import org.jspecify.annotations.Nullable;
 /// The command that `doctor`, `audit` or `status` suggests. It can't be made from text: it is a [Fix] that has passed the gate, or
 /// one of the known commands that leave the configuration alone.
 public final class NextStep {
-    public static final NextStep NONE =
-            new NextStep(() -> new Content(List.of(), Optional.empty()));
+    public static final NextStep NONE = new NextStep(() -> new Content(List.of()));
 
     private static final String REJECTED =
             "no command is suggested, because the usual one would break a constraint, fence a host or keep one from being emptied";
@@ -53,7 +52,16 @@ public final class NextStep {
         }
     }
 
-    private record Content(List<Commands> steps, Optional<String> caution) {}
+    private record Content(
+            List<Commands> steps, Optional<String> caution, Optional<String> untried) {
+        Content(List<Commands> steps) {
+            this(steps, Optional.empty(), Optional.empty());
+        }
+
+        Content(Fix fix, Optional<String> caution) {
+            this(fix.steps(), caution, fix.consequences().untried());
+        }
+    }
 
     private final Supplier<Content> source;
     private @Nullable Content content;
@@ -63,21 +71,21 @@ public final class NextStep {
     }
 
     private static NextStep line(String line) {
-        return new NextStep(() -> new Content(List.of(Commands.of(line)), Optional.empty()));
+        return new NextStep(() -> new Content(List.of(Commands.of(line))));
     }
 
     /// @param fix empty if the gate has rejected it. It is asked for on first use
     public static NextStep checked(Supplier<Optional<Fix>> fix) {
         return new NextStep(() ->
                 fix.get()
-                        .map(it -> new Content(it.steps(), it.consequences().interruptions()))
-                        .orElseGet(() -> new Content(List.of(), Optional.of(REJECTED))));
+                        .map(it -> new Content(it, it.consequences().interruptions()))
+                        .orElseGet(() ->
+                                new Content(List.of(), Optional.of(REJECTED), Optional.empty())));
     }
 
     /// For a report that shows [Fix#text] itself.
     public static NextStep of(Optional<Fix> fix) {
-        return new NextStep(
-                () -> new Content(fix.map(Fix::steps).orElse(List.of()), Optional.empty()));
+        return fix.map(it -> new NextStep(() -> new Content(it, Optional.empty()))).orElse(NONE);
     }
 
     public static NextStep of(Autostart autostart) {
@@ -117,6 +125,16 @@ public final class NextStep {
     /// What the command interrupts, or why there is none, as a clause.
     public Optional<String> caution() {
         return content().caution();
+    }
+
+    /// What the simulation of the command has left out, as a clause.
+    public Optional<String> untried() {
+        return content().untried();
+    }
+
+    /// `Enable it. Next: pcs stonith enable fence-n1`
+    String following(String remedy) {
+        return after(command().isPresent() ? remedy + ". Next" : remedy);
     }
 
     /// `After the work: systole undrain n1 (this interrupts web)`

@@ -295,10 +295,11 @@ final class ProtectionCheck {
             case HostLoss.NotFenced(var host, var trouble) ->
                     Optional.of(
                             Protection.of(
-                                    Level.AT_RISK,
-                                    "%s can't be fenced: %s".formatted(host, trouble.reason()),
-                                    trouble.remedy() + ". Next",
-                                    trouble.command()));
+                                            Level.AT_RISK,
+                                            "%s can't be fenced: %s"
+                                                    .formatted(host, trouble.reason()),
+                                            trouble.advice())
+                                    .by(trouble.command()));
             case HostLoss.NoQuorum(var host) ->
                     ifLost(
                             host,

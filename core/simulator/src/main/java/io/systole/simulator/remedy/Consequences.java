@@ -48,9 +48,20 @@ public record Consequences(
         var parts = new ArrayList<String>();
         parts.add(result.isEmpty() ? "it is gone" : clauses(changed.isEmpty() ? result : changed));
         if (!besides.isEmpty()) parts.add("also " + clauses(besides));
-        if (untriedHosts > 0)
-            parts.add("later drains of %d other hosts were not simulated".formatted(untriedHosts));
+        untried().ifPresent(parts::add);
         return String.join("; ", parts);
+    }
+
+    /// What was left out of the simulation, as a clause.
+    public Optional<String> untried() {
+        return switch (untriedHosts) {
+            case 0 -> Optional.empty();
+            case 1 -> Optional.of("the later drain of one other host was not simulated");
+            default ->
+                    Optional.of(
+                            "later drains of %d other hosts were not simulated"
+                                    .formatted(untriedHosts));
+        };
     }
 
     static String clauses(List<Outcome> outcomes) {
