@@ -79,7 +79,7 @@ final class AnswerJudge {
                 .formatted(answers, fixes, commands);
     }
 
-    void judge(String name, Cib cib, Policy policy, boolean withAdvice, boolean withReports) {
+    void judge(String name, Cib cib, Policy policy, boolean withAdvice) {
         Schedule schedule =
                 Scheduler.schedule(
                         cib, cib.executionDate().orElseGet(() -> afterHistory(cib)), policy);
@@ -113,7 +113,7 @@ final class AnswerJudge {
                     fault(about + " is not fixed by: " + fix.summary());
             }
         }
-        if (withReports) judgeReports(name + " " + policy, schedule, conditions);
+        if (withAdvice) judgeReports(name + " " + policy, schedule, conditions);
     }
 
     /// An operation that is simulated at an earlier time than the recorded ones does not count.

@@ -21,9 +21,6 @@ class TrueAnswersTest {
     /// Trials are costly, so advice is judged for one document of so many.
     private static final int EVERY = ALL ? 1 : 25;
 
-    /// An audit takes several plans for each host, and each of its fixes as many again.
-    private static final int REPORTS_EVERY = ALL ? 1 : 100;
-
     /// Documents with more primitives are left out, for time.
     private static final int LARGEST = Integer.getInteger("systole.advice.largest", 60);
 
@@ -105,17 +102,11 @@ class TrueAnswersTest {
                 .filter(cib -> Scheduler.observe(cib, Instant.EPOCH).primitives().size() <= LARGEST)
                 .ifPresent(cib -> {
                     for (Policy policy : Policy.values())
-                        judge.judge(
-                                name,
-                                cib,
-                                policy,
-                                number % EVERY == 0,
-                                number % REPORTS_EVERY == 0);
+                        judge.judge(name, cib, policy, number % EVERY == 0);
                 });
     }
 
     private void assertNoFault() {
-
         System.out.println(judge);
         assertEquals(0, judge.faults().size(), () -> String.join("\n", judge.faults()));
         assertTrue(judge.commands() > 0, "no advice was judged");
