@@ -24,8 +24,8 @@
     <!-- How long mixtures are compared with crm_simulate: not at all by default. -Pmixtures sets it (-Dminutes). -->
     <systole.mixtures.minutes/>
     <seed/>
-    <!-- These tests run for minutes, so optimising their code pays. -->
-    <tests.compiler/>
+    <!-- These tests run for minutes, so optimising their code pays. With full inlining the compiler would take a core for most of that time. -->
+    <tests.compiler>-XX:MaxInlineLevel=5 -XX:FreqInlineSize=80 -XX:InlineSmallCode=800 -XX:-DoEscapeAnalysis</tests.compiler>
   </properties>
 
   <dependencies>

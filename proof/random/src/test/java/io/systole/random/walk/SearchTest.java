@@ -8,6 +8,7 @@ import io.systole.random.walk.Setting.Request;
 import io.systole.random.walk.Setting.Variant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.ForkJoinTask;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -24,11 +25,15 @@ class SearchTest {
     void noSequenceOfFaultsCostsAVm() {
         int depth = Integer.getInteger("systole.search.depth", 2);
         String only = ".*(" + System.getProperty("systole.search.only", USUAL) + ").*";
-        List<Search.Count> counts =
-                settings().parallelStream()
+        // One task for each setting, so that no core is idle at the end. A parallel stream makes a
+        // few large ones.
+        var searches =
+                settings().stream()
                         .filter(it -> it.toString().matches(only))
-                        .map(it -> search(it, depth))
+                        .map(it -> ForkJoinTask.adapt(() -> search(it, depth)))
                         .toList();
+        List<Search.Count> counts =
+                ForkJoinTask.invokeAll(searches).stream().map(ForkJoinTask::join).toList();
         int runs = counts.stream().mapToInt(Search.Count::runs).sum();
         System.out.printf("%d runs with up to %d faults%n", runs, depth);
 
