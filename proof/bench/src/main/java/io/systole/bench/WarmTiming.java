@@ -1,6 +1,9 @@
 package io.systole.bench;
 
+import io.systole.cib.document.Element;
+import io.systole.cib.xml.CibReader;
 import io.systole.control.balance.BalancePlan;
+import io.systole.control.edit.CibDocument;
 import io.systole.control.view.ClusterView;
 import io.systole.control.view.Snapshot;
 import io.systole.scheduler.explain.Outcome;
@@ -17,7 +20,7 @@ import java.util.function.IntSupplier;
 ///
 /// - `plan` is what the command line does after its start: read the document, schedule, and print the report;
 /// - `decide` schedules a document that has been read already, as a daemon or a what-if does;
-/// - `why` decides, and explains the last VM, with the trials of its remedies;
+/// - `why` bans the last VM from all hosts, decides, and explains why it stops, with the trials of its remedies;
 /// - `balance` plans the balancing of a cluster in which a quarter of the hosts are full;
 /// - `simulate` is `plan` with the plan carried out in a simulation.
 ///
@@ -49,13 +52,14 @@ public final class WarmTiming {
                 yield () -> run.schedule(cib).graph().hashCode();
             }
             case "why" -> {
-                var cib = run.read();
+                var original = run.read();
                 String vm =
-                        run.schedule(cib).explanation().outcomes().stream()
+                        run.schedule(original).explanation().outcomes().stream()
                                 .filter(Outcome::canMigrate)
                                 .toList()
                                 .getLast()
                                 .name();
+                var cib = CibReader.understand(banned(original.root(), vm));
                 yield () -> {
                     var plan = run.schedule(cib);
                     return Advisor.of(plan).why(vm).size() + plan.explanation().choices(vm).size();
@@ -73,6 +77,22 @@ public final class WarmTiming {
             }
             default -> throw new IllegalArgumentException("unknown kind of run: " + what);
         };
+    }
+
+    private static Element banned(Element document, String vm) {
+        Element rule =
+                Element.of("rule", "id", "nowhere-rule", "score", "-INFINITY")
+                        .adding(
+                                Element.of(
+                                        "expression",
+                                        "id",
+                                        "any-host",
+                                        "attribute",
+                                        "#uname",
+                                        "operation",
+                                        "defined"));
+        Element ban = Element.of("rsc_location", "id", "nowhere", "rsc", vm).adding(rule);
+        return CibDocument.changingConstraints(document, it -> it.adding(ban));
     }
 
     /// The duration of each run, sorted.
