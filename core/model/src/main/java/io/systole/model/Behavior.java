@@ -9,7 +9,7 @@ public enum Behavior {
     MATCH_MIGRATION_HALVES,
     /// No VM migrates to a host that reports a missing definition, disk or bridge. For a start such a host comes last.
     AVOID_UNFIT_HOSTS,
-    /// A VM that a hypervisor reports as running is not started elsewhere, and one that runs twice does not migrate.
+    /// A VM that a hypervisor reports as running is not started elsewhere, and none migrates onto its own copy.
     RESPECT_STRAY_GUESTS,
     /// The timeout of a migration grows with the VM's memory and after each failure.
     GROW_MIGRATION_TIMEOUT,

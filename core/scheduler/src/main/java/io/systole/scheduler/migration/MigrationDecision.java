@@ -63,7 +63,7 @@ public final class MigrationDecision {
         if (!assignment.isManaged(resource)) return Optional.of(Hindrance.UNMANAGED);
         if (activity.failed()) return Optional.of(Hindrance.FAILED);
         if (activity.startPending()) return Optional.of(Hindrance.START_PENDING);
-        if (keepsOneOfSeveralCopies(resource, activity)) return Optional.of(Hindrance.ACTIVE_TWICE);
+        if (keepsCopyOn(to, resource, activity)) return Optional.of(Hindrance.ACTIVE_TWICE);
         if (drift.isReplaced(resource)) return Optional.of(Hindrance.REPLACED);
         if (drift.agentChanged(resource)) return Optional.of(Hindrance.AGENT_CHANGED);
         var source = assignment.of(from);
@@ -74,11 +74,11 @@ public final class MigrationDecision {
         return Optional.empty();
     }
 
-    /// Pacemaker plans a migration all the same, also onto another copy.
-    private boolean keepsOneOfSeveralCopies(Primitive resource, Activity activity) {
+    /// Pacemaker plans a migration onto that copy.
+    private boolean keepsCopyOn(Node to, Primitive resource, Activity activity) {
         return situation.inventory().policy().has(Behavior.RESPECT_STRAY_GUESTS)
                 && resource.options().multipleActive() == MultipleActive.STOP_UNEXPECTED
-                && activity.active().size() > 1
+                && activity.active().contains(to)
                 && activity.halfDone().isEmpty();
     }
 
