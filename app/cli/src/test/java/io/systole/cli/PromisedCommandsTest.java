@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.systole.cli.command.PolicyWord;
 import io.systole.model.Policy;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -32,8 +31,8 @@ class PromisedCommandsTest {
     @Test
     void commandsKeepTheirOptionsArgumentsAndExitCodes() throws IOException {
         Promised.assertKept(
-                oneByOne(Files.readAllLines(Promised.file("commands.txt"))),
-                oneByOne(describe("systole", Main.commandLine())));
+                Promised.oneByOne(Promised.lines("commands.txt")),
+                Promised.oneByOne(describe("systole", Main.commandLine())));
     }
 
     @Test
@@ -55,7 +54,7 @@ class PromisedCommandsTest {
 
     @Test
     void theWordsOfOtherToolsKeepTheirMeaning() throws IOException {
-        for (String line : Files.readAllLines(Promised.file("other-words.txt"))) {
+        for (String line : Promised.lines("other-words.txt")) {
             String[] words = line.split(": ");
             var ours = Promised.systole((words[1] + " --help").split(" "));
             assertEquals(
@@ -71,14 +70,6 @@ class PromisedCommandsTest {
         assertEquals(Promised.systole("completion", "bash"), answer);
         assertTrue(answer.output().contains("complete -F _complete_systole"));
         assertFalse(Promised.systole("--help").output().contains("generate-completion"));
-    }
-
-    private static List<String> oneByOne(List<String> lines) {
-        return lines.stream()
-                .map(line -> line.split(": ", 2))
-                .flatMap(parts ->
-                        Stream.of(parts[1].split(", ")).map(offer -> parts[0] + ": " + offer))
-                .toList();
     }
 
     /// A line for the command, and for each one below it.

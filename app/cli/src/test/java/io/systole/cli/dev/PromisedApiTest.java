@@ -5,8 +5,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.systole.cli.Promised;
 import io.systole.http.json.JsonReader;
 import io.systole.http.json.MalformedJson;
+import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -14,12 +16,19 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /// A client that was written for an earlier `openapi.json` still works. Names of schemas are no promise.
 class PromisedApiTest {
-    @Test
-    void routesAndEventsKeepTheirParametersAndFields() throws Exception {
-        var promised = new Offers(Files.readString(Promised.file("openapi.json")));
+    static List<Path> descriptions() throws IOException {
+        return Promised.files("openapi.json");
+    }
+
+    @ParameterizedTest
+    @MethodSource("descriptions")
+    void routesAndEventsKeepTheirParametersAndFields(Path description) throws Exception {
+        var promised = new Offers(Files.readString(description));
         var offered = new Offers(served("/v1/openapi.json"));
         Promised.assertKept(promised.all, offered.all);
         // Of a request that was possible before, nothing more is demanded.
@@ -28,6 +37,20 @@ class PromisedApiTest {
                         .filter(demand -> promised.all.contains(demand.split(" needs ")[0]))
                         .toList(),
                 promised.demands);
+    }
+
+    @Test
+    void metricsKeepTheirNamesTypesAndLabels() throws Exception {
+        Promised.assertKept(Promised.lines("metrics.txt"), metrics());
+    }
+
+    /// The types, and the series without their values.
+    static List<String> metrics() throws Exception {
+        return served("/metrics")
+                .lines()
+                .filter(line -> !line.startsWith("# HELP"))
+                .map(line -> line.startsWith("#") ? line : line.replaceFirst(" \\S+$", ""))
+                .toList();
     }
 
     static String served(String path) throws Exception {

@@ -2,56 +2,95 @@ package io.systole.cli.live;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.cib.document.Element;
+import io.systole.cib.status.FailedCheck;
+import io.systole.cib.status.FailedCheck.Occasion;
+import io.systole.cib.status.HostFact;
+import io.systole.cib.status.HostFact.Defect;
+import io.systole.cib.status.MigrationReport;
 import io.systole.cli.Promised;
 import io.systole.control.history.ClusterHistory;
+import io.systole.control.report.LoadReport;
+import io.systole.control.report.LoadReport.Amount;
+import io.systole.http.json.Json;
+import io.systole.model.StepNumber;
+import io.systole.model.StepNumber.Note;
 import io.systole.pacemaker.journal.JournalReader;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
-/// The journal of an earlier `systoled` on a real host: db and web start, db is pinned to xen1, and xen2 is drained of web.
+/// What earlier releases have left in the journal and in the CIB is still understood.
+///
+/// The journal of 387ac9e7 is from a real host: db and web start, db is pinned to xen1, and xen2 is drained of web. That of eb5dd783 has
+/// the same updates in its own writing, with Pacemaker's patches, and then documents from the simulated cluster.
 class PromisedRecordsTest extends RehearsedCommands {
     private static final Instant AFTERWARDS = Instant.parse("2027-01-01T00:00:00Z");
 
-    private final JournalReader journal = new JournalReader(Promised.file("journal"));
+    private static final Instant AT = Instant.ofEpochSecond(1798171200);
 
-    @Test
-    void eachDocumentIsReadAsItsWriterReadIt() throws IOException {
-        var read = new ArrayList<String>();
-        journal.between(
-                Instant.EPOCH,
-                AFTERWARDS,
-                entry ->
-                        read.add(
-                                "%s %08x"
-                                        .formatted(
-                                                entry.at(), checksum(entry.update().document()))));
-        assertEquals(Files.readAllLines(Promised.file("journal.txt")), read);
+    static List<Path> journals() throws IOException {
+        return Promised.files("journal");
     }
 
-    @Test
-    void itsDecisionsKeepTheirNumbers() throws IOException {
+    @ParameterizedTest
+    @MethodSource("journals")
+    void eachDocumentIsReadAsItsWriterReadIt(Path journal) throws IOException {
+        assertEquals(Files.readAllLines(journal.resolveSibling("journal.txt")), documents(journal));
+    }
+
+    static List<String> documents(Path journal) throws IOException {
+        var read = new ArrayList<String>();
+        new JournalReader(journal)
+                .between(
+                        Instant.EPOCH,
+                        AFTERWARDS,
+                        entry ->
+                                read.add(
+                                        "%s %08x"
+                                                .formatted(
+                                                        entry.at(),
+                                                        checksum(entry.update().document()))));
+        return read;
+    }
+
+    @ParameterizedTest
+    @MethodSource("journals")
+    void decisionsKeepTheirNumbers(Path journal) throws IOException {
+        assertEquals(
+                Files.readAllLines(journal.resolveSibling("decisions.txt")), decisions(journal));
+    }
+
+    static List<String> decisions(Path journal) throws IOException {
         var reported = new ArrayList<String>();
-        for (var decision : ClusterHistory.of(journal, Instant.EPOCH, AFTERWARDS).decisions())
+        for (var decision :
+                ClusterHistory.of(new JournalReader(journal), Instant.EPOCH, AFTERWARDS)
+                        .decisions())
             for (var movement : decision.movements())
                 reported.add(
-                        decision.number() + " " + movement.resource() + " " + movement.manner());
-        assertEquals(
-                List.of("0.8.11 db STARTED", "0.8.11 web STARTED", "0.12.1 web MIGRATED"),
-                reported);
+                        decision.number()
+                                + " "
+                                + movement.resource()
+                                + " "
+                                + Json.line(movement.manner()));
+        return reported;
     }
 
     @Test
-    void itsDrainAndItsPinAreUnderstoodAndCanBeEnded() throws IOException {
-        Element last = journal.at(AFTERWARDS).orElseThrow().update().document();
-        cluster = started(_ -> last);
+    void aDrainAndAPinAreUnderstoodAndCanBeEnded() throws IOException {
+        continueFrom("387ac9e7");
         type("status -o json");
         assertReported("new kernel");
         assertReported("\"pin\"");
@@ -64,6 +103,112 @@ class PromisedRecordsTest extends RehearsedCommands {
         assertEquals(0, type("unpin db"), () -> out + err);
         type("status -o json");
         assertFalse(out.contains("\"pin\""), out);
+    }
+
+    @Test
+    void aRunACheckAndConstraintsAreUnderstoodAndCanBeEnded() throws IOException {
+        continueFrom("eb5dd783");
+        type("status -o json");
+        assertReported("\"avoid\"");
+        assertReported("\"in-maintenance\"");
+        type("maintenance status");
+        assertReported("paused");
+
+        for (String command :
+                List.of(
+                        "maintenance abort",
+                        "check domU1 --remove",
+                        "unpin domU2",
+                        "separate domU1 domU2 --remove",
+                        "depend domU2 --on domU1 --remove")) {
+            var before =
+                    cluster.document().child("configuration").map(PromisedRecordsTest::checksum);
+            assertEquals(0, type(command), () -> command + "\n" + out + err);
+            assertNotEquals(
+                    before,
+                    cluster.document().child("configuration").map(PromisedRecordsTest::checksum),
+                    command);
+        }
+    }
+
+    @Test
+    void stepNumbersKeepTheirNotes() {
+        assertEquals(Note.NONE, StepNumber.noteIn(499_999));
+        assertEquals(new Note.MigrationFailures(3), StepNumber.noteIn(3_000_007));
+        assertEquals(new Note.SecondOpinion(2, 3, 5), StepNumber.noteInRecurring(224_000_007));
+        assertEquals(new Note.ArrivalCheck(20), StepNumber.noteIn(1_020_000_007));
+        assertEquals(new Note.ChangeCheck(2), StepNumber.noteIn(2_102_000_007));
+        assertEquals(new Note.RepeatedProbe(), StepNumber.noteIn(2_120_000_007));
+        assertTrue(StepNumber.isKept(3_500_000));
+        assertFalse(StepNumber.isKept(3_499_999));
+    }
+
+    @Test
+    void factsOfHostsKeepTheirMeaning() {
+        assertEquals(
+                List.of(
+                        new HostFact.Running("a", false, AT, "guest"),
+                        new HostFact.Running("b", true, AT, "guest"),
+                        new HostFact.Unfit("c", Defect.DEFINITION_MISSING, "/c.xml"),
+                        new HostFact.Unfit("d", Defect.OTHER_NAME, "guest"),
+                        new HostFact.Unfit("e", Defect.FILE_MISSING, "/e.img"),
+                        new HostFact.Unfit("f", Defect.BRIDGE_MISSING, "br0")),
+                HostFact.parse(
+                        "a running 1798171200 guest|b hidden 1798171200 guest|c definition-missing /c.xml"
+                                + "|d other-name guest|e file-missing /e.img|f bridge-missing br0"));
+    }
+
+    @Test
+    void reportsOfMigrationsKeepTheirMeaning() {
+        Element pair =
+                Element.pair(
+                        "id",
+                        "#systole-migration-reports",
+                        "a aborted by root|b failed no route|c paused 80");
+        assertEquals(
+                List.of(
+                        new MigrationReport.Aborted("a", "by root"),
+                        new MigrationReport.Failed("b", "no route"),
+                        new MigrationReport.Paused("c", Duration.ofMillis(80))),
+                MigrationReport.in(
+                        Element.of("node_state")
+                                .adding(
+                                        Element.of("transient_attributes")
+                                                .adding(
+                                                        Element.of("instance_attributes")
+                                                                .adding(pair)))));
+    }
+
+    @Test
+    void failedChecksKeepTheirMeaning() {
+        assertEquals(
+                Optional.of(new FailedCheck("db", XEN1, AT, Occasion.START, true, "no answer")),
+                FailedCheck.parse("db", "1798171200 xen1 start failed no answer"));
+        assertEquals(
+                Optional.of(new FailedCheck("db", XEN1, AT, Occasion.MIGRATION, false, "no curl")),
+                FailedCheck.parse("db", "1798171200 xen1 migration not-checked no curl"));
+    }
+
+    @Test
+    void reportsOfLoadKeepTheirMeaning() {
+        var web = new LoadReport.Vm("web", new Amount(1.5, 2048), 30);
+        assertEquals(
+                Optional.of(
+                        new LoadReport(
+                                XEN1,
+                                AT,
+                                10,
+                                new Amount(8, 16384),
+                                new Amount(0.25, 512),
+                                List.of(web))),
+                LoadReport.parse(XEN1, "1798171200 10 8.00 16384 0.25 512|web 1.50 2048 30"));
+    }
+
+    /// Starts the cluster with the last document in the journal of a release.
+    private void continueFrom(String release) throws IOException {
+        var journal = new JournalReader(Promised.file(release, "journal"));
+        Element last = journal.at(AFTERWARDS).orElseThrow().update().document();
+        cluster = started(_ -> last);
     }
 
     private static int checksum(Element document) {

@@ -12,11 +12,11 @@ import java.util.function.BiPredicate;
 import java.util.regex.Pattern;
 
 /// Hosts with libvirt and files in memory. Keys are `HOST:PATH` or `HOST:DOMAIN`. `/nfs` is one directory for all hosts.
-final class FakeHosts implements DomainHosts {
+public final class FakeHosts implements DomainHosts {
     private static final Pattern NAME = Pattern.compile("<name>(.*)</name>|name = \"(.*)\"");
 
-    final Map<String, String> files = new TreeMap<>();
-    final Map<String, String> domains = new TreeMap<>();
+    public final Map<String, String> files = new TreeMap<>();
+    public final Map<String, String> domains = new TreeMap<>();
 
     /// Of the domains, as `HOST:FACT:DOMAIN`.
     final Set<String> facts = new TreeSet<>();
@@ -28,7 +28,7 @@ final class FakeHosts implements DomainHosts {
     private final BiPredicate<String, NodeName> runs;
     private final Runnable beforeChange;
 
-    FakeHosts(BiPredicate<String, NodeName> runs, Runnable beforeChange) {
+    public FakeHosts(BiPredicate<String, NodeName> runs, Runnable beforeChange) {
         this.runs = runs;
         this.beforeChange = beforeChange;
     }
