@@ -34,11 +34,14 @@ ip address add "$address/24" dev eth0
 ip link set eth0 up
 
 read -r pid _ </proc/self/stat
+# A test may put systemd in the place of this script. It gets a control group of its own.
+if [[ -s $root/etc/systemd-control-group ]]; then echo 0 >"$(<"$root/etc/systemd-control-group")/cgroup.procs"; fi
 cd "$root"
 mkdir -p .machine
 pivot_root . .machine
 hash -r
 umount -l /.machine
+if [[ -s /etc/systemd-control-group ]]; then exec unshare --cgroup bash /usr/local/sbin/become-systemd "$pid"; fi
 if [[ -x /etc/at-boot ]]; then /etc/at-boot; fi
 echo "up $pid"
 exec </dev/null >/run/console 2>&1

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 @RealHosts({GUESTS, LIBVIRT})
 class VmLifecycleTest {
     /// In place of sshd.
-    private static final String SERVER =
+    static final String SERVER =
             """
             import socket, subprocess
             server = socket.create_server(("", 22))
@@ -28,7 +28,7 @@ class VmLifecycleTest {
                     subprocess.run("sh", stdin=peer, stdout=peer, stderr=peer)
             """;
 
-    private static final String SSH =
+    static final String SSH =
             """
             #!/usr/bin/python3 -IS
             import socket, sys
