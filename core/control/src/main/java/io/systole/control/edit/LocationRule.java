@@ -45,6 +45,13 @@ public final class LocationRule {
                 .adding(until(ids.end(), end));
     }
 
+    /// A constraint of its own with such a rule.
+    public static Element constraint(
+            String id, String resource, String score, NodeName host, Instant end) {
+        return Element.of("rsc_location", "id", id, "rsc", resource)
+                .adding(of(Ids.ofBan(id), score, host, end));
+    }
+
     /// A condition that holds until then.
     public static Element until(String id, Instant end) {
         return Element.of(

@@ -4,15 +4,22 @@ import io.systole.cib.document.Element;
 import io.systole.control.edit.ActiveOnHost;
 import io.systole.control.edit.ResourceSettings;
 import io.systole.control.view.ClusterView;
+import io.systole.control.view.Snapshot;
 import io.systole.control.workflow.Restart;
+import io.systole.control.workflow.RestartInPlace;
 import java.time.Instant;
 import java.util.Optional;
 
-/// Stops a resource, and starts it again, also if the command ends early.
+/// Stops a resource, and starts it again on its host if it can run there, also if the command ends early.
 public record RestartResource(String resource) implements ResourceRequest {
     @Override
     public Element in(Element document, Instant now) {
         return Restart.begin(ResourceSettings.withoutReason(document, resource), resource, now);
+    }
+
+    @Override
+    public Element in(Snapshot cluster) {
+        return RestartInPlace.begin(cluster.with(in(cluster.document(), cluster.now())), resource);
     }
 
     @Override
@@ -44,6 +51,7 @@ public record RestartResource(String resource) implements ResourceRequest {
     @Override
     public Progress progress(ClusterView view) {
         return Restart.isStopping(view.document(), resource)
+                        || RestartInPlace.isUnderWay(view, resource)
                 ? new Progress.UnderWay("")
                 : StartResource.running(view, resource);
     }

@@ -27,7 +27,7 @@ public final class Bookkeeping {
     }
 
     private static Element without(Element document, Set<String> keptIds) {
-        Element plain = document;
+        Element plain = RestartInPlace.withoutAny(document);
         for (String resource : TemporaryRule.resources(document))
             plain = TemporaryRule.removed(plain, resource);
         for (String resource : Restart.resources(document)) plain = Restart.end(plain, resource);

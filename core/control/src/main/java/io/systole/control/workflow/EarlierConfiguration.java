@@ -26,6 +26,7 @@ public final class EarlierConfiguration {
         for (String resource : TemporaryRule.resources(changed))
             changed = TemporaryRule.removed(changed, resource);
         for (String resource : Restart.resources(changed)) changed = Restart.end(changed, resource);
+        changed = RestartInPlace.withoutAny(changed);
         for (FailedCheck old : FailedChecks.noted(changed))
             changed = FailedChecks.without(changed, old.resource());
         for (FailedCheck now : FailedChecks.noted(present))

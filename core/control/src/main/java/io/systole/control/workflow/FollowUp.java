@@ -22,6 +22,7 @@ public final class FollowUp {
     public static boolean isAwaited(Element document) {
         return !TemporaryRule.resources(document).isEmpty()
                 || !Restart.resources(document).isEmpty()
+                || RestartInPlace.exists(document)
                 || MaintenanceRun.isOpen(document)
                 || EditedDefinitions.due(document).isPresent()
                 || ForcedMigrations.exist(document)
@@ -34,6 +35,7 @@ public final class FollowUp {
     public static Optional<Element> due(ClusterView view) {
         return FailedChecks.due(view.snapshot())
                 .or(() -> Restart.due(view))
+                .or(() -> RestartInPlace.due(view))
                 .or(() -> fulfilledRule(view).map(it -> ForcedMigrations.withoutEnded(view, it)))
                 .or(() -> refilledHost(view))
                 .or(() -> ForcedMigrations.due(view))

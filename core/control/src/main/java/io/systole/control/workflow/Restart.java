@@ -18,10 +18,10 @@ import java.util.Optional;
 /// The resource gets `target-role=Stopped` under a rule with an end. [FollowUp] removes it when the resource is down. If nothing
 /// does that, Pacemaker starts the resource by itself when the rule has ended.
 public final class Restart {
-    private static final String PREFIX = "systole-restart-";
+    static final String PREFIX = "systole-restart-";
 
     /// A stop that has begun by then is finished, and followed by the start.
-    private static final Duration LIFETIME = Duration.ofMinutes(10);
+    static final Duration LIFETIME = Duration.ofMinutes(10);
 
     private Restart() {}
 

@@ -1,0 +1,110 @@
+package io.systole.control.workflow;
+
+import io.systole.cib.document.Edit;
+import io.systole.cib.document.Element;
+import io.systole.control.edit.CibDocument;
+import io.systole.control.edit.LocationRule;
+import io.systole.control.edit.ResourceSettings;
+import io.systole.control.view.ClusterView;
+import io.systole.control.view.Snapshot;
+import io.systole.model.InstanceName;
+import io.systole.scheduler.outage.ResourceImpact.Outage;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/// Lets what a [Restart] stops start again where it ran: a stopped resource has no stickiness.
+///
+/// Each of them gets a location rule with an end. [FollowUp] removes the rules when all have started, there or elsewhere.
+public final class RestartInPlace {
+    private static final String INFIX = "-keeps-";
+
+    /// Above the usual preferences, and below a move or a pin.
+    private static final String SCORE = "50000";
+
+    /// If nothing follows the restart up, the starts begin only after its own lifetime.
+    private static final Duration LIFETIME = Restart.LIFETIME.multipliedBy(3);
+
+    private RestartInPlace() {}
+
+    /// @param stopping the cluster in which the restart has begun. Instances of clones get no rule
+    public static Element begin(Snapshot stopping, String resource) {
+        List<String> parts = ResourceSettings.primitives(stopping.document(), resource);
+        Set<String> single = stopping.cib().resources().single();
+        Element changed = without(stopping.document(), resource::equals);
+        for (Outage it : stopping.schedule().impact().outages()) {
+            if (!single.contains(it.resource())
+                    || !parts.contains(InstanceName.base(it.root().resource()))) continue;
+            Element rule =
+                    LocationRule.constraint(
+                            Restart.PREFIX + resource + INFIX + it.resource(),
+                            it.resource(),
+                            SCORE,
+                            it.from(),
+                            stopping.now().plus(LIFETIME));
+            changed =
+                    CibDocument.changingSection(
+                            changed,
+                            "constraints",
+                            list -> Edit.childWithId(list, rule, _ -> rule));
+        }
+        return changed;
+    }
+
+    /// Whether the rules of this restart are still needed, or can be removed now. Not while that must wait for other work.
+    public static boolean isUnderWay(ClusterView view, String resource) {
+        return !rules(view.document(), resource::equals).isEmpty()
+                && (view.allowsChange() || !isOver(view, resource));
+    }
+
+    static boolean exists(Element document) {
+        return !rules(document, _ -> true).isEmpty();
+    }
+
+    static Element withoutAny(Element document) {
+        return without(document, _ -> true);
+    }
+
+    static Optional<Element> due(ClusterView view) {
+        return rules(view.document(), _ -> true).stream()
+                .flatMap(rule -> restarted(rule).stream())
+                .distinct()
+                .filter(resource -> isOver(view, resource) && view.allowsChange())
+                .findFirst()
+                .map(resource -> without(view.document(), resource::equals));
+    }
+
+    private static boolean isOver(ClusterView view, String resource) {
+        return !Restart.isStopping(view.document(), resource)
+                && rules(view.document(), resource::equals).stream()
+                        .allMatch(rule ->
+                                LocationRule.end(rule).filter(view.now()::isBefore).isEmpty()
+                                        || view.isSettled(rule.attribute("rsc", "")));
+    }
+
+    private static Element without(Element document, Predicate<String> restarts) {
+        List<Element> rules = rules(document, restarts);
+        return rules.isEmpty()
+                ? document
+                : CibDocument.changingSection(
+                        document, "constraints", list -> Edit.without(list, rules::contains));
+    }
+
+    private static List<Element> rules(Element document, Predicate<String> restarts) {
+        return CibDocument.entries(document, "constraints")
+                .filter(rule -> restarted(rule).filter(restarts).isPresent())
+                .toList();
+    }
+
+    /// The resource for whose restart the constraint was made.
+    private static Optional<String> restarted(Element constraint) {
+        if (!constraint.id().startsWith(Restart.PREFIX)) return Optional.empty();
+        String rest = constraint.id().substring(Restart.PREFIX.length());
+        String end = INFIX + constraint.attribute("rsc", "");
+        return rest.endsWith(end)
+                ? Optional.of(rest.substring(0, rest.length() - end.length()))
+                : Optional.empty();
+    }
+}
