@@ -3,6 +3,7 @@ package io.systole.control.edit;
 import io.systole.cib.document.Edit;
 import io.systole.cib.document.Element;
 import io.systole.model.NodeName;
+import io.systole.model.PacemakerVersion;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -76,10 +77,17 @@ public final class ResourceRelease {
         return withoutOption(withoutOption(restored, NOTE), FORMER);
     }
 
-    /// Pacemaker 3 has a second name for it, which takes precedence.
-    private static String option(Element document) {
+    /// From Pacemaker 3.0.2 on the older name is deprecated, and the newer takes precedence. One that is set already stays in use.
+    public static String option(Element document) {
         String newer = "stop-removed-resources";
-        return CibDocument.option(document, newer).isPresent() ? newer : "stop-orphan-resources";
+        String older = "stop-orphan-resources";
+        boolean hasNewer = CibDocument.option(document, newer).isPresent();
+        boolean hasOlder = CibDocument.option(document, older).isPresent();
+        if (hasOlder && !hasNewer) return older;
+        return CibDocument.option(document, "dc-version")
+                .flatMap(PacemakerVersion::parse)
+                .map(it -> it.nameInsteadOf(newer).orElse(newer))
+                .orElse(hasNewer ? newer : older);
     }
 
     private static Element withOption(Element document, String name, String value) {

@@ -107,8 +107,8 @@ public record RemoveVm(String vm, boolean isStopping) implements VmRequest {
                 .filter(it -> it.resource().equals(vm) && it.verb() == ResourceChange.Verb.STOP)
                 .findFirst()
                 .map(_ ->
-                        "The cluster would stop %s, although stop-orphan-resources would be switched off."
-                                .formatted(vm));
+                        "The cluster would stop %s, although %s would be switched off."
+                                .formatted(vm, ResourceRelease.option(plan.changed())));
     }
 
     @Override
