@@ -7,7 +7,9 @@ import io.systole.cli.command.ExitCodes;
 import io.systole.cli.command.Failure;
 import io.systole.cli.command.Options.Flag;
 import io.systole.cli.command.Options.Value;
+import io.systole.control.definition.DomainHosts;
 import io.systole.control.edit.ActiveOnHost;
+import io.systole.control.edit.CibDocument;
 import io.systole.control.execution.OperatedCluster;
 import io.systole.control.report.Reported;
 import io.systole.control.request.CheckService;
@@ -76,12 +78,31 @@ public final class CheckCommand extends ClusterCommand {
                                 .orElse(ServiceCheck.USUAL_TIMEOUT));
         if (spec.given().isEmpty() && wait.isEmpty() && !change.plan.isGiven())
             return runNow(cluster, name, check);
+        requireScriptOnRemoteNode(cluster, name);
         int exitCode = execution.run(new CheckService(name, Optional.of(check)));
         if (exitCode != 0 || change.plan.isGiven() || change.noWait.isGiven()) return exitCode;
         // A mistake in the check should not wait for the next migration to show.
         Result result = run(cluster, name, check);
         execution.print(result.sentence());
         return result.failure().isPresent() ? ExitCodes.UNHEALTHY : 0;
+    }
+
+    /// A remote node has no systoled to report, and a VM that runs there without the script would be restarted.
+    private static void requireScriptOnRemoteNode(OperatedCluster cluster, String name) {
+        var read = List.of(new DomainHosts.Call(DomainHosts.Verb.READ, ServiceCheck.SCRIPT));
+        for (NodeName host : ActiveOnHost.hosts(cluster.document(), name))
+            if (CibDocument.isRemote(cluster.document(), host)
+                    && cluster.cluster()
+                            .domainHosts()
+                            .filter(DomainHosts::isAllowed)
+                            .filter(it ->
+                                    it.ask(host, read).getFirst().outcome()
+                                            == DomainHosts.Outcome.ABSENT)
+                            .isPresent())
+                throw new Failure(
+                        ExitCodes.BLOCKED,
+                        "%s runs on the remote node %s, which lacks %s. Its monitor would fail. Install Systole's package there."
+                                .formatted(name, host, ServiceCheck.SCRIPT));
     }
 
     /// @param failure present if the check was tried, and has not passed

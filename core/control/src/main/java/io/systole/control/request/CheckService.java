@@ -1,5 +1,6 @@
 package io.systole.control.request;
 
+import io.systole.cib.config.RemoteNodes;
 import io.systole.cib.document.Element;
 import io.systole.control.edit.ResourceSettings;
 import io.systole.control.view.ClusterView;
@@ -63,6 +64,11 @@ public record CheckService(String resource, Optional<ServiceCheck> check)
                 "A start of %s lasts until the check %s passes, for at most %d s. It is repeated after each migration."
                         .formatted(
                                 resource, check.get().spec(), check.get().timeout().toSeconds()));
+        List<NodeName> remote = RemoteNodes.in(plan.changed());
+        if (!remote.isEmpty())
+            notes.add(
+                    "Warning: remote nodes don't report whether they have Systole's package. Without it, %s can't run on %s."
+                            .formatted(resource, NameList.and(remote)));
         var before = plan.before().observe();
         if (!before.metaAttribute(resource, "on-change")
                 .equals(plan.after().observe().metaAttribute(resource, "on-change")))
