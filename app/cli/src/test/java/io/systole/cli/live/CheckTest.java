@@ -321,4 +321,26 @@ class CheckTest extends RehearsedCommands {
         assertFalse(isUnhealthy(), out);
         assertEquals(List.of(), FailedChecks.noted(cluster.document()));
     }
+
+    @Test
+    void aCheckThatDoesNotReachItsGuestNamesMacvtap() {
+        String note = cluster.now().getEpochSecond() + " xen1 other failed ";
+        String hint = "A host can't reach its own guests through macvtap";
+        for (String output :
+                List.of("tcp://db:3306: No route to host", "https://db/up: no answer in 10 s")) {
+            meta("systole-unhealthy", note + output);
+            type("doctor");
+            assertReported(hint);
+        }
+        for (String output :
+                List.of(
+                        "tcp://db:3306: Connection refused",
+                        "http://db/: HTTP status 500",
+                        "agent: no answer in 10 s")) {
+            meta("systole-unhealthy", note + output);
+            type("doctor");
+            assertReported("Repair the service");
+            assertFalse(Output.shows(out, hint), out);
+        }
+    }
 }

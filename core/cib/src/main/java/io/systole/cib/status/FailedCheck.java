@@ -116,10 +116,19 @@ public record FailedCheck(
     }
 
     public String advice() {
-        return "%s To dismiss the report: systole cleanup %s"
+        return "%s%s To dismiss the report: systole cleanup %s"
                 .formatted(
                         hasRun ? "Repair the service in the guest." : "Repair the check.",
+                        isUnanswered()
+                                ? " A host can't reach its own guests through macvtap; check such a guest by its agent."
+                                : "",
                         resource);
+    }
+
+    /// A check over the network, to which nothing has answered.
+    private boolean isUnanswered() {
+        return output.matches("(tcp|https?)://.*")
+                && !output.matches(".*(Connection refused|HTTP status).*");
     }
 
     public boolean concerns(String resourceOrHost) {
