@@ -39,4 +39,9 @@ public record Domain(String name, int id, State state, boolean isSent) {
     public boolean isInTransit() {
         return state == State.SUSPENDED || (isCopy() && state == State.PAUSED);
     }
+
+    /// Whether the other hosts must know of it: it is in transit, or the guest is paused.
+    public boolean isUnusual() {
+        return isInTransit() || state == State.PAUSED;
+    }
 }

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/// Selects what a host has to report: its copies, its suspended guests, and its guests of which some host has a copy.
+/// Selects what a host has to report: its copies, its suspended and paused guests, and its guests of which some host has a copy.
 public final class Sightings {
     private Sightings() {}
 
@@ -28,7 +28,7 @@ public final class Sightings {
                                     ? Stream.of(mark(domain, run))
                                     : marksOfCopies(domain, received))
                             .toList();
-            if (domain.isInTransit() || (!domain.isCopy() && !marks.isEmpty()))
+            if (domain.isUnusual() || (!domain.isCopy() && !marks.isEmpty()))
                 sightings.add(new Sighting(host, resource, domain, marks));
         }
         return List.copyOf(sightings);

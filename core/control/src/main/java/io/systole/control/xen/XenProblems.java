@@ -6,7 +6,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/// Leftovers and suspended guests in words, each with its command.
+/// Leftovers, and suspended or paused guests, in words, each with its command.
 public final class XenProblems {
     private XenProblems() {}
 
@@ -17,7 +17,7 @@ public final class XenProblems {
                 .map(it ->
                         it.domain().isCopy()
                                 ? leftover(it, Removal.of(it, all, cluster))
-                                : suspended(it, all))
+                                : suspended(it, all).or(() -> paused(it, all, cluster)))
                 .flatMap(Optional::stream)
                 .sorted(Comparator.comparing(it -> it.kind() != Kind.SUSPENDED))
                 .toList();
@@ -105,6 +105,26 @@ public final class XenProblems {
                                 ? "The next migration attempt resumes it. To retry now"
                                 : "The next migration attempt may resume it. If nothing else does",
                         retry.orElse("systole restart " + quoted(vm))));
+    }
+
+    /// By `xl pause`. A domain that a start or a migration has paused must not be resumed: the guest might then run twice.
+    private static Optional<DomainTrouble> paused(
+            Sighting guest, List<Sighting> all, XenResources cluster) {
+        Domain domain = guest.domain();
+        String vm = guest.resource();
+        if (domain.state() != Domain.State.PAUSED
+                || domain.isSent()
+                || all.stream().anyMatch(it -> it.isCopyOf(domain))
+                || !cluster.restsOn(vm, guest.host())) return Optional.empty();
+        return Optional.of(
+                new DomainTrouble(
+                        vm,
+                        guest.host(),
+                        Kind.SUSPENDED,
+                        "%s is paused on %s, although its agent reports it as running."
+                                .formatted(vm, guest.host()),
+                        "To resume it, on " + guest.host(),
+                        "xl unpause " + quoted(domain.name())));
     }
 
     private static String quoted(String word) {

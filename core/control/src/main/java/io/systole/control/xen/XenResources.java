@@ -3,6 +3,7 @@ package io.systole.control.xen;
 import io.systole.cib.document.Element;
 import io.systole.cib.status.OperationHistories;
 import io.systole.cib.status.RecordedMigration;
+import io.systole.control.edit.ActiveOnHost;
 import io.systole.control.edit.CibDocument;
 import io.systole.control.view.Snapshot;
 import io.systole.model.NodeName;
@@ -71,6 +72,15 @@ public final class XenResources {
 
     boolean isMigrating(String resource) {
         return isMigrating(snapshot.document(), resource);
+    }
+
+    /// Whether the resource is active on this host alone, with no operation under way.
+    boolean restsOn(String resource, NodeName host) {
+        Element document = snapshot.document();
+        List<NodeName> hosts = ActiveOnHost.hosts(document, resource);
+        return hosts.size() == 1
+                && hosts.getFirst().isSame(host.value())
+                && !ActiveOnHost.in(document).isBusy(resource);
     }
 
     boolean isOnline(NodeName host) {

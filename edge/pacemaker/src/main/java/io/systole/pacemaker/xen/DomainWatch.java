@@ -22,7 +22,7 @@ import java.util.Random;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/// Tells all hosts what failed migrations have left on this one, and removes what may be removed. To be used by one thread.
+/// Tells all hosts what failed migrations have left on this one and which guests are paused, and removes what may be removed. To be used by one thread.
 public final class DomainWatch {
     private final Xl xl;
     private final PacemakerTools tools;
@@ -61,7 +61,7 @@ public final class DomainWatch {
         try {
             all = look(thisHost);
             for (Sighting sighting : all)
-                if (thisHost.isSame(sighting.host().value()) && sighting.domain().isInTransit())
+                if (thisHost.isSame(sighting.host().value()) && sighting.domain().isUnusual())
                     news.addAll(handle(sighting, all));
             status.succeeded();
         } catch (IOException failure) {
@@ -99,7 +99,7 @@ public final class DomainWatch {
         Element before = document.get();
         List<Domain> domains = xl.list();
         Element after = document.get();
-        if (received.isEmpty() && domains.stream().noneMatch(Domain::isInTransit)) return List.of();
+        if (received.isEmpty() && domains.stream().noneMatch(Domain::isUnusual)) return List.of();
         var resources = GuestNames.on(thisHost, new XenResources(after, clock.instant()));
         // What is first seen during a migration belongs to it.
         return Sightings.of(thisHost, received, domains, resources, run).stream()

@@ -285,4 +285,39 @@ class DomainWatchTest {
         pass(1, xen1);
         assertEquals("Listed again.", log.getLast(), "without Xen resources nothing fails");
     }
+
+    private void runsOnXen1(String status) {
+        documentWith("<lrm/>", MIGRATION.replace("migrate_to", "start").formatted(status));
+    }
+
+    @Test
+    void aPausedGuestIsReportedUntilItRuns() {
+        runsOnXen1("op-status='0' rc-code='0' call-id='9'");
+        xen1.domains = row("www", 3, "--p---");
+        xen2.domains = "";
+        assertKept("web is paused on xen1");
+        assertEquals(reported(), log);
+        assertTrue(log.getFirst().endsWith("on xen1: xl unpause www"), log::toString);
+        xen1.domains = row("www", 3, "-b----");
+        assertKept();
+    }
+
+    @Test
+    void aGuestThatIsPausedByItsStartOrByAMigrationIsNotToBeResumed() {
+        runsOnXen1("op-status='-1' rc-code='193' call-id='-1'");
+        xen1.domains = row("www", 3, "--p---");
+        String incoming = xen2.domains;
+        xen2.domains = "";
+        assertKept();
+        runsOnXen1("op-status='0' rc-code='0' call-id='9'");
+        xen1.senders = SENDER;
+        assertKept();
+        xen1.senders = "";
+        xen2.domains = incoming;
+        pass(60, xen2);
+        assertKept("Keep it while web is paused");
+        xen1.domains = row("www", 3, "-b----");
+        xen2.domains = row("www", 7, "--p---");
+        assertKept();
+    }
 }
