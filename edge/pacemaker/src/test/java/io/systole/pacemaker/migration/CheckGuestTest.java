@@ -1,6 +1,7 @@
 package io.systole.pacemaker.migration;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Files;
@@ -22,6 +23,8 @@ class CheckGuestTest {
             execFails("Command guest-exec has been disabled: the command is not allowed");
 
     @TempDir private Path directory;
+    private String helper = "[ $1 = domain-name ] && cat $2";
+    private String name = "www";
 
     private static String execFails(String error) {
         return "*guest-exec*) echo \"error: internal error: unable to execute QEMU agent command 'guest-exec': %s\" >&2; exit 1 ;;"
@@ -42,10 +45,12 @@ class CheckGuestTest {
                         + virsh
                         + " esac");
         host.program("logger", "echo \"$*\" >%s/syslog".formatted(directory));
-        Path config = host.file("web.xml", "<domain>\n  <name>www</name>\n</domain>\n");
+        host.program("helper", helper);
+        Path config = host.file("web.xml", name + "\n");
         var environment =
                 new HashMap<>(
                         Map.of("OCF_CHECK_LEVEL", "20", "OCF_RESKEY_config", config.toString()));
+        environment.put("HA_RSCTMP", directory.toString());
         environment.putAll(operation);
         return host.run("sh", "check-guest", "", environment);
     }
@@ -104,5 +109,61 @@ class CheckGuestTest {
                             .contains("www was not checked: guest-exec is disabled"));
             Files.delete(syslog);
         }
+    }
+
+    /// What virsh is asked besides questions to the guest agent.
+    private String asked(Map<String, String> operation, String answers) throws Exception {
+        Path asked = new StandIns(directory).file("asked", "");
+        assertEquals(
+                List.of("0"),
+                checkGuest(
+                        operation,
+                        answers
+                                + cannotExecute("No such file or directory")
+                                + "*) echo \"$*\" >>%s ;;".formatted(asked)));
+        return Files.readString(asked);
+    }
+
+    @Test
+    void withoutTheParameterHypervisorVirshChoosesAsForTheAgent() throws Exception {
+        assertFalse(asked(ALERT, "").contains("--connect"));
+        assertTrue(
+                asked(Map.of("OCF_RESKEY_hypervisor", "xen:///system"), "")
+                        .contains("--connect xen:///system"));
+    }
+
+    @Test
+    void theClockIsSetOnlyIfWholeSecondsCannotSetItBack() throws Exception {
+        String clock = "*'domtime --domain'*) echo \"Time: $(($(date +%%s) - %d))\" ;;";
+        assertTrue(asked(ALERT, clock.formatted(60)).contains("domtime --now"));
+        for (int behind : List.of(1, 0, -60))
+            assertFalse(asked(ALERT, clock.formatted(behind)).contains("domtime --now"));
+        assertFalse(
+                asked(ALERT, "*'domtime --domain'*) echo 'error: 5'; exit 1 ;;")
+                        .contains("domtime --now"));
+    }
+
+    @Test
+    void theNameOfTheDomainIsReadAgainOnlyAfterAChangeOfTheDefinition() throws Exception {
+        String answering = cannotExecute("No such file or directory");
+        name = "former";
+        assertEquals("1", checkGuest(ALERT, answering).getLast());
+        name = "www";
+        assertEquals(List.of("0"), checkGuest(ALERT, answering));
+        helper = "echo other";
+        assertEquals(List.of("0"), checkGuest(ALERT, answering));
+    }
+
+    @Test
+    void anUnknownNameFailsNoOperationAndAFailureIsNotKept() throws Exception {
+        String silent = "*) exit 1 ;;";
+        String working = helper;
+        helper = "echo Exception; exit 1";
+        assertEquals("0", checkGuest(ALERT, silent).getLast());
+        assertTrue(Files.readString(directory.resolve("syslog")).contains("name of its domain"));
+        helper = working;
+        assertEquals("1", checkGuest(ALERT, silent).getLast());
+        name = "";
+        assertEquals("0", checkGuest(ALERT, silent).getLast());
     }
 }

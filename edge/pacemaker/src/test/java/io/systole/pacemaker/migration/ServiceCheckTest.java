@@ -59,8 +59,9 @@ class ServiceCheckTest {
                 "crm_resource",
                 "cd %s; case $4 in --set*) printf %%s \"$7\" >$5 ;; --delete*) rm $5 ;; *) cat $5 ;; esac"
                         .formatted(directory));
+        host.program("helper", "[ $1 = domain-name ] && cat $2");
         guest(7, "");
-        parameters.put("OCF_RESKEY_config", host.file("db.xml", "<name>db</name>\n").toString());
+        parameters.put("OCF_RESKEY_config", host.file("db.xml", "db\n").toString());
         try (var free = listen()) {
             port = free.getLocalPort();
         }
@@ -163,8 +164,7 @@ class ServiceCheckTest {
     void aXenGuestIsCheckedByItsFirstMonitor() throws Exception {
         parameters.clear();
         parameters.put(
-                "OCF_RESKEY_xmfile",
-                new StandIns(directory).file("db.cfg", "name = 'pg'\n").toString());
+                "OCF_RESKEY_xmfile", new StandIns(directory).file("db.cfg", "pg\n").toString());
         new StandIns(directory)
                 .program("xl", "[ \"$*\" = 'list pg' ] && printf 'Name ID Mem\\npg 4 512\\n'");
         file("arrival", "<lrm_rsc_op operation=\"migrate_from\" last-rc-change=\"99999999999\"/>");
@@ -274,6 +274,27 @@ class ServiceCheckTest {
         assertTrue(Files.readString(directory.resolve("syslog")).contains("was not completed"));
         file("cibadmin", answering);
         call(MONITOR);
+        assertFalse(report().isEmpty());
+    }
+
+    @Test
+    void anUnknownNameFailsNoOperationAndTheCheckIsRepeated() throws Exception {
+        var host = new StandIns(directory);
+        host.program("helper", "exit 1");
+        assertEquals(PASSES, call(START));
+        assertEquals("", report());
+        host.program("helper", "echo db");
+        assertEquals(PASSES, call(MONITOR));
+        assertFalse(report().isEmpty());
+    }
+
+    @Test
+    void aXenGuestWithoutANameIsNamedLikeItsResource() throws Exception {
+        var host = new StandIns(directory);
+        parameters.clear();
+        parameters.put("OCF_RESKEY_xmfile", host.file("db.cfg", "").toString());
+        host.program("xl", "[ \"$*\" = 'list db' ] && printf 'Name ID Mem\\ndb 4 512\\n'");
+        call(START);
         assertFalse(report().isEmpty());
     }
 }

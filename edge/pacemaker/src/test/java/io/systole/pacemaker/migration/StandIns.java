@@ -30,6 +30,7 @@ record StandIns(Path folder) {
             throws IOException, InterruptedException {
         String text =
                 Files.readString(SCRIPTS.resolve(script))
+                        .replace("/usr/lib/systole/helper", folder + "/helper")
                         .replace("/sys/class/net", folder + "/net");
         var builder =
                 new ProcessBuilder(shell, file("script", text).toString())
