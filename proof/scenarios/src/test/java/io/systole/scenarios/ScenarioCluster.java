@@ -29,6 +29,7 @@ import java.util.Set;
 /// | `constraint XML` | any other constraint |
 /// | `memory NAME AMOUNT` | what a node has, or a resource needs; used with `option placement-strategy=…` |
 /// | `set NODE standby`, `set NODE maintenance`, `set NODE NAME=VALUE` | a node attribute; the value may have blanks |
+/// | `meta NAME META=VALUE` | a meta-attribute whose value may have blanks |
 /// | `needs NAME memory=4096` | what a resource needs of its node |
 /// | `promoted NAME on NODE …` | promoted there, with the best promotion score |
 /// | `offline NODE`, `lost NODE`, `joining NODE` | shut down cleanly; lost without notice; not ready yet |
@@ -170,6 +171,10 @@ final class ScenarioCluster {
                             Objects.requireNonNull(
                                             resources.get(words.getFirst()), words.getFirst())
                                     .needs);
+            case "meta" ->
+                    pair(
+                            String.join(" ", words.subList(1, words.size())),
+                            Objects.requireNonNull(resources.get(words.getFirst())).meta);
             case "promoted" -> promoted(words.removeFirst(), words.subList(1, words.size()));
             case "locate" ->
                     constraints.add(

@@ -26,6 +26,7 @@ public sealed interface HostFact {
             return switch (defect) {
                 case DEFINITION_MISSING ->
                         "its definition %s is missing %s".formatted(subject, where);
+                case DEFINITION_OUTDATED -> "its definition is outdated %s".formatted(where);
                 case OTHER_NAME ->
                         "its definition %s names another domain, %s".formatted(where, subject);
                 case FILE_MISSING -> "its disk %s is missing %s".formatted(subject, where);
@@ -38,7 +39,10 @@ public sealed interface HostFact {
         DEFINITION_MISSING,
         OTHER_NAME,
         FILE_MISSING,
-        BRIDGE_MISSING;
+        BRIDGE_MISSING,
+
+        /// No host reports it: it must outlast the host, so [DefinitionVersion#OUTDATED_HOSTS] has it.
+        DEFINITION_OUTDATED;
 
         /// A guest may run without a disk that was detached, or a bridge that is isolated on purpose.
         public boolean mayBeHarmless() {

@@ -16,7 +16,8 @@ public record MigrationProblem(String resource, NodeName host, Kind kind, String
         BRIDGE_MISSING,
         DEFINITION_DIFFERS,
         BRIDGE_DOWN,
-        UNREACHABLE
+        UNREACHABLE,
+        DEFINITION_OUTDATED
     }
 
     public static MigrationProblem of(NodeName host, HostFact.Unfit fact) {
@@ -32,7 +33,11 @@ public record MigrationProblem(String resource, NodeName host, Kind kind, String
     /// Present if it blocks.
     public Optional<HostFact.Unfit> asFact() {
         return switch (kind) {
-            case DEFINITION_MISSING, OTHER_NAME, FILE_MISSING, BRIDGE_MISSING ->
+            case DEFINITION_MISSING,
+                    DEFINITION_OUTDATED,
+                    OTHER_NAME,
+                    FILE_MISSING,
+                    BRIDGE_MISSING ->
                     Optional.of(
                             new HostFact.Unfit(
                                     resource, HostFact.Defect.valueOf(kind.name()), subject));
@@ -46,7 +51,11 @@ public record MigrationProblem(String resource, NodeName host, Kind kind, String
                         resource,
                         host,
                         switch (kind) {
-                            case DEFINITION_MISSING, OTHER_NAME, FILE_MISSING, BRIDGE_MISSING ->
+                            case DEFINITION_MISSING,
+                                    DEFINITION_OUTDATED,
+                                    OTHER_NAME,
+                                    FILE_MISSING,
+                                    BRIDGE_MISSING ->
                                     asFact().orElseThrow().describe("there");
                             case DEFINITION_DIFFERS ->
                                     "its definition there differs from that on %s"
@@ -65,6 +74,9 @@ public record MigrationProblem(String resource, NodeName host, Kind kind, String
             case DEFINITION_MISSING, OTHER_NAME ->
                     "The cluster would lose sight of the guest there. Copy the definition to %s. `systole edit %s --sync` does that."
                             .formatted(host, resource);
+            case DEFINITION_OUTDATED ->
+                    "Its systoled fetches the current one within seconds. `systole edit %s --sync` does that too."
+                            .formatted(resource);
             case FILE_MISSING ->
                     "Make the file available on %s, or remove it from the VM.".formatted(host);
             case BRIDGE_MISSING -> "Create the bridge on %s.".formatted(host);

@@ -18,6 +18,9 @@ public sealed interface Breach {
     /// The step starts a resource that may be active on `other` at the same time.
     record ActiveTwice(Step step, NodeName other) implements Breach {}
 
+    /// The step starts a VM from a definition that is known to be outdated.
+    record Outdated(Step step) implements Breach {}
+
     /// `the stop of storage on kvm2 may come while db runs on kvm2 and needs it (storage-then-db)`
     default String words() {
         String when =
@@ -32,6 +35,7 @@ public sealed interface Breach {
                                             promoted ? "promoted" : "ready",
                                             node,
                                             constraint);
+                    case Outdated _ -> "while its definition there is outdated";
                     case ActiveTwice(_, var other) -> "while it is active on " + other;
                 };
         return "the %s of %s on %s may come %s"

@@ -12,11 +12,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// Checks three promises, for every order in which the steps of a graph may run and every step that may fail:
+/// Checks four promises, for every order in which the steps of a graph may run and every step that may fail:
 ///
 /// 1. Nothing is stopped or demoted beneath a resource that keeps running and needs it.
 /// 2. Nothing starts or arrives before what it needs is ready.
 /// 3. Nothing is active twice.
+/// 4. No VM is started from an outdated definition.
 public final class PlanCheck {
     private final Situation situation;
     private final Constraints constraints;
@@ -54,6 +55,7 @@ public final class PlanCheck {
                 check.arrivesWhenReady(copy, need, used);
             }
             check.isAlone(copy);
+            check.isCurrent(copy);
         }
         return List.copyOf(check.breaches);
     }
@@ -220,6 +222,12 @@ public final class PlanCheck {
             if (ready >= need.minimum()) return true;
         }
         return false;
+    }
+
+    private void isCurrent(Copy copy) {
+        boolean isUnderWay = copy.isUp(false) && copy.down(false).isEmpty();
+        if (!isUnderWay && situation.of(copy.resource).unfit().startBans().include(copy.node))
+            copy.up(false).ifPresent(it -> breaches.add(new Breach.Outdated(it)));
     }
 
     /// Fence devices and connections do no harm twice, and anonymous instances are meant to run side by side.

@@ -52,7 +52,11 @@ final class NodeObstacles {
         if (search.isFollowing() && primitive.targetRole() == Role.STOPPED) return found;
         found.addAll(search.unfit(node));
         var unfit = decided.situation.of(primitive).unfit();
-        if (unfit.include(node) && (unfit.areExcluded() || assignment.node(primitive).isPresent()))
+        // After a failed start, the defect is its likely cause.
+        if (unfit.include(node)
+                && (unfit.areExcluded()
+                        || assignment.node(primitive).isPresent()
+                        || assignment.scores(primitive).of(node).isNegative()))
             found.add(
                     new Reason.HostUnfit(
                                     primitive.plainName(),
@@ -240,6 +244,14 @@ final class NodeObstacles {
             if (ban.resource() != resource || ban.node() != node) continue;
             if (ban.reason() instanceof BanReason.Unfit(var defect))
                 found.add(new Reason.HostUnfit(resource.plainName(), node.name(), defect).end());
+            if (ban.reason() instanceof BanReason.DiskOutdated(var disk))
+                found.add(
+                        new Reason.DiskOutdated(
+                                        resource.plainName(),
+                                        disk.target(),
+                                        disk.defined(),
+                                        disk.used())
+                                .end());
             if (ban.reason() instanceof BanReason.Displaced)
                 found.add(banned.from(newcomers(resource, node)));
             if (ban.reason() instanceof BanReason.Shutdown)

@@ -48,6 +48,10 @@ public sealed interface Reason {
     /// @param detail what the host has reported
     record HostUnfit(String resource, NodeName node, String detail) implements Reason {}
 
+    /// A start would boot an image that lacks the guest's latest writes.
+    record DiskOutdated(String resource, String target, String defined, String used)
+            implements Reason {}
+
     record NoNodeForIt(String resource, NodeName node, boolean insideBundle) implements Reason {}
 
     record TooManyFailures(String resource, NodeName node, int failCount, int migrationThreshold)

@@ -2,6 +2,7 @@ package io.systole.scheduler.explain;
 
 import static java.util.stream.Collectors.joining;
 
+import io.systole.cib.status.OutdatedDisk;
 import io.systole.model.Score;
 import io.systole.scheduler.migrationhistory.BlockedMigration;
 import io.systole.scheduler.observe.AlarmState;
@@ -34,6 +35,9 @@ final class ReasonText {
                                     + " is inside a bundle, and only what the bundle holds runs there"
                             : "%s is not the kind of node on which %s can run"
                                     .formatted(node, name);
+            case Reason.DiskOutdated(var name, var target, var defined, var used) ->
+                    "%1$s would lose data: %2$s. `systole edit %1$s` corrects that"
+                            .formatted(name, new OutdatedDisk(target, defined, used).describe());
             case Reason.HostUnfit it ->
                     "%s can't run on %s: %s".formatted(it.resource(), it.node(), it.detail());
             case Reason.TooManyFailures(var name, var node, var count, var most) ->

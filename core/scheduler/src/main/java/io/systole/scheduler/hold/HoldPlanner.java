@@ -20,6 +20,7 @@ public final class HoldPlanner {
                     // What can be judged only when it is known what stays.
                     HoldPhase.ifNothingIsNew(NeededResources::extend),
                     HoldPhase.ifNothingIsNew(DeadlockResolver::extend),
+                    HoldPhase.ifNothingIsNew(BannedStarts::extend),
                     // What follows from the holds.
                     HeldCompanions::extend,
                     PlacementBans::extend);
@@ -39,9 +40,10 @@ public final class HoldPlanner {
     /// The holds that do not depend on a plan.
     public Holds standingHolds() {
         var wanted = new StandingHolds(situation, running).find();
-        return wanted.isEmpty()
+        var bans = new BannedStarts(situation).standing();
+        return wanted.isEmpty() && bans.isEmpty()
                 ? Holds.NONE
-                : Holds.NONE.with(new HeldCompanions(running).addTo(wanted), List.of());
+                : Holds.NONE.with(new HeldCompanions(running).addTo(wanted), bans);
     }
 
     /// The present holds, and those that prevent this plan's interruptions without consent.

@@ -7,11 +7,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/// The hosts that have reported that they can't run a VM. They come last for a start.
+/// The hosts that have reported that they can't run a VM. They come last for a start, unless the [StartBans] exclude them.
 ///
 /// @param areExcluded it must not migrate there either. False if it would be stopped instead, because its host can't wait
-public record UnfitHosts(Map<Node, List<HostFact.Unfit>> defects, boolean areExcluded) {
-    public static final UnfitHosts NONE = new UnfitHosts(Map.of(), false);
+public record UnfitHosts(
+        Map<Node, List<HostFact.Unfit>> defects, boolean areExcluded, StartBans startBans) {
+    public static final UnfitHosts NONE = new UnfitHosts(Map.of(), false, StartBans.NONE);
 
     /// A permanent attribute of a node: the VMs that may leave it for an unfit host, as `web,db`.
     public static final String FORCED = "systole-forced";

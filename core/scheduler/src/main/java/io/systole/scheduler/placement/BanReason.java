@@ -1,5 +1,6 @@
 package io.systole.scheduler.placement;
 
+import io.systole.cib.status.OutdatedDisk;
 import io.systole.scheduler.inventory.Primitive;
 import java.util.Optional;
 
@@ -26,6 +27,9 @@ public sealed interface BanReason {
     /// @param defect what the host has reported, as a clause
     record Unfit(String defect) implements BanReason {}
 
+    /// A start would lose what the guest has written to another image.
+    record DiskOutdated(OutdatedDisk disk) implements BanReason {}
+
     /// It is stopped so that its host can shut down.
     record Shutdown() implements BanReason {}
 
@@ -44,7 +48,8 @@ public sealed interface BanReason {
             case StartsAfterFencing it -> Optional.of(it.needed());
             case Occupied it -> Optional.of(it.resident());
             case InstanceNotReady it -> Optional.of(it.instance());
-            case Unfit _, Shutdown _, Displaced _, CannotStart _ -> Optional.empty();
+            case Unfit _, DiskOutdated _, Shutdown _, Displaced _, CannotStart _ ->
+                    Optional.empty();
         };
     }
 
@@ -59,6 +64,7 @@ public sealed interface BanReason {
             case Occupied _ -> other + " leaves that node only after the fencing";
             case InstanceNotReady _ -> "it needs " + other + ", which is not ready there";
             case Unfit it -> it.defect();
+            case DiskOutdated it -> it.disk().describe();
             case CannotStart _ -> "it can't start yet, and another resource needs the room";
             case Displaced it -> it.purpose().describe();
             case Shutdown _ -> "no other node is ready for it, and a shutdown can't wait";

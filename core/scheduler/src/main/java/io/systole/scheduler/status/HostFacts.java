@@ -1,10 +1,13 @@
 package io.systole.scheduler.status;
 
+import io.systole.cib.status.DefinitionVersion;
 import io.systole.cib.status.HostFact;
+import io.systole.cib.status.OutdatedDisk;
 import io.systole.model.Behavior;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.migrationhistory.RunningReport;
+import io.systole.scheduler.migrationhistory.StartBans;
 import io.systole.scheduler.migrationhistory.UnfitHosts;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -12,6 +15,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /// The [HostFact]s that count: those of online hosts that will not be fenced, about VMs of libvirt and Xen that may run only once.
 final class HostFacts {
@@ -34,13 +38,14 @@ final class HostFacts {
                             .add(new Report(host, fact));
     }
 
+    private static boolean counts(Primitive vm) {
+        return vm.isUnique() && !vm.isRemoved() && vm.agent().isLibvirtOrXen();
+    }
+
     private List<Report> about(Primitive vm) {
-        boolean counts =
-                !reports.isEmpty()
-                        && vm.isUnique()
-                        && !vm.isRemoved()
-                        && vm.agent().isLibvirtOrXen();
-        return counts ? reports.getOrDefault(vm.id(), List.of()) : List.of();
+        return !reports.isEmpty() && counts(vm)
+                ? reports.getOrDefault(vm.id(), List.of())
+                : List.of();
     }
 
     /// Under either policy, one for each host.
@@ -55,22 +60,53 @@ final class HostFacts {
     }
 
     UnfitHosts unfit(Primitive vm) {
-        if (about(vm).isEmpty()
-                || !builder.inventoryBuilder.policy().has(Behavior.AVOID_UNFIT_HOSTS))
+        if (!builder.inventoryBuilder.policy().has(Behavior.AVOID_UNFIT_HOSTS))
             return UnfitHosts.NONE;
+        StartBans bans = startBans(vm);
+        if (about(vm).isEmpty() && bans.isEmpty()) return UnfitHosts.NONE;
         var activity = builder.of(vm);
         List<Node> homes = activity.failed ? List.of() : activity.active;
-        if (homes.stream().anyMatch(it -> isForced(vm, it))) return UnfitHosts.NONE;
+        if (homes.stream().anyMatch(it -> isForced(vm, it)))
+            return new UnfitHosts(Map.of(), false, bans);
         var defects = new LinkedHashMap<Node, List<HostFact.Unfit>>();
         for (Report report : about(vm))
             if (report.fact() instanceof HostFact.Unfit it
                     && !homes.contains(report.host())
                     && !runsWithout(vm, it, homes))
                 defects.computeIfAbsent(report.host(), _ -> new ArrayList<>()).add(it);
-        return defects.isEmpty()
-                ? UnfitHosts.NONE
-                : new UnfitHosts(
-                        defects, !homes.isEmpty() && homes.stream().allMatch(this::canWait));
+        bans.hosts()
+                .forEach((host, defect) -> {
+                    if (!homes.contains(host)) defects.putIfAbsent(host, List.of(defect));
+                });
+        return new UnfitHosts(
+                defects,
+                !defects.isEmpty() && !homes.isEmpty() && homes.stream().allMatch(this::canWait),
+                bans);
+    }
+
+    /// Only a definition that Systole manages has a current version, and is repaired without an operator.
+    private StartBans startBans(Primitive vm) {
+        Optional<String> disks = vm.meta(OutdatedDisk.ATTRIBUTE);
+        boolean isManaged = vm.meta(DefinitionVersion.ATTRIBUTE).isPresent();
+        if ((disks.isEmpty() && !isManaged) || !counts(vm)) return StartBans.NONE;
+        var hosts = new LinkedHashMap<Node, HostFact.Unfit>();
+        if (isManaged) {
+            for (Report report : about(vm))
+                if (report.fact() instanceof HostFact.Unfit it
+                        && it.defect() == HostFact.Defect.DEFINITION_MISSING)
+                    hosts.put(report.host(), it);
+            for (String name :
+                    vm.meta(DefinitionVersion.OUTDATED_HOSTS)
+                            .map(it -> List.of(it.split(" ")))
+                            .orElse(List.of()))
+                for (Node host : builder.inventoryBuilder.nodes())
+                    if (host.name().isSame(name))
+                        hosts.putIfAbsent(
+                                host,
+                                new HostFact.Unfit(
+                                        vm.id(), HostFact.Defect.DEFINITION_OUTDATED, ""));
+        }
+        return new StartBans(disks.map(OutdatedDisk::parse).orElse(List.of()), hosts);
     }
 
     private static boolean isForced(Primitive vm, Node home) {

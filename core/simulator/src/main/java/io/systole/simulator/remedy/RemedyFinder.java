@@ -263,6 +263,7 @@ final class RemedyFinder {
                     Reason.UnseenOnTarget _,
                     Reason.Stray _,
                     Reason.HostUnfit _,
+                    Reason.DiskOutdated _,
                     Reason.AskedAgain _,
                     Reason.Unhealthy _,
                     Reason.ActiveTwice _,

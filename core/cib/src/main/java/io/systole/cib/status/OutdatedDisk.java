@@ -1,0 +1,46 @@
+package io.systole.cib.status;
+
+import static java.util.stream.Collectors.joining;
+
+import java.util.List;
+import java.util.stream.Stream;
+
+/// A disk whose image in a VM's definition is not the one that the guest writes to, as after a snapshot. It is noted in the
+/// meta-attribute [#ATTRIBUTE], which outlasts the VM's host: `TARGET DEFINED USED`, several separated by `|`.
+///
+/// @param target  such as `vda`
+/// @param defined the image that the definition names
+/// @param used    the image that has the guest's latest data
+public record OutdatedDisk(String target, String defined, String used) {
+    public static final String ATTRIBUTE = "systole-outdated-disks";
+
+    /// Skips what it doesn't understand.
+    public static List<OutdatedDisk> parse(String value) {
+        return Stream.of(value.split("\\|", -1))
+                .map(it -> it.split(" ", -1))
+                .filter(words -> words.length == 3)
+                .map(words ->
+                        new OutdatedDisk(decode(words[0]), decode(words[1]), decode(words[2])))
+                .toList();
+    }
+
+    public static String format(List<OutdatedDisk> disks) {
+        return disks.stream()
+                .map(it -> encode(it.target) + " " + encode(it.defined) + " " + encode(it.used))
+                .collect(joining("|"));
+    }
+
+    private static String encode(String text) {
+        return text.replace("%", "%25").replace(" ", "%20").replace("|", "%7C");
+    }
+
+    private static String decode(String word) {
+        return word.replace("%7C", "|").replace("%20", " ").replace("%25", "%");
+    }
+
+    /// As a clause about the VM.
+    public String describe() {
+        return "its definition names %s for the disk %s, but its latest data is in %s"
+                .formatted(defined, target, used);
+    }
+}

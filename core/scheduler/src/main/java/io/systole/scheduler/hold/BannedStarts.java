@@ -1,0 +1,74 @@
+package io.systole.scheduler.hold;
+
+import io.systole.model.Task;
+import io.systole.scheduler.inventory.Node;
+import io.systole.scheduler.inventory.Primitive;
+import io.systole.scheduler.migrationhistory.StartBans;
+import io.systole.scheduler.placement.BanReason;
+import io.systole.scheduler.placement.Holds;
+import io.systole.scheduler.plan.MoveKind;
+import io.systole.scheduler.situation.Situation;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/// Keeps VMs off the nodes of their [StartBans]. A VM that runs is banned only if a plan would start it there, because it may still stay
+/// or migrate.
+record BannedStarts(Situation situation) {
+    /// For the VMs that run nowhere.
+    List<Holds.Ban> standing() {
+        return concerned()
+                .filter(vm ->
+                        situation.of(vm).active().stream()
+                                .allMatch(it ->
+                                        situation.of(it).unclean() && !situation.of(it).online()))
+                .flatMap(vm -> bans(vm, _ -> true))
+                .toList();
+    }
+
+    static Prevention extend(PlanReview review, Prevention found) {
+        var starts = new BannedStarts(review.situation());
+        return found.withBans(starts.concerned().flatMap(vm -> starts.bans(vm, review)).toList());
+    }
+
+    private Stream<Primitive> concerned() {
+        return situation.inventory().all().stream()
+                .filter(it ->
+                        it instanceof Primitive && !situation.of(it).unfit().startBans().isEmpty())
+                .map(Primitive.class::cast);
+    }
+
+    private Stream<Holds.Ban> bans(Primitive vm, PlanReview review) {
+        List<Node> homes = situation.of(vm).active();
+        var actions = review.analysis().chosen(vm);
+        // Without a stop, the start is one that is under way.
+        boolean boots =
+                actions.stream().anyMatch(it -> it.is(Task.START))
+                        && (homes.isEmpty() || actions.stream().anyMatch(it -> it.is(Task.STOP)))
+                        && !(review.analysis().plan().moves().get(vm.index())
+                                instanceof MoveKind.Live);
+        return review
+                .assignment()
+                .node(vm)
+                .filter(target -> boots && situation.of(vm).unfit().startBans().include(target))
+                .stream()
+                .flatMap(target -> bans(vm, it -> it == target || !homes.contains(it)));
+    }
+
+    private Stream<Holds.Ban> bans(Primitive vm, Predicate<Node> which) {
+        StartBans bans = situation.of(vm).unfit().startBans();
+        if (!bans.disks().isEmpty())
+            return situation.inventory().nodes().stream()
+                    .filter(which)
+                    .map(node ->
+                            new Holds.Ban(
+                                    vm, node, new BanReason.DiskOutdated(bans.disks().getFirst())));
+        return bans.hosts().entrySet().stream()
+                .filter(it -> which.test(it.getKey()))
+                .map(it ->
+                        new Holds.Ban(
+                                vm,
+                                it.getKey(),
+                                new BanReason.Unfit(it.getValue().describe("there"))));
+    }
+}
