@@ -2,6 +2,7 @@ package io.systole.operator;
 
 import io.systole.control.history.CibUpdate;
 import io.systole.control.history.LossDelay;
+import io.systole.control.migration.CheckResult;
 import io.systole.control.report.TaskStatus;
 import io.systole.control.view.Snapshot;
 import io.systole.http.ServedCluster;
@@ -10,6 +11,8 @@ import io.systole.model.Policy;
 import io.systole.operator.peer.Identity;
 import io.systole.operator.peer.Peers;
 import io.systole.operator.settings.Settings;
+import io.systole.pacemaker.definition.CopyRepairer;
+import io.systole.pacemaker.definition.GuestFollower;
 import io.systole.pacemaker.facts.FactReporter;
 import io.systole.pacemaker.journal.Journal;
 import io.systole.pacemaker.journal.JournalReader;
@@ -19,6 +22,7 @@ import io.systole.pacemaker.migration.CheckRunner;
 import io.systole.pacemaker.migration.DepartureReport;
 import io.systole.pacemaker.migration.LoadReporter;
 import io.systole.pacemaker.migration.LocalHypervisor;
+import io.systole.pacemaker.migration.ReportedChecks;
 import io.systole.pacemaker.tools.CorosyncTimeouts;
 import io.systole.pacemaker.tools.PacemakerTools;
 import io.systole.pacemaker.tools.Programs;
@@ -29,10 +33,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.time.Period;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /// All that `systoled` does on a host, put together.
 final class Daemon {
@@ -205,6 +211,7 @@ final class Daemon {
                         thisHost.awaitName(),
                         Programs.ofThisHost(),
                         Xl.ofThisHost(),
+                        Path.of("/"),
                         () -> snapshot(cluster),
                         tasks.task("facts", "This host's domains are reported again."),
                         log);
@@ -215,6 +222,7 @@ final class Daemon {
                         tools,
                         LocalHypervisor.HELPER,
                         facts,
+                        keepDefinitions(cluster),
                         () -> snapshot(cluster),
                         tasks.task("checks", "Migrations are checked again."),
                         log);
@@ -226,6 +234,61 @@ final class Daemon {
                     if (cluster.problem().isEmpty()) checks.update();
                     else checks.forget();
                 });
+    }
+
+    private CheckRunner.FurtherFindings keepDefinitions(LiveCluster cluster)
+            throws InterruptedException {
+        NodeName host = thisHost.awaitName();
+        var reports = new ReportedChecks(tools, clock);
+        var follower =
+                new GuestFollower(
+                        host,
+                        cluster,
+                        LocalHypervisor.HELPER,
+                        vm -> reports.areCopiesEqual(vm, cluster.document()),
+                        clock,
+                        tasks.task("guests", "The definitions follow this host's guests again."),
+                        log);
+        var repairer =
+                new CopyRepairer(
+                        host,
+                        cluster,
+                        LocalHypervisor.HELPER,
+                        clock,
+                        tasks.task("definitions", "This host's definitions are up to date again."),
+                        log);
+        start(
+                "guests",
+                () ->
+                        repeat(
+                                tasks.task("guests", "The guests are watched again."),
+                                "The definitions do not follow this host's guests",
+                                GuestFollower.PAUSE,
+                                () -> {
+                                    if (cluster.problem().isEmpty()) follower.update();
+                                }));
+        start(
+                "definitions",
+                () ->
+                        repeat(
+                                tasks.task("definitions", "The definitions are compared again."),
+                                "This host's definitions are not kept up to date",
+                                CopyRepairer.PAUSE,
+                                () -> {
+                                    if (cluster.problem().isEmpty()) repairer.update();
+                                }));
+        return new CheckRunner.FurtherFindings() {
+            @Override
+            public void refresh() {
+                follower.update();
+            }
+
+            @Override
+            public List<CheckResult> latest() {
+                return Stream.concat(follower.findings().stream(), repairer.findings().stream())
+                        .toList();
+            }
+        };
     }
 
     private void reportFacts(LiveCluster cluster, FactReporter facts) throws InterruptedException {

@@ -1,7 +1,10 @@
 package io.systole.rehearsal;
 
+import io.systole.control.definition.Definition;
+import io.systole.control.facts.DefinitionCheck;
+import io.systole.control.facts.HostFiles;
 import io.systole.control.migration.CheckResult;
-import io.systole.control.report.MigrationProblem;
+import io.systole.control.migration.Hypervisor;
 import io.systole.model.ExitCode;
 import io.systole.model.NodeName;
 import io.systole.model.Role;
@@ -23,6 +26,28 @@ final class Agents {
     private static final int LONGEST_MIGRATION = 40_000;
     private static final Duration GRACE = Duration.ofSeconds(5);
 
+    private static final String DEFINITION =
+            """
+            <domain type='kvm'>
+              <name>%s</name>
+              <memory unit='GiB'>1</memory>
+              <devices><disk type='file'><source file='%s'/><target dev='vda'/></disk></devices>
+            </domain>
+            """;
+
+    private static final HostFiles WITHOUT_DISKS =
+            new HostFiles() {
+                @Override
+                public boolean exists(String path) {
+                    return false;
+                }
+
+                @Override
+                public Bridge bridge(String name) {
+                    return Bridge.READY;
+                }
+            };
+
     private final ActualResources running;
     private final Predicate<NodeName> isUp;
     private final List<NodeName> remoteNodes;
@@ -36,14 +61,14 @@ final class Agents {
     private final Map<String, Integer> hanging = new HashMap<>();
 
     /// The hosts on which the definition of a VM is missing.
-    private final Set<Definition> missing = new HashSet<>();
+    private final Set<Copy> missing = new HashSet<>();
 
-    private final Set<Definition> missingDisks = new HashSet<>();
+    private final Set<Copy> missingDisks = new HashSet<>();
 
     /// What the hypervisor has printed in the last migration, by resource.
     private final Map<String, String> errors = new HashMap<>();
 
-    private record Definition(String resource, NodeName host) {}
+    private record Copy(String resource, NodeName host) {}
 
     private final OrphanedMigrations orphans;
 
@@ -93,45 +118,41 @@ final class Agents {
     }
 
     void removeDefinition(String resource, NodeName host) {
-        missing.add(new Definition(resource, host));
+        missing.add(new Copy(resource, host));
     }
 
     void restoreDefinition(String resource, NodeName host) {
-        missing.remove(new Definition(resource, host));
+        missing.remove(new Copy(resource, host));
     }
 
     boolean lacksDefinition(String resource, NodeName host) {
-        return missing.contains(new Definition(resource, host));
+        return missing.contains(new Copy(resource, host));
     }
 
     void removeDisk(String resource, NodeName host) {
-        missingDisks.add(new Definition(resource, host));
+        missingDisks.add(new Copy(resource, host));
     }
 
     void restoreDisk(String resource, NodeName host) {
-        missingDisks.remove(new Definition(resource, host));
+        missingDisks.remove(new Copy(resource, host));
     }
 
     /// What the pre-flight checks of the host would find.
     List<CheckResult> check(String resource, NodeName host) {
-        var place = new Definition(resource, host);
-        if (missing.contains(place))
-            return List.of(
-                    new CheckResult.Lacks(
-                            resource,
-                            MigrationProblem.Kind.DEFINITION_MISSING,
-                            "/etc/vms/" + resource));
-        return missingDisks.contains(place)
-                ? List.of(
-                        new CheckResult.Lacks(
-                                resource, MigrationProblem.Kind.FILE_MISSING, disk(resource)))
-                : List.of();
+        var place = new Copy(resource, host);
+        if (!missing.contains(place) && !missingDisks.contains(place)) return List.of();
+        var vm = new Hypervisor.Guest(resource, Map.of("config", "/etc/vms/" + resource));
+        if (missing.contains(place)) return List.of(DefinitionCheck.missing(vm));
+        var check =
+                new DefinitionCheck(
+                        Definition.Kind.LIBVIRT, DEFINITION.formatted(resource, disk(resource)));
+        return check.run(vm, WITHOUT_DISKS);
     }
 
     /// The error of a migration whose target lacks the disk.
     Optional<String> missingDisk(AgentCall call) {
         return call.partner()
-                .filter(target -> missingDisks.contains(new Definition(call.resource(), target)))
+                .filter(target -> missingDisks.contains(new Copy(call.resource(), target)))
                 .map(_ ->
                         "Cannot access storage file '%s': No such file or directory"
                                 .formatted(disk(call.resource())));
@@ -181,7 +202,7 @@ final class Agents {
     /// Does the work and returns the exit code.
     int perform(AgentCall call, NodeName host, Instant now) {
         String resource = call.resource();
-        if (missing.contains(new Definition(resource, host)))
+        if (missing.contains(new Copy(resource, host)))
             return reject(call, ExitCode.NOT_INSTALLED, ExitCode.NOT_INSTALLED);
         if (!call.valid()) return reject(call, ExitCode.ERROR, ExitCode.NOT_CONFIGURED);
         if (call.is(Task.START)

@@ -4,6 +4,7 @@ import io.systole.cib.document.Element;
 import io.systole.control.migration.CheckResult;
 import io.systole.control.migration.MigrationSupervisor;
 import io.systole.control.migration.Preflight;
+import io.systole.control.migration.VmFindings;
 import io.systole.control.report.HostChecks;
 import io.systole.control.report.LoadReport;
 import io.systole.control.view.Snapshot;
@@ -98,6 +99,13 @@ final class SimulatedDaemons {
                             .toList();
             if (!found.isEmpty()) results.put(host.name(), found);
         }
-        return new HostChecks(Preflight.problems(results, document.get()), boots, List.of(), loads);
+        return new HostChecks(
+                Preflight.problems(results, document.get()),
+                boots,
+                List.of(),
+                loads,
+                List.of(),
+                List.of(),
+                VmFindings.reported(results, document.get()));
     }
 }

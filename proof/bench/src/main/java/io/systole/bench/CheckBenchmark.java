@@ -3,11 +3,14 @@ package io.systole.bench;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.systole.cib.document.Element;
+import io.systole.cib.xml.CibWriter;
 import io.systole.control.report.HostChecks;
 import io.systole.control.report.TaskStatus;
 import io.systole.control.view.Snapshot;
 import io.systole.model.NodeName;
+import io.systole.pacemaker.definition.SshHosts;
 import io.systole.pacemaker.facts.FactReporter;
+import io.systole.pacemaker.helper.HelperService;
 import io.systole.pacemaker.migration.CheckRunner;
 import io.systole.pacemaker.migration.ReportedChecks;
 import io.systole.pacemaker.tools.PacemakerTools;
@@ -22,37 +25,36 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
-/// Times a host's answer to a request for checks: `CheckBenchmark HOSTS VMS HELPER`, where `HELPER` is the script `migration-helper`.
+/// Times a host's answer to a request for checks: `CheckBenchmark HOSTS VMS`.
 ///
-/// Each request just misses a poll, and finds a CIB that has yet to be read. The script runs on real definitions. `cibadmin`,
-/// `crm_node` and `virsh` are scripts that answer at once, and the attributes are kept in memory.
+/// Each request just misses a poll, and finds a CIB that has yet to be read. The root helper runs in this process, on real definitions.
+/// Pacemaker's tools and `virsh` answer at once, and the attributes are kept in memory.
 public final class CheckBenchmark implements TaskStatus {
     private static final int RUNS = 9;
     private static final String DEFINITIONS = "/etc/libvirt/qemu";
 
     private final Map<String, String> attributes = new ConcurrentHashMap<>();
     private final Path directory;
-    private final String helper;
 
-    private CheckBenchmark(Path directory, String helper) {
+    private CheckBenchmark(Path directory) {
         this.directory = directory;
-        this.helper = helper;
     }
 
     public static void main(String[] arguments) throws IOException, InterruptedException {
-        if (arguments.length != 3) {
-            System.err.println("usage: CheckBenchmark HOSTS VMS HELPER");
+        if (arguments.length != 2) {
+            System.err.println("usage: CheckBenchmark HOSTS VMS");
             System.exit(64);
         }
         var shape = ClusterShape.of(Integer.parseInt(arguments[0]), Integer.parseInt(arguments[1]));
         Path directory = Files.createTempDirectory("systole-checks");
         try {
-            new CheckBenchmark(directory, arguments[2]).run(shape);
+            new CheckBenchmark(directory).run(shape);
         } finally {
             try (var files = Files.walk(directory)) {
                 for (Path file : files.sorted(Comparator.reverseOrder()).toList())
@@ -64,16 +66,38 @@ public final class CheckBenchmark implements TaskStatus {
     private void run(ClusterShape shape) throws IOException, InterruptedException {
         String text = ClusterDocument.text(shape).replace(DEFINITIONS, directory.toString());
         Snapshot cluster = UnevenLoad.on(new BenchmarkRun(text.getBytes(UTF_8)).read().root());
-        install(text, cluster.clusterNodes());
+        install(text);
         NodeName host = cluster.clusterNodes().getFirst();
-        Programs programs = (_, command) -> attribute(host, command);
+        Programs programs =
+                (_, command) ->
+                        switch (command.getFirst()) {
+                            case "attrd_updater" -> attribute(host, command);
+                            case "cibadmin" ->
+                                    new Programs.Result(
+                                            0,
+                                            CibWriter.write(
+                                                    command.contains("--no-children")
+                                                            ? cluster.document()
+                                                                    .withChildren(List.of())
+                                                            : cluster.document()
+                                                                    .child("configuration")
+                                                                    .orElseThrow()),
+                                            "");
+                            default -> new Programs.Result(0, host.value(), "");
+                        };
+        var helper =
+                new HelperService(
+                        programs, Path.of("/"), directory, it -> SshHosts.from(Optional.of(it)));
         var tools = new PacemakerTools(programs);
         var documents = new ArrayList<>(List.of(cluster.document()));
         Supplier<Snapshot> now =
                 () -> new Snapshot(documents.getFirst(), Instant.now(), cluster.choice());
         var facts =
-                new FactReporter(host, programs, new Xl(this::ask), now, this, System.err::println);
-        var runner = new CheckRunner(host, tools, this::ask, facts, now, this, System.err::println);
+                new FactReporter(
+                        host, programs, new Xl(helper), directory, now, this, System.err::println);
+        var runner =
+                new CheckRunner(
+                        host, tools, helper, facts, List::of, now, this, System.err::println);
         var millis = new ArrayList<Long>();
         runner.update();
         for (int run = 1; run <= RUNS; run++) {
@@ -100,17 +124,7 @@ public final class CheckBenchmark implements TaskStatus {
                         .count());
     }
 
-    private void install(String cib, List<NodeName> hosts) throws IOException {
-        Files.writeString(
-                directory.resolve("resources"),
-                cib.substring(cib.indexOf("<resources"), cib.indexOf("</resources>"))
-                        + "</resources>\n");
-        program("cibadmin", "cat " + directory.resolve("resources"));
-        program(
-                "crm_node",
-                "printf '1 %s member\\n' "
-                        + String.join(" ", hosts.stream().map(NodeName::value).toList()));
-        program("virsh", "");
+    private void install(String cib) throws IOException {
         var names =
                 Pattern.compile("[^/\"]+(?=\\.xml\")")
                         .matcher(cib)
@@ -125,6 +139,7 @@ public final class CheckBenchmark implements TaskStatus {
                     """
                     <domain type='kvm'>
                       <name>%s</name>
+                      <memory>1048576</memory>
                       <devices>
                         <disk type='file'><source file='%s.img'/></disk>
                         <interface type='bridge'><source bridge='lo'/></interface>
@@ -138,12 +153,6 @@ public final class CheckBenchmark implements TaskStatus {
         }
     }
 
-    private void program(String name, String shell) throws IOException {
-        if (!Files.writeString(directory.resolve(name), "#!/bin/sh\n" + shell + "\n")
-                .toFile()
-                .setExecutable(true)) throw new IOException(name + " can't be made executable");
-    }
-
     private Programs.Result attribute(NodeName host, List<String> command) {
         String name = command.get(command.indexOf("--name") + 1);
         if (command.contains("--update")) attributes.put(name, command.getLast());
@@ -152,17 +161,6 @@ public final class CheckBenchmark implements TaskStatus {
                 "name=\"%s\" host=\"%s\" value=\"%s\""
                         .formatted(name, host, attributes.getOrDefault(name, "")),
                 "");
-    }
-
-    private String ask(String request) throws IOException {
-        var builder = new ProcessBuilder("sh", helper);
-        builder.environment()
-                .merge("PATH", directory.toString(), (path, first) -> first + ":" + path);
-        Process process = builder.start();
-        try (var input = process.getOutputStream()) {
-            input.write((request + "\n").getBytes(UTF_8));
-        }
-        return new String(process.getInputStream().readAllBytes(), UTF_8);
     }
 
     @Override

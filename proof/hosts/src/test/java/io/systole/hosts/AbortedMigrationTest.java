@@ -94,12 +94,11 @@ class AbortedMigrationTest {
             assertHelperRefuses(
                     cluster.host(cluster.where("big")), "abort big", "no outgoing migration");
             assertHelperRefuses(one, "abort vip", "not a VM of this cluster");
-            assertHelperRefuses(one, "abort --help", "not the id of a resource");
-            assertHelperRefuses(one, "destroy big", "is none of");
+            assertHelperRefuses(one, "abort --help", "not a VM of this cluster");
+            assertHelperRefuses(one, "destroy big", "is not a request");
             assertHelperRefuses(one, "pause big soon", "not a number");
             assertHelperRefuses(one, "connect big elsewhere", "not a node of this cluster");
-            assertEquals(
-                    "ok", one.run("echo check /etc/passwd | sh /opt/migration-helper").strip());
+            assertEquals("ok", one.run(Systoled.asking("check 0 /etc/passwd")).strip());
         }
     }
 
@@ -207,7 +206,7 @@ class AbortedMigrationTest {
     }
 
     private static void assertHelperRefuses(Host host, String request, String reason) {
-        String answer = host.run("echo " + request + " | sh /opt/migration-helper || true");
+        String answer = host.run(Systoled.asking(request));
         assertTrue(answer.contains(reason), answer);
     }
 }

@@ -116,12 +116,12 @@ final class Tables {
                             text       | quorum edit report view workflow
                             xen        | edit report view
                             migration  | edit report view
-                            facts      | edit report view migration
+                            facts      | definition edit report view migration
                             history    | secret edit report view workflow
                             load       | edit report view
                             status     | quorum edit report view workflow . text migration load
                             why        | report view text
-                            vm         | definition edit view migration
+                            vm         | definition edit report view migration
                             request    | quorum definition edit report view workflow text migration why vm
                             plan       | edit report view workflow text status request
                             execution  | quorum edit report view workflow . text history status request plan
@@ -143,8 +143,9 @@ final class Tables {
                             watch    | libqb wire
                             xen      | tools
                             facts    | tools xen
-                            migration | tools xen facts
-                            definition |
+                            definition| tools
+                            migration| tools xen facts definition
+                            helper   | tools definition
                             live     | libqb wire tools watch migration xen definition
                             journal  | watch
                             """),
@@ -164,6 +165,7 @@ final class Tables {
                             certificate |
                             peer        | certificate
                             signin      |
+                            helper      |
                             .           | *
                             """),
                     Table.of(
@@ -200,7 +202,7 @@ final class Tables {
                     simulator  | . remedy audit
                     control    | . secret quorum definition edit report view workflow access text xen migration facts history load status why vm request plan execution comparison review checkup balance output
                     http       | . json client
-                    pacemaker  | libqb wire archive tools handover watch facts migration xen live journal
+                    pacemaker  | libqb wire archive tools handover watch facts definition migration helper xen live journal
                     """);
 
     /// Exported packages that only some modules may use: the package, then these modules.

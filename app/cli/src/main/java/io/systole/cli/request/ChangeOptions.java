@@ -39,11 +39,16 @@ public final class ChangeOptions {
 
     /// For commands whose migrations are checked first.
     public ChangeOptions withForce(Options options) {
-        force =
-                Optional.of(
-                        options.named("--force")
-                                .flag(
-                                        "Migrate even if a target lacks a definition, disk or bridge."));
+        return withForce(options, "Migrate even if a target lacks a definition, disk or bridge.");
+    }
+
+    /// For commands that stop or start a VM.
+    public ChangeOptions withForcedLoss(Options options) {
+        return withForce(options, "Continue even if a VM loses its TPM state or UEFI variables.");
+    }
+
+    private ChangeOptions withForce(Options options, String description) {
+        force = Optional.of(options.named("--force").flag(description));
         return this;
     }
 

@@ -32,6 +32,7 @@ public final class MigrateCommand extends ClusterCommand {
         super(access);
         this.request = request;
         if (name.equals("migrate")) change.withForce(options);
+        else change.withForcedLoss(options);
         describe(name, header, ExitCodes.CHANGE, examples);
     }
 

@@ -6,6 +6,7 @@ import io.systole.cli.command.ExitCodes;
 import io.systole.cli.command.Options.Value;
 import io.systole.control.request.Request;
 import io.systole.control.text.Names;
+import java.util.List;
 import java.util.function.Function;
 
 /// A command that changes a single resource, such as `systole stop VM`.
@@ -23,6 +24,7 @@ public final class ResourceCommand extends ClusterCommand {
             String... examples) {
         super(access);
         this.request = request;
+        if (List.of("start", "stop", "restart").contains(name)) change.withForcedLoss(options);
         describe(name, header, ExitCodes.CHANGE, examples);
     }
 

@@ -1,5 +1,7 @@
 package io.systole.cli.vm;
 
+import io.systole.cib.status.DefinitionVersion;
+import io.systole.control.definition.DefinitionCopy;
 import io.systole.control.definition.DomainHosts.Call;
 import io.systole.control.definition.DomainHosts.Reply;
 import io.systole.control.definition.DomainHosts.Verb;
@@ -9,20 +11,28 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.stream.Stream;
 
 /// The hosts' copies of definitions, and the writes that make them equal.
 final class DefinitionCopies {
+    /// @param hosts the VM's own comes first
+    record Keepers(List<NodeName> hosts, boolean isShared) {}
+
+    /// @param lacking the hosts that don't get it
+    record Planned(DefinitionVersion version, List<NodeName> lacking, boolean isWritten) {}
+
     private final Hosts hosts;
-    private final Map<String, List<NodeName>> keepers;
+    private final Map<String, Keepers> keepers;
     private final Map<NodeName, Map<Call, Reply>> contents;
     private final Map<NodeName, List<Call>> firstWrites = new LinkedHashMap<>();
     private final Map<NodeName, List<Call>> otherWrites = new LinkedHashMap<>();
     private final List<String> remarks = new ArrayList<>();
 
-    /// @param keepers by file; the host whose copy counts comes first
-    DefinitionCopies(Hosts hosts, Map<String, List<NodeName>> keepers) {
+    /// @param keepers by file
+    DefinitionCopies(Hosts hosts, Map<String, Keepers> keepers) {
         this.hosts = hosts;
         this.keepers = keepers;
         this.contents =
@@ -30,60 +40,87 @@ final class DefinitionCopies {
                         hosts.answering(),
                         host ->
                                 keepers.keySet().stream()
-                                        .filter(it -> keepers(it).contains(host))
-                                        .map(it -> new Call(Verb.READ, it))
+                                        .filter(it -> keepers(it).hosts().contains(host))
+                                        .map(it -> new Call(Verb.READ_COPY, it))
                                         .toList());
     }
 
-    private List<NodeName> keepers(String file) {
-        return keepers.getOrDefault(file, List.of());
+    private Keepers keepers(String file) {
+        return Objects.requireNonNull(keepers.get(file));
     }
 
-    private Optional<String> text(String file, NodeName host) {
-        return Optional.of(Hosts.reply(contents, host, new Call(Verb.READ, file)))
-                .filter(Reply::isOk)
-                .map(Reply::text);
+    boolean isShared(String file) {
+        return keepers(file).isShared();
     }
 
-    /// The first host that has the file.
-    Optional<NodeName> source(String file) {
-        return keepers(file).stream().filter(it -> text(file, it).isPresent()).findFirst();
+    boolean isEverywhere(String file, DefinitionCopy copy) {
+        return of(file).values().stream().filter(it -> it.digest().equals(copy.digest())).count()
+                == keepers(file).hosts().size();
     }
 
-    Optional<String> text(String file) {
-        return source(file).flatMap(it -> text(file, it));
+    /// Those that exist, in the order of their keepers.
+    SequencedMap<NodeName, DefinitionCopy> of(String file) {
+        var copies = new LinkedHashMap<NodeName, DefinitionCopy>();
+        for (NodeName host : keepers(file).hosts())
+            DefinitionCopy.of(Hosts.reply(contents, host, new Call(Verb.READ_COPY, file)))
+                    .ifPresent(it -> copies.put(host, it));
+        return copies;
     }
 
-    /// Plans the writes that give each host this text.
+    /// Plans the writes that give each host this text: as the latest version if that has it, and else as the next.
     ///
+    /// @param noted  the version that the CIB names
     /// @param origin of the text, for the plan
-    /// @return whether there are any
-    boolean plan(String file, String text, String origin) {
-        List<NodeName> targets =
-                keepers(file).stream()
-                        .filter(it -> !text(file, it).equals(Optional.of(text)))
-                        .toList();
-        if (targets.isEmpty()) return false;
-        for (NodeName host : targets)
-            (host.equals(keepers(file).getFirst()) ? firstWrites : otherWrites)
+    Planned plan(String file, String text, Optional<DefinitionVersion> noted, String origin) {
+        var copies = of(file);
+        var known =
+                new ArrayList<>(
+                        Stream.concat(
+                                        noted.stream(),
+                                        copies.values().stream()
+                                                .flatMap(it -> it.versions().stream()))
+                                .toList());
+        // What the first version replaces counts as an older one, so that a host which is off now
+        // knows that.
+        for (DefinitionCopy old : copies.values())
+            if (noted.isEmpty()
+                    && !old.text().equals(text)
+                    && known.stream().noneMatch(it -> it.digest().equals(old.digest())))
+                known.add(DefinitionCopy.next(old.text(), known.stream()).version().orElseThrow());
+        DefinitionCopy next = DefinitionCopy.next(text, known.stream());
+        DefinitionVersion version = next.version().orElseThrow();
+        List<NodeName> all = keepers(file).hosts();
+        var changed = new ArrayList<NodeName>();
+        boolean isWritten = false;
+        for (NodeName host : all) {
+            Optional<DefinitionCopy> former = Optional.ofNullable(copies.get(host));
+            if (former.flatMap(DefinitionCopy::version).equals(Optional.of(version))) continue;
+            (host.equals(all.getFirst()) ? firstWrites : otherWrites)
                     .computeIfAbsent(host, _ -> new ArrayList<>())
-                    .add(new Call(Verb.WRITE, file, text));
-        boolean replaces = targets.stream().anyMatch(it -> text(file, it).isPresent());
-        remarks.add(
-                "%s is written on %s, from %s%s."
-                        .formatted(
-                                file,
-                                NameList.and(targets),
-                                origin,
-                                replaces ? "; the former file is kept as *.previous" : ""));
-        return true;
+                    .add(next.write(file, former));
+            isWritten = true;
+            if (former.filter(it -> it.digest().equals(version.digest())).isEmpty())
+                changed.add(host);
+        }
+        if (!changed.isEmpty())
+            remarks.add(
+                    "%s is written on %s, from %s%s."
+                            .formatted(
+                                    file,
+                                    NameList.and(changed),
+                                    origin,
+                                    changed.stream().anyMatch(copies::containsKey)
+                                            ? "; the former file is kept as *.previous"
+                                            : ""));
+        return new Planned(
+                version, keepers(file).isShared() ? List.of() : hosts.silent(), isWritten);
     }
 
     List<String> remarks() {
         return Stream.concat(remarks.stream(), hosts.leftOut()).toList();
     }
 
-    /// The copy that counts goes first, so that after an interruption no repetition spreads an old one.
+    /// The copy on the VM's host goes first. Its `systoled` writes there first too, so one of the two fails before it spreads anything.
     void write(String remedy) {
         hosts.change(firstWrites, remedy);
         hosts.change(otherWrites, remedy);

@@ -14,6 +14,8 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
 
 /// Reads and validates definitions. Each problem is a [Failure] that names the file.
 final class Definitions {
@@ -54,5 +56,25 @@ final class Definitions {
 
     static Failure invalid(String problem) {
         return new Failure(Failure.CONFIGURATION, problem + "\nNothing has been changed.");
+    }
+
+    /// Of the XML that libvirt has.
+    static Definition ofGuest(String text, String domain) {
+        return switch (Definition.ofGuest(text)) {
+            case Definition it -> it;
+            case Parsed.Invalid it -> throw invalid(it.in("the running " + domain));
+        };
+    }
+
+    /// What prevents a migration, and what is not checked, as sentences.
+    static List<String> warnings(String vm, Definition definition) {
+        return Stream.concat(
+                        definition.obstacles().stream()
+                                .map(it -> "Warning: %s %s.".formatted(vm, it.describe())),
+                        definition.unchecked().stream()
+                                .map(it ->
+                                        "Not checked for %s: %s. Make sure that each host provides it."
+                                                .formatted(vm, it)))
+                .toList();
     }
 }

@@ -3,7 +3,6 @@ package io.systole.cli.vm;
 import io.systole.cli.command.ExitCodes;
 import io.systole.cli.command.Failure;
 import io.systole.control.definition.Definition;
-import io.systole.control.definition.Definition.Disk;
 import io.systole.control.definition.Definition.Kind;
 import io.systole.control.definition.DomainFact;
 import io.systole.control.definition.DomainFact.Fact;
@@ -94,7 +93,10 @@ final class Domains {
     /// @throws Failure if the cluster could not adopt it there
     Optional<NodeName> host(String domain) {
         List<NodeName> running =
-                about(domain, Fact.RUNNING, Fact.XEN_RUNNING).map(DomainFact::host).toList();
+                about(domain, Fact.RUNNING, Fact.XEN_RUNNING)
+                        .map(DomainFact::host)
+                        .distinct()
+                        .toList();
         if (running.size() > 1)
             throw refusal(
                     "%s runs on %s. Wait for the end of its migration, or stop all copies but one."
@@ -125,7 +127,8 @@ final class Domains {
     Found find(String domain) {
         Optional<NodeName> running = host(domain);
         boolean isXen =
-                about(domain, Fact.XEN_RUNNING).findAny().isPresent()
+                (about(domain, Fact.XEN_RUNNING).findAny().isPresent()
+                                && about(domain, Fact.RUNNING).findAny().isEmpty())
                         || about(domain, Fact.DEFINED).findAny().isEmpty();
         List<DomainFact> all = about(domain, isXen ? Fact.XEN_FILE : Fact.DEFINED).toList();
         List<DomainFact> there =
@@ -162,17 +165,11 @@ final class Domains {
         return Hosts.reply(texts, it.host(), call(it)).text();
     }
 
-    /// Also those that were attached to the running guest only.
-    List<Disk> disks(Definition definition) {
-        Stream<Disk> live =
-                about(definition.name(), Fact.RUNNING)
-                        .map(this::text)
-                        .flatMap(it ->
-                                Definitions.parse(
-                                        Kind.LIBVIRT, it, "the running " + definition.name())
-                                        .disks()
-                                        .stream());
-        return Stream.concat(definition.disks().stream(), live).distinct().toList();
+    /// The XML of the guest, if it runs under libvirt.
+    Optional<Definition> guest(String domain) {
+        return about(domain, Fact.RUNNING)
+                .findFirst()
+                .map(it -> Definitions.ofGuest(text(it), domain));
     }
 
     private Failure unknown(String domain) {

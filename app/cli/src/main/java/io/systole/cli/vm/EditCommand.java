@@ -9,39 +9,28 @@ import io.systole.cli.command.Options.Value;
 import io.systole.cli.command.Options.Values;
 import io.systole.cli.request.ChangeOptions;
 import io.systole.cli.request.RequestExecution;
+import io.systole.control.definition.CopyChoice;
 import io.systole.control.definition.Definition;
-import io.systole.control.definition.Definition.Disk;
-import io.systole.control.definition.Definition.Kind;
+import io.systole.control.definition.DefinitionCopy;
 import io.systole.control.definition.DomainHosts.Call;
 import io.systole.control.definition.DomainHosts.Verb;
-import io.systole.control.edit.ActiveOnHost;
+import io.systole.control.definition.Parsed;
 import io.systole.control.migration.Hypervisor.Guest;
 import io.systole.control.migration.Preflight;
-import io.systole.control.request.EditVm;
 import io.systole.control.request.Request;
 import io.systole.control.request.SyncDefinitions;
-import io.systole.control.view.Snapshot;
+import io.systole.control.vm.VmResources;
 import io.systole.model.NodeName;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.SequencedMap;
 
-/// `systole edit`. It changes the CIB before the files: a repetition can see which files remain to be written, but not that the CIB
-/// has missed an edit.
+/// `systole edit`: from an editor, a file or the running guest, or only `--sync`. [DefinitionUpdate] has the order of its steps.
 final class EditCommand extends ClusterCommand {
-    /// @param home the host whose copy counts
-    private record Vm(Guest guest, String file, NodeName home) {
-        String id() {
-            return guest.resource();
-        }
-
-        Kind kind() {
-            return guest.isXen() ? Kind.XEN : Kind.LIBVIRT;
-        }
-    }
-
     private final Editor editor;
     private final Values<String> names =
             options.unnamedList("0..*", "VM", "The VM. With --sync any number (default: all).");
@@ -49,14 +38,19 @@ final class EditCommand extends ClusterCommand {
             options.named("--file")
                     .value(Path.class, "FILE", "The new definition (default: open $EDITOR).");
     private final Flag sync =
-            options.named("--sync").flag("Only copy the definition to the other hosts.");
+            options.named("--sync")
+                    .flag("Only make the hosts' copies equal, and let Systole manage them.");
+    private final Flag fromGuest =
+            options.named("--from-guest")
+                    .flag(
+                            "Keep what was changed in the running guest: disks, interfaces, memory and CPUs.");
     private final Value<String> from =
             options.named("--from")
-                    .text(
-                            "HOST",
-                            "Start from the copy on this host (default: where the VM runs, or here).");
+                    .text("HOST", "Start from the copy on this host (default: the newest).");
     private final Flag force =
-            options.named("--force").flag("Accept a disk that seems to be local or missing.");
+            options.named("--force")
+                    .flag("Accept a disk that seems to be local, missing or outdated.");
+    private final Value<Path> stateDirectory = Takeover.option(options);
     private final ChangeOptions change = new ChangeOptions(options);
 
     EditCommand(ClusterAccess access, Editor editor) {
@@ -68,6 +62,7 @@ final class EditCommand extends ClusterCommand {
                 Hosts.EXIT_CODES,
                 "  systole edit web",
                 "  systole edit web --file web.xml",
+                "  systole edit web --from-guest",
                 "  systole edit --sync");
     }
 
@@ -75,73 +70,65 @@ final class EditCommand extends ClusterCommand {
     public Integer call() throws InterruptedException {
         if (sync.isGiven() ? file.given().isPresent() : names.given().size() != 1)
             throw new Failure(Failure.USAGE, "Name one VM to edit, or use --sync without --file.");
-        var hosts = Hosts.of(this);
-        List<Vm> vms = vms(hosts);
-        hosts.survey(new Call(Verb.LOCATE, "/"));
-        if (sync.isGiven()) return sync(hosts, vms, copies(hosts, vms));
-        Vm vm = vms.getFirst();
-        if (hosts.cluster
-                .snapshot()
-                .observe()
-                .agent(vm.id())
-                .filter(it -> it.overwritesDefinition(vm.guest().parameters()))
-                .isPresent())
+        if (fromGuest.isGiven() && (sync.isGiven() || file.given().isPresent()))
             throw new Failure(
-                    ExitCodes.BLOCKED,
-                    "The agent of %s overwrites its definition (save_config_on_stop or sync_config_on_stop). Remove that parameter, or change the guest with virsh."
-                            .formatted(vm.id()));
-        return file.given().isPresent()
-                ? replace(hosts, vm, file.given().get(), copies(hosts, vms))
-                : edit(hosts, vm);
-    }
-
-    private List<Vm> vms(Hosts hosts) {
-        Snapshot cluster = hosts.cluster.snapshot();
-        List<Guest> guests = Preflight.defined(cluster, hosts.here);
+                    Failure.USAGE, "--from-guest can't be combined with --file or --sync.");
+        var hosts = Hosts.of(this);
+        List<Guest> guests = Preflight.defined(hosts.cluster.snapshot(), hosts.here);
         names.given()
                 .forEach(it ->
                         known(
                                 "VM of libvirt or Xen",
                                 it,
                                 guests.stream().map(Guest::resource).toList()));
-        var active = ActiveOnHost.in(cluster.document());
-        Optional<NodeName> chosen = from.given().map(it -> host(hosts.cluster, it));
-        List<NodeName> online = hosts.online();
-        return guests.stream()
-                .filter(it -> names.given().isEmpty() || names.given().contains(it.resource()))
-                .map(guest ->
-                        new Vm(
-                                guest,
-                                guest.definition().orElseThrow(),
-                                chosen.or(() ->
-                                                online.stream()
-                                                        .filter(it ->
-                                                                active.on(it)
-                                                                        .contains(guest.resource()))
-                                                        .findFirst())
-                                        .orElse(hosts.here)))
-                .toList();
+        List<ConfiguredVm> vms = ConfiguredVm.among(hosts, guests, names.given());
+        hosts.survey(new Call(Verb.LOCATE, "/"));
+        if (sync.isGiven()) return sync(hosts, vms, copies(hosts, vms));
+        ConfiguredVm vm = vms.getFirst();
+        if (VmResources.isOverwritten(hosts.cluster.snapshot(), vm.guest()))
+            throw new Failure(
+                    ExitCodes.BLOCKED,
+                    "The agent of %s overwrites its definition (save_config_on_stop or sync_config_on_stop). Remove that parameter, or change the guest with virsh."
+                            .formatted(vm.id()));
+        if (fromGuest.isGiven()) return adopt(hosts, vm, copies(hosts, vms));
+        return file.given().isPresent()
+                ? replace(hosts, vm, file.given().get(), copies(hosts, vms))
+                : edit(hosts, vm);
     }
 
-    private static DefinitionCopies copies(Hosts hosts, List<Vm> vms) {
-        for (Vm vm : vms) {
+    private Optional<NodeName> namedHost(Hosts hosts) {
+        return from.given().map(it -> host(hosts.cluster, it));
+    }
+
+    private DefinitionCopies copies(Hosts hosts, List<ConfiguredVm> vms) {
+        for (ConfiguredVm vm : vms) {
             if (!vm.file().startsWith("/"))
                 throw Definitions.invalid(
                         "The definition of %s, '%s', is not an absolute path."
                                 .formatted(vm.id(), vm.file()));
-            if (!hosts.answering().contains(vm.home()))
+            NodeName source = namedHost(hosts).orElse(vm.home());
+            if (!hosts.answering().contains(source))
                 throw new Failure(
                         Failure.UNAVAILABLE,
-                        "%s can't be reached. --from names another host.".formatted(vm.home()));
+                        "%s can't be reached. --from names another host.".formatted(source));
         }
-        var storage = new Storage(hosts, vms.stream().map(Vm::file));
-        var keepers = new LinkedHashMap<String, List<NodeName>>();
-        vms.forEach(vm -> keepers.put(vm.file(), storage.keepers(vm.file(), vm.home())));
+        var storage = new Storage(hosts, vms.stream().map(ConfiguredVm::file));
+        var keepers = new LinkedHashMap<String, DefinitionCopies.Keepers>();
+        for (ConfiguredVm vm : vms) keepers.put(vm.file(), storage.keepers(vm.file(), vm.home()));
         return new DefinitionCopies(hosts, keepers);
     }
 
-    private static String text(Vm vm, DefinitionCopies copies) {
-        return copies.text(vm.file())
+    /// On shared storage all hosts have the same copy.
+    private Optional<CopyChoice.Chosen> choose(
+            Hosts hosts,
+            ConfiguredVm vm,
+            SequencedMap<NodeName, DefinitionCopy> copies,
+            boolean isShared) {
+        return vm.choose(copies, namedHost(hosts).filter(_ -> !isShared), force.isGiven());
+    }
+
+    private CopyChoice.Chosen current(Hosts hosts, ConfiguredVm vm, DefinitionCopies copies) {
+        return choose(hosts, vm, copies.of(vm.file()), copies.isShared(vm.file()))
                 .orElseThrow(() ->
                         new Failure(
                                 Failure.NO_INPUT,
@@ -149,21 +136,54 @@ final class EditCommand extends ClusterCommand {
                                         .formatted(vm.file(), vm.id())));
     }
 
-    private int sync(Hosts hosts, List<Vm> vms, DefinitionCopies copies)
-            throws InterruptedException {
-        var differing = new ArrayList<String>();
-        for (Vm vm : vms) {
-            String text = text(vm, copies);
-            NodeName source = copies.source(vm.file()).orElseThrow();
-            if (!copies.plan(vm.file(), text, source.value())) continue;
-            Definitions.parse(vm.kind(), text, source + ":" + vm.file());
-            differing.add(vm.id());
-        }
-        return run(hosts, new SyncDefinitions(differing, copies.remarks()), copies);
+    private Optional<String> stateDirectory() {
+        return stateDirectory.given().map(it -> it.toAbsolutePath().normalize().toString());
     }
 
-    private int edit(Hosts hosts, Vm vm) throws InterruptedException {
-        String before = text(vm, copies(hosts, List.of(vm)));
+    private int sync(Hosts hosts, List<ConfiguredVm> vms, DefinitionCopies copies)
+            throws InterruptedException {
+        var chosen = new LinkedHashMap<ConfiguredVm, CopyChoice.Chosen>();
+        var definitions = new LinkedHashMap<ConfiguredVm, Definition>();
+        var remarks = new ArrayList<String>();
+        for (ConfiguredVm vm : vms) {
+            var copy = current(hosts, vm, copies);
+            String origin = copy.host() + ":" + vm.file();
+            boolean isEverywhere = copies.isEverywhere(vm.file(), copy.copy());
+            // A file that only the agent understands is no obstacle while there is nothing to copy.
+            if (isEverywhere
+                    && Definition.parse(vm.kind(), copy.copy().text())
+                            instanceof Parsed.Invalid invalid) {
+                remarks.add(
+                        "Warning: %s is left as it is. %s".formatted(vm.id(), invalid.in(origin)));
+                continue;
+            }
+            chosen.put(vm, copy);
+            definitions.put(vm, Definitions.parse(vm.kind(), copy.copy().text(), origin));
+        }
+        var storage =
+                new Storage(
+                        hosts,
+                        definitions.values().stream()
+                                .filter(it -> !it.stateFiles().isEmpty())
+                                .flatMap(it -> Takeover.sources(it, stateDirectory())));
+        var update = new DefinitionUpdate(hosts, copies, storage, stateDirectory());
+        var differing = new ArrayList<String>();
+        definitions.forEach((vm, definition) -> {
+            String origin = Objects.requireNonNull(chosen.get(vm)).host().value();
+            if (update.plan(
+                            vm,
+                            definition,
+                            Optional.of(definition),
+                            origin,
+                            force.isGiven() && !names.given().isEmpty())
+                    .isChanged()) differing.add(vm.id());
+        });
+        remarks.addAll(0, update.remarks());
+        return run(hosts, new SyncDefinitions(differing, remarks), update);
+    }
+
+    private int edit(Hosts hosts, ConfiguredVm vm) throws InterruptedException {
+        String before = current(hosts, vm, copies(hosts, List.of(vm))).copy().text();
         if (before.contains("\uFFFD"))
             throw Definitions.invalid(vm.file() + " is not UTF-8. Convert it, and use --file.");
         Path edited = editor.edit(before, vm.id(), vm.kind().extension);
@@ -171,12 +191,15 @@ final class EditCommand extends ClusterCommand {
                 "Your version is in %s. To use it: systole edit %s --file %s"
                         .formatted(edited, vm.id(), edited);
         try {
-            DefinitionCopies copies = copies(hosts, List.of(vm));
-            if (!text(vm, copies).equals(before))
+            // The VM may have moved, and its notes may have changed.
+            ConfiguredVm now = ConfiguredVm.among(hosts, List.of(vm.guest()), List.of()).getFirst();
+            DefinitionCopies copies = copies(hosts, List.of(now));
+            if (!current(hosts, now, copies).copy().text().equals(before))
                 throw new Failure(
                         ExitCodes.FAILED,
-                        "Somebody else has changed %s meanwhile.".formatted(vm.file()));
-            int exitCode = replace(hosts, vm, edited, copies);
+                        "Somebody else, or a snapshot, has changed %s meanwhile."
+                                .formatted(vm.file()));
+            int exitCode = replace(hosts, now, edited, copies);
             if (change.plan.isGiven() || !edited.toFile().delete()) err().println(kept);
             return exitCode;
         } catch (Failure failure) {
@@ -184,56 +207,51 @@ final class EditCommand extends ClusterCommand {
         }
     }
 
-    private int replace(Hosts hosts, Vm vm, Path source, DefinitionCopies copies)
+    private int replace(Hosts hosts, ConfiguredVm vm, Path source, DefinitionCopies copies)
             throws InterruptedException {
         String text = Definitions.read(source);
-        Optional<String> before = copies.text(vm.file());
-        if (before.equals(Optional.of(text))) return sync(hosts, List.of(vm), copies);
+        var others = copies.of(vm.file());
+        // The file may be a host's copy that was edited in place.
+        others.values().removeIf(it -> it.text().equals(text) && it.version().isEmpty());
+        Optional<DefinitionCopy> before =
+                choose(hosts, vm, others, copies.isShared(vm.file()))
+                        .map(CopyChoice.Chosen::copy)
+                        .or(() -> copies.of(vm.file()).values().stream().findFirst());
+        if (before.filter(it -> it.text().equals(text)).isPresent())
+            return sync(hosts, List.of(vm), copies);
         Definition definition = Definitions.validate(hosts, vm.kind(), text, source.toString());
-        Optional<Definition> former =
-                before.map(it -> Definition.parse(vm.kind(), it))
-                        .filter(Definition.class::isInstance)
-                        .map(Definition.class::cast);
-        checkIdentity(hosts, vm, former, definition);
-        var disks = new ArrayList<>(definition.disks());
-        former.ifPresent(it -> disks.removeAll(it.disks()));
-        List<String> needs =
-                new Storage(hosts, disks.stream().map(Disk::source))
-                        .resources(vm.id(), disks, vm.home(), force.isGiven());
-        copies.plan(vm.file(), text, file.given().map(Path::toString).orElse("the editor"));
-        var remarks = new ArrayList<>(copies.remarks());
-        definition.warnings().stream()
-                .filter(it -> former.filter(old -> old.warnings().contains(it)).isEmpty())
-                .forEach(it -> remarks.add("Warning: " + it));
-        return run(hosts, new EditVm(vm.id(), definition, needs, remarks), copies);
+        var edit = new DefinitionEdit(hosts, vm, before, force.isGiven());
+        return run(
+                hosts,
+                edit,
+                edit.to(definition),
+                copies,
+                file.given().map(Path::toString).orElse("the editor"));
     }
 
-    /// The agents find a guest by the name in the file. With another one they would start a second guest on the same disks.
-    private static void checkIdentity(
-            Hosts hosts, Vm vm, Optional<Definition> former, Definition definition) {
-        if (former.isPresent() && former.get().name().equals(definition.name())) {
-            if (former.get().uuid().isEmpty()
-                    || former.get().uuid().equalsIgnoreCase(definition.uuid())) return;
-            throw Definitions.invalid(
-                    "The UUID of %s must stay %s.".formatted(vm.id(), former.get().uuid()));
-        }
-        if (former.isPresent())
-            throw Definitions.invalid(
-                    "The domain must keep its name, '%s'. To rename it: systole remove %s --stop, then systole add --file FILE"
-                            .formatted(former.get().name(), vm.id()));
-        var domains = new Domains(hosts, List.of());
-        Optional<String> other = domains.owner(definition.name()).filter(it -> !it.equals(vm.id()));
-        if (other.isPresent())
-            throw Definitions.invalid(
-                    "The domain '%s' belongs to %s.".formatted(definition.name(), other.get()));
-        if (!ActiveOnHost.hosts(hosts.cluster.document(), vm.id()).isEmpty()
-                && domains.host(definition.name()).isEmpty())
-            throw Definitions.invalid(
-                    "%s runs, but no running domain is named '%s'."
-                            .formatted(vm.id(), definition.name()));
+    private int adopt(Hosts hosts, ConfiguredVm vm, DefinitionCopies copies)
+            throws InterruptedException {
+        DefinitionCopy before = current(hosts, vm, copies).copy();
+        var edit = new DefinitionEdit(hosts, vm, Optional.of(before), force.isGiven());
+        DefinitionEdit.Change adopted = edit.toGuest();
+        if (adopted.definition().text().equals(before.text()))
+            return sync(hosts, List.of(vm), copies);
+        return run(hosts, edit, adopted, copies, "the running guest");
     }
 
-    private int run(Hosts hosts, Request request, DefinitionCopies copies)
+    private int run(
+            Hosts hosts,
+            DefinitionEdit edit,
+            DefinitionEdit.Change wanted,
+            DefinitionCopies copies,
+            String origin)
+            throws InterruptedException {
+        var storage = new Storage(hosts, Takeover.sources(wanted.definition(), stateDirectory()));
+        var update = new DefinitionUpdate(hosts, copies, storage, stateDirectory());
+        return run(hosts, edit.request(wanted, storage, update, origin), update);
+    }
+
+    private int run(Hosts hosts, Request request, DefinitionUpdate update)
             throws InterruptedException {
         return new RequestExecution(hosts.cluster, change, this)
                 .run(
@@ -241,8 +259,7 @@ final class EditCommand extends ClusterCommand {
                         new RequestExecution.Steps() {
                             @Override
                             public void afterChange() {
-                                copies.write(
-                                        "The copies may differ now. Repeat the command to continue.");
+                                update.carryOut();
                             }
                         });
     }

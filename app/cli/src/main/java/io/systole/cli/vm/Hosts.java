@@ -115,7 +115,7 @@ final class Hosts {
         return others.isEmpty()
                 ? Stream.empty()
                 : Stream.of(
-                        "Warning: no copy for %s (no answer). Later, run: systole edit --sync"
+                        "Warning: no copy for %s (no answer). A host fetches it when it is back, and starts the VM only then."
                                 .formatted(NameList.and(others)));
     }
 
@@ -184,10 +184,15 @@ final class Hosts {
         String what =
                 switch (call.verb()) {
                     case LIST -> "The hypervisor can't be asked";
-                    case DUMP, DUMP_LIVE, READ, LOCATE, VALIDATE ->
+                    case DUMP, DUMP_LIVE, READ, READ_COPY, LOCATE, VALIDATE ->
                             call.subject() + " can't be read";
                     case CHECK -> call.subject() + " can't be checked";
                     case WRITE -> call.subject() + " can't be written";
+                    case SAVE_STATE -> "The state of %s can't be saved".formatted(call.subject());
+                    case ACTIVATE_HOOK -> "libvirt's hook can't be activated";
+                    case REDEFINE, UNDEFINE ->
+                            "libvirt's own definition of %s can't be replaced"
+                                    .formatted(call.subject());
                     case DISABLE_AUTOSTART ->
                             "The autostart of %s can't be switched off".formatted(call.subject());
                 };

@@ -196,7 +196,9 @@ class UnknownReportsTest extends RehearsedCommands {
                         LoadReport.parse(XEN2, (now - 600) + " 30 16.00 65536 0.00 0")
                                 .orElseThrow());
             var missed = List.of(MissedCheck.of(reason, XEN2, ""));
-            var checks = new HostChecks(List.of(), Map.of(), List.of(), loads, missed, List.of());
+            var checks =
+                    new HostChecks(
+                            List.of(), Map.of(), List.of(), loads, missed, List.of(), List.of());
             answers.put("reports", () -> new DaemonReports(cluster.votes(), List.of(), checks));
             type("doctor");
             assertEquals(

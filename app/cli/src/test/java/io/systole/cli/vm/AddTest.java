@@ -68,7 +68,10 @@ class AddTest {
                 fresh.expect("add db", 0, "db runs on kvm2.");
                 assertAdopted(fresh);
             }
-            assertEquals(6, step, "three files, the autostart, the CIB, and a run to the end");
+            assertEquals(
+                    7,
+                    step,
+                    "three files, the autostart, the CIB, libvirt's definition, and a run to the end");
         }
     }
 

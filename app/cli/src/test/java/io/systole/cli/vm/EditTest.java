@@ -55,7 +55,10 @@ class EditTest {
             assertEverywhere(fresh, LARGER);
             fresh.expect("status", 0, CHANGED);
         }
-        assertEquals(5, step, "the CIB, three files, and a run to the end");
+        assertEquals(
+                7,
+                step,
+                "the CIB, three files, the version, libvirt's definition, and a run to the end");
     }
 
     @Test

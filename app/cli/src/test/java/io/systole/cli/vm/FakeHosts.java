@@ -1,22 +1,38 @@
 package io.systole.cli.vm;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.systole.control.definition.DefinitionCopy;
 import io.systole.control.definition.DomainHosts;
 import io.systole.model.NodeName;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiPredicate;
-import java.util.regex.Pattern;
 
 /// Hosts with libvirt and files in memory. Keys are `HOST:PATH` or `HOST:DOMAIN`. `/nfs` is one directory for all hosts.
 public final class FakeHosts implements DomainHosts {
-    private static final Pattern NAME = Pattern.compile("<name>(.*)</name>|name = \"(.*)\"");
 
     public final Map<String, String> files = new TreeMap<>();
     public final Map<String, String> domains = new TreeMap<>();
+
+    /// The lists of versions, and the times of changes in seconds, by the keys of their files.
+    final Map<String, String> versions = new TreeMap<>();
+
+    final Map<String, Integer> times = new TreeMap<>();
+
+    /// The XML of the running guests that differ from libvirt's definition.
+    final Map<String, String> guests = new TreeMap<>();
+
+    /// The domains of which libvirt has no definition of its own.
+    final Set<String> undefined = new TreeSet<>();
+
+    /// `HOST:VM` for each saving of state files, in their order.
+    final List<String> savedStates = new ArrayList<>();
 
     /// Of the domains, as `HOST:FACT:DOMAIN`.
     final Set<String> facts = new TreeSet<>();
@@ -52,10 +68,37 @@ public final class FakeHosts implements DomainHosts {
             case LIST -> ok(list(host, call.text()));
             case DUMP, DUMP_LIVE ->
                     domains.containsKey(key)
-                            ? ok(domains.get(key))
+                            ? ok(
+                                    call.verb() == Verb.DUMP_LIVE || undefined.contains(key)
+                                            ? guests.getOrDefault(key, domains.get(key))
+                                            : domains.get(key))
                             : new Reply(Outcome.FAILED, "failed to get domain");
             case READ ->
                     files.containsKey(key) ? ok(files.get(key)) : new Reply(Outcome.ABSENT, "");
+            case READ_COPY ->
+                    files.containsKey(key)
+                            ? ok(
+                                    String.join(
+                                            "\n",
+                                            "" + times.getOrDefault(key, 0),
+                                            digest(key),
+                                            versions.getOrDefault(key, ""),
+                                            files.get(key)))
+                            : new Reply(Outcome.ABSENT, "");
+            case ACTIVATE_HOOK -> ok("");
+            case SAVE_STATE -> {
+                beforeChange.run();
+                savedStates.add(key);
+                yield ok("");
+            }
+            case REDEFINE, UNDEFINE -> {
+                if (!domains.containsKey(key) || undefined.contains(key)) yield ok("");
+                beforeChange.run();
+                if (runs.test(call.subject(), host)) guests.putIfAbsent(key, domains.get(key));
+                if (call.verb() == Verb.REDEFINE) domains.put(key, call.text());
+                else undefined.add(key);
+                yield ok("");
+            }
             case LOCATE -> {
                 String type =
                         key.startsWith("/nfs/")
@@ -77,7 +120,11 @@ public final class FakeHosts implements DomainHosts {
                 beforeChange.run();
                 if (readOnly.contains(host.value()))
                     yield new Reply(Outcome.FAILED, "Read-only file system");
-                files.put(key, call.text());
+                String[] parts = call.text().split("\n", 3);
+                if (!parts[2].equals(files.get(key)) && !parts[0].equals(digest(key)))
+                    yield new Reply(Outcome.FAILED, "has changed meanwhile");
+                versions.put(key, parts[1]);
+                files.put(key, parts[2]);
                 yield ok("");
             }
             case DISABLE_AUTOSTART -> {
@@ -88,6 +135,10 @@ public final class FakeHosts implements DomainHosts {
         };
     }
 
+    private String digest(String key) {
+        return files.containsKey(key) ? DefinitionCopy.digest(files.get(key).getBytes(UTF_8)) : "";
+    }
+
     private static String key(NodeName host, String subject) {
         return subject.startsWith("/nfs/") ? subject : host + ":" + subject;
     }
@@ -96,7 +147,8 @@ public final class FakeHosts implements DomainHosts {
         var lines = new ArrayList<String>();
         for (String key : domains.keySet()) {
             String name = key.split(":", 2)[1];
-            if (!key.startsWith(host + ":")) continue;
+            if (!key.startsWith(host + ":") || (undefined.contains(key) && !runs.test(name, host)))
+                continue;
             lines.add("DEFINED\t" + name);
             if (runs.test(name, host)) lines.add("RUNNING\t" + name);
         }
@@ -110,10 +162,12 @@ public final class FakeHosts implements DomainHosts {
     }
 
     private String naming(String fact, NodeName host, String file) {
-        var name = NAME.matcher(files.getOrDefault(key(host, file), ""));
-        return name.find()
-                ? fact + "\t" + name.group(name.group(1) == null ? 2 : 1) + "\t" + file
-                : "";
+        return fact
+                + "\t\t"
+                + file
+                + "\t"
+                + Base64.getEncoder()
+                        .encodeToString(files.getOrDefault(key(host, file), "").getBytes(UTF_8));
     }
 
     private static Reply ok(String text) {

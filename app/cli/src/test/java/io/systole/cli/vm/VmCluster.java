@@ -12,7 +12,12 @@ import io.systole.cli.command.Failure;
 import io.systole.cli.dev.RehearsedTime;
 import io.systole.cli.live.ClusterCommands;
 import io.systole.control.Cluster;
+import io.systole.control.definition.StateCopy;
+import io.systole.control.edit.DefinitionNotes;
 import io.systole.control.execution.OperatedCluster;
+import io.systole.control.report.DaemonReports;
+import io.systole.control.report.HostChecks;
+import io.systole.control.report.VmFinding;
 import io.systole.model.NodeName;
 import io.systole.model.Policy;
 import io.systole.rehearsal.RehearsedCluster;
@@ -21,11 +26,13 @@ import java.io.PrintWriter;
 import java.io.StringReader;
 import java.io.StringWriter;
 import java.lang.reflect.Proxy;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import picocli.CommandLine;
 
 /// A simulated cluster of three hosts with files. db runs on kvm2 with its disk on the clone `store`, and app depends on it.
@@ -69,6 +76,7 @@ final class VmCluster {
     String output = "";
 
     private final Policy policy;
+    private final List<VmFinding> findings = new ArrayList<>();
     private int changesLeft = Integer.MAX_VALUE;
 
     private static final class Killed extends RuntimeException {
@@ -89,6 +97,7 @@ final class VmCluster {
                 hosts.files.put(host + ":/srv/vms/" + vm, "");
             }
         hosts.domains.put("kvm2:db", xml("db", "/srv/vms/db"));
+        HOSTS.forEach(it -> hosts.files.put(it + ":" + StateCopy.HOOK, ""));
         cluster.powerOn();
         pass();
     }
@@ -129,7 +138,7 @@ final class VmCluster {
           <uuid>4711</uuid>
           <memory unit='GiB'>2</memory>
           <vcpu>3</vcpu>
-          <devices><disk type='file' device='disk'><source file='%s'/></disk></devices>
+          <devices><disk type='file' device='disk'><source file='%s'/><target dev='vda'/></disk></devices>
         </domain>
         """
                 .formatted(name, disk);
@@ -145,7 +154,13 @@ final class VmCluster {
 
     /// All that a command may change.
     String state() {
-        return configuration() + hosts.files + hosts.facts;
+        return configuration()
+                + hosts.files
+                + hosts.facts
+                + hosts.versions
+                + hosts.domains
+                + hosts.undefined
+                + hosts.savedStates;
     }
 
     void configure(UnaryOperator<String> change) {
@@ -190,6 +205,31 @@ final class VmCluster {
         assertEquals(before, state());
     }
 
+    /// What the hosts report from now on.
+    void report(VmFinding.Kind kind, String subject) {
+        findings.add(new VmFinding("db", Optional.of(KVM2), kind, subject));
+    }
+
+    DefinitionNotes notes() {
+        return DefinitionNotes.of(cluster.document(), "db");
+    }
+
+    private DaemonReports reports() {
+        HostChecks own = cluster.checks();
+        var all = Stream.concat(own.findings().stream(), findings.stream()).toList();
+        return new DaemonReports(
+                cluster.votes(),
+                List.of(),
+                new HostChecks(
+                        own.problems(),
+                        own.boots(),
+                        own.schedulers(),
+                        own.loads(),
+                        own.missed(),
+                        own.autostarts(),
+                        all));
+    }
+
     private Cluster withHosts() {
         return (Cluster)
                 Proxy.newProxyInstance(
@@ -197,6 +237,8 @@ final class VmCluster {
                         new Class<?>[] {Cluster.class},
                         (_, method, arguments) -> {
                             if (method.getName().matches("change|cleanUp")) countChange();
+                            if (method.getName().equals("reports") && !findings.isEmpty())
+                                return reports();
                             return method.getName().equals("domainHosts")
                                     ? Optional.of(hosts)
                                     : method.invoke(cluster, arguments);

@@ -1,13 +1,15 @@
 package io.systole.control.checkup;
 
 import io.systole.cib.status.FailedCheck;
+import io.systole.control.migration.VmFindings;
 import io.systole.control.report.Autostart;
 import io.systole.control.report.DomainTrouble;
+import io.systole.control.report.VmFinding;
 import io.systole.control.status.NextStep;
 import io.systole.scheduler.migrationhistory.StrayGuest;
 import java.util.function.Consumer;
 
-/// What the agents don't report: guests outside the cluster's control, failed checks, and what failed migrations have left.
+/// What the agents don't report: guests outside the cluster's control, failed checks, risks in definitions, and what failed migrations have left.
 final class DomainCheck {
     private DomainCheck() {}
 
@@ -20,6 +22,8 @@ final class DomainCheck {
                             it.advice()));
         for (FailedCheck it : cluster.status().unhealthy())
             found.accept(new Finding(Finding.Severity.DANGER, it.describe() + ".", it.advice()));
+        for (VmFinding it : VmFinding.merged(VmFindings.of(cluster.snapshot())))
+            found.accept(new Finding(severity(it.kind()), it.sentence(), it.advice()));
         for (Autostart it : cluster.snapshot().reports().checks().autostarts())
             found.accept(
                     Finding.danger(
@@ -35,5 +39,12 @@ final class DomainCheck {
                         case LEFTOVER ->
                                 Finding.warning(it.what(), it.remedy() + ":", NextStep.of(it));
                     });
+    }
+
+    private static Finding.Severity severity(VmFinding.Kind kind) {
+        if (kind.isDanger()) return Finding.Severity.DANGER;
+        return kind == VmFinding.Kind.UNMANAGED || kind == VmFinding.Kind.NOT_CHECKED
+                ? Finding.Severity.ADVICE
+                : Finding.Severity.WARNING;
     }
 }

@@ -9,6 +9,7 @@ import io.systole.cib.config.ResourceDefinition.PrimitiveDefinition;
 import io.systole.cib.status.OperationHistories;
 import io.systole.control.edit.ActiveOnHost;
 import io.systole.control.edit.ResourceSettings;
+import io.systole.control.report.VmFinding;
 import io.systole.control.status.NextStep;
 import io.systole.control.view.Snapshot;
 import io.systole.control.workflow.ServiceCheck;
@@ -98,6 +99,8 @@ final class MachineCheck {
     /// Not for a VM that could not migrate anyway, such as one on a file system that only one host mounts.
     private void liveMigration(Consumer<Finding> found) {
         var cold = new ArrayList<>(those(machine -> !allowsMigration(machine)));
+        for (VmFinding it : cluster.snapshot().reports().checks().findings())
+            if (it.kind() == VmFinding.Kind.CANNOT_MIGRATE) cold.remove(it.resource());
         var helped = new ArrayList<String>();
         var fixes = new ArrayList<Fix>();
         for (String vm : cold.stream().limit(MOST_TRIED).toList()) {

@@ -1,23 +1,37 @@
 package io.systole.control.definition;
 
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /// A domain XML or a file for `xl create`, and what the cluster must know of it.
 ///
-/// @param text     as written. It may hold passwords
-/// @param uuid     empty if it has none
-/// @param memory   in MiB
-/// @param warnings as sentences
+/// @param text       as written. It may hold passwords
+/// @param uuid       empty if it has none
+/// @param hypervisor libvirt's URI; empty for `xl`
+/// @param memory     in MiB
+/// @param unchecked  the elements that name something of the host, and that the reader does not know
+/// @param isTpmKept  whether libvirt keeps the state of the TPM when the domain stops
 public record Definition(
         Kind kind,
         String text,
         String name,
         String uuid,
+        String hypervisor,
         long memory,
         int cpus,
-        List<Disk> disks,
-        List<String> warnings)
+        List<HostUse> uses,
+        List<MigrationObstacle> obstacles,
+        List<String> unchecked,
+        Optional<StateCopy> stateCopy,
+        boolean isTpmKept)
         implements Parsed {
+
+    private static final Pattern NAME =
+            Pattern.compile(
+                    "(?m)<name>(.*)</name>\\h*$|^\\h*name\\h*=\\h*[\"']([^\"'%\\n]*)[\"']\\h*(?:[#;].*)?$");
 
     public enum Kind {
         LIBVIRT("VirtualDomain", "config", "/etc/libvirt/cluster", ".xml"),
@@ -43,19 +57,33 @@ public record Definition(
         }
     }
 
-    /// A file or device that the guest needs on its host.
-    ///
-    /// @param source     an absolute path, or `POOL/VOLUME`
-    /// @param isWritable if not, each host may have a copy of its own
-    public record Disk(String source, boolean isWritable) {}
+    /// The TPM state and the UEFI variables.
+    public List<HostUse> stateFiles() {
+        return uses.stream().filter(HostUse::isState).toList();
+    }
+
+    public boolean canMigrate() {
+        return obstacles.stream().noneMatch(MigrationObstacle::isCertain);
+    }
+
+    /// The name of the domain as the agents read it, which they do in an invalid file too. Empty if they find none.
+    public static String domainName(String text) {
+        Matcher name = NAME.matcher(text);
+        return name.find() ? Objects.requireNonNullElse(name.group(1), name.group(2)) : "";
+    }
 
     public static Parsed parse(Kind kind, String text) {
         int undecoded = text.indexOf('\uFFFD');
         if (undecoded >= 0) return new Invalid(lineAt(text, undecoded), "this is not UTF-8");
         return switch (kind) {
-            case LIBVIRT -> DomainXml.parse(text);
+            case LIBVIRT -> DomainXml.parse(text, true);
             case XEN -> XenConfig.parse(text);
         };
+    }
+
+    /// Reads the XML that libvirt has of a domain. No agent reads that, so it may have further `<name>` elements in its metadata.
+    public static Parsed ofGuest(String text) {
+        return DomainXml.parse(text, false);
     }
 
     /// The agents pass the name unquoted through a shell, and the hypervisors take a number for an id.

@@ -1,6 +1,9 @@
 package io.systole.control.definition;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.systole.model.NodeName;
+import java.util.Base64;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -26,11 +29,20 @@ public record DomainFact(NodeName host, Fact fact, String domain, String file) {
     /// @param text the reply to [DomainHosts.Verb#LIST]
     public static List<DomainFact> parse(NodeName host, String text) {
         return text.lines()
-                .map(line -> (line + "\t\t").split("\t", -1))
+                .map(line -> (line + "\t\t\t").split("\t", -1))
                 .flatMap(words ->
                         Stream.of(Fact.values())
                                 .filter(it -> it.name().equals(words[0]))
-                                .map(it -> new DomainFact(host, it, words[1], words[2])))
+                                .map(it -> new DomainFact(host, it, domain(words), words[2])))
+                .filter(it -> !it.domain().isEmpty())
                 .toList();
+    }
+
+    /// A fact about a file comes with its content instead of a name.
+    private static String domain(String[] words) {
+        return words[2].isEmpty()
+                ? words[1]
+                : Definition.domainName(
+                        new String(Base64.getMimeDecoder().decode(words[3]), UTF_8));
     }
 }

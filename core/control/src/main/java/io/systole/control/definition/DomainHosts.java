@@ -6,20 +6,38 @@ import java.util.List;
 /// The files and hypervisors of the hosts, as root sees them. To be used by any thread.
 public interface DomainHosts {
     enum Verb {
-        /// Prints lines of `FACT DOMAIN FILE`, separated by tabs; see [DomainFact]. The text lists further definitions, one a line.
+        /// Prints lines of `FACT DOMAIN FILE CONTENT`, separated by tabs; see [DomainFact]. The text lists further definitions, one a line.
         LIST,
         /// Prints the XML with which libvirt would start the domain.
         DUMP,
         /// Prints the XML of the domain as it runs.
         DUMP_LIVE,
         READ,
-        /// Prints `TYPE PATH` for a path, or for `POOL/VOLUME`: `block`, `network` or the type of the file system, and the path
-        /// without links. A missing file has the type of its directory.
+
+        /// Prints a [DefinitionCopy].
+        READ_COPY,
+
+        /// Prints the [PathLocation] of a path, or of `POOL/VOLUME`.
         LOCATE,
+
         /// Checks the text against libvirt's schema, if libvirt is installed.
         VALIDATE,
-        /// Replaces the file atomically by the text, and keeps the former content as `FILE.previous`.
+        /// Replaces a definition atomically, unless it has changed since it was read. It keeps the former content as `FILE.previous`.
+        /// See [DefinitionCopy#write].
         WRITE,
+
+        /// Saves the state files of the domain that the text defines, if this host runs it or has newer ones; see [StateCopy].
+        SAVE_STATE,
+
+        /// Has libvirt look for its hooks again.
+        ACTIVATE_HOOK,
+
+        /// Replaces libvirt's own definition of the domain by the text, if it has one.
+        REDEFINE,
+
+        /// Removes libvirt's own definition of the domain, if it has one. The guest keeps running, and keeps its state files.
+        UNDEFINE,
+
         DISABLE_AUTOSTART,
         /// Runs the check of a resource's service, and prints what `check-guest now` does.
         CHECK

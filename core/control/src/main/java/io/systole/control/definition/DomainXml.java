@@ -2,28 +2,27 @@ package io.systole.control.definition;
 
 import io.systole.cib.document.Element;
 import io.systole.cib.xml.XmlTreeReader;
-import io.systole.control.definition.Definition.Disk;
 import io.systole.control.definition.Parsed.Invalid;
 import java.io.StringReader;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.stream.Stream;
 
 /// Reads libvirt's domain XML.
 final class DomainXml {
     private DomainXml() {}
 
-    static Parsed parse(String text) {
+    static Parsed parse(String text, boolean isForAgent) {
         return switch (XmlTreeReader.parse(new StringReader(text), "")) {
             case XmlTreeReader.Parsed.Broken(var problem) ->
                     new Invalid(problem.line(), problem.what());
-            case XmlTreeReader.Parsed.Tree(var root) -> read(root, text);
+            case XmlTreeReader.Parsed.Tree(var root) -> read(root, text, isForAgent);
         };
     }
 
-    private static Parsed read(Element domain, String text) {
+    private static Parsed read(Element domain, String text, boolean isForAgent) {
         Optional<Element> name = domain.child("name").filter(_ -> domain.is("domain"));
         if (name.isEmpty())
             return new Invalid(domain.line(), "a <domain> with a <name> is expected");
@@ -32,85 +31,68 @@ final class DomainXml {
                         .map(String::strip)
                         .filter(it -> it.matches(".*<name>.*</name>"))
                         .toList();
-        if (!seenByAgent.equals(List.of("<name>" + name.get().text() + "</name>")))
+        if (isForAgent && !seenByAgent.equals(List.of("<name>" + name.get().text() + "</name>")))
             return new Invalid(
                     name.get().line(),
                     "the agent VirtualDomain needs <name> on a line of its own, and no other line that ends with </name>");
         Element memory = domain.child("memory").orElse(domain);
-        String unit = memory.attribute("unit", "KiB").toLowerCase(Locale.ROOT);
-        if (!memory.text().strip().matches("\\d{1,18}") || !unit.matches("b|bytes?|[kmgtpe](i?b)?"))
+        OptionalLong bytes = bytes(memory);
+        if (bytes.isEmpty())
             return new Invalid(memory.line(), "<memory> needs a number, and a unit such as MiB");
-        double bytes =
-                Long.parseLong(memory.text().strip())
-                        * Math.pow(
-                                unit.matches(".b") ? 1000 : 1024,
-                                "bkmgtpe".indexOf(unit.charAt(0)));
-        Element vcpu = domain.child("vcpu").orElse(Element.of("vcpu", "current", "1"));
-        String cpus = vcpu.attribute("current", vcpu.text()).strip();
-        if (!cpus.matches("\\d{1,6}")) return new Invalid(vcpu.line(), "<vcpu> needs a number");
+        String cpus = cpus(domain);
+        if (!cpus.matches("\\d{1,6}"))
+            return new Invalid(domain.child("vcpu").orElse(domain).line(), "<vcpu> needs a number");
+        String uuid = uuid(domain.child("uuid").map(it -> it.text().strip()).orElse(""));
+        var uses = new DomainUses(domain, name.get().text(), uuid);
         return new Definition(
                 Definition.Kind.LIBVIRT,
                 text,
                 name.get().text(),
-                domain.child("uuid").map(it -> it.text().strip()).orElse(""),
-                (long) (bytes / (1 << 20)),
+                uuid,
+                hypervisor(domain.attribute("type", "")),
+                bytes.getAsLong() >> 20,
                 Integer.parseInt(cpus),
-                disks(domain),
-                warnings(domain, name.get().text()));
+                uses.uses(),
+                uses.obstacles(),
+                uses.unchecked(),
+                StateCopy.in(domain),
+                tpmBackends(domain)
+                        .allMatch(it -> it.attribute("persistent_state", "").equals("yes")));
     }
 
-    private static List<Disk> disks(Element domain) {
-        var disks = new ArrayList<Disk>();
-        for (Element disk : below(domain, "devices", "disk").toList()) {
-            boolean isWritable =
-                    disk.child("readonly").isEmpty()
-                            && !disk.attribute("device", "").equals("cdrom");
-            disk.children("source")
-                    .flatMap(DomainXml::source)
-                    .forEach(it -> disks.add(new Disk(it, isWritable)));
-            disk.children("backingStore")
-                    .flatMap(Element::everything)
-                    .flatMap(DomainXml::source)
-                    .forEach(it -> disks.add(new Disk(it, false)));
-        }
-        Stream.of("kernel", "initrd")
-                .flatMap(it -> below(domain, "os", it))
-                .filter(it -> it.text().startsWith("/"))
-                .forEach(it -> disks.add(new Disk(it.text().strip(), false)));
-        return List.copyOf(disks);
+    /// Of an element such as `<memory unit='GiB'>2</memory>`.
+    static OptionalLong bytes(Element size) {
+        String unit = size.attribute("unit", "KiB").toLowerCase(Locale.ROOT);
+        if (!size.text().strip().matches("\\d{1,18}") || !unit.matches("b|bytes?|[kmgtpe](i?b)?"))
+            return OptionalLong.empty();
+        double factor =
+                Math.pow(unit.matches(".b") ? 1000 : 1024, "bkmgtpe".indexOf(unit.charAt(0)));
+        return OptionalLong.of((long) (Long.parseLong(size.text().strip()) * factor));
     }
 
-    /// None for a network disk, and for a medium that the guest can do without.
-    private static Stream<String> source(Element source) {
-        if (source.attribute("startupPolicy", "").equals("optional")) return Stream.empty();
-        return source
-                .attribute("file")
-                .or(() -> source.attribute("dev"))
-                .or(() -> source.attribute("dir"))
-                .or(() ->
-                        source.attribute("pool")
-                                .map(it -> it + "/" + source.attribute("volume", "")))
-                .filter(it -> !it.isEmpty())
-                .stream();
+    static String cpus(Element domain) {
+        return domain.child("vcpu")
+                .map(it -> it.attribute("current", it.text()).strip())
+                .orElse("1");
     }
 
-    private static List<String> warnings(Element domain, String name) {
-        var warnings = new ArrayList<String>();
-        if (below(domain, "os", "nvram").anyMatch(it -> it.text().startsWith("/var/lib/libvirt/")))
-            warnings.add(
-                    "The UEFI variables of %s (<nvram>) are local: after a host failure it boots with default or outdated ones."
-                            .formatted(name));
-        if (below(domain, "devices", "tpm").findAny().isPresent())
-            warnings.add(
-                    "The TPM state of %s does not follow it after a host failure.".formatted(name));
-        if (below(domain, "devices", "hostdev").findAny().isPresent())
-            warnings.add(
-                    "%s uses a device of its host (<hostdev>), which usually prevents live migration."
-                            .formatted(name));
-        return List.copyOf(warnings);
+    /// As libvirt writes it, also in the path of the TPM state.
+    private static String uuid(String written) {
+        return written.toLowerCase(Locale.ROOT)
+                .replaceFirst("^(\\w{8})(\\w{4})(\\w{4})(\\w{4})(\\w{12})$", "$1-$2-$3-$4-$5");
     }
 
-    private static Stream<Element> below(Element domain, String section, String name) {
+    private static String hypervisor(String type) {
+        return (type.matches("|kvm") ? "qemu" : type) + ":///system";
+    }
+
+    static Stream<Element> tpmBackends(Element domain) {
+        return below(domain, "devices", "tpm")
+                .flatMap(it -> it.children("backend"))
+                .filter(it -> it.attribute("type", "").equals("emulator"));
+    }
+
+    static Stream<Element> below(Element domain, String section, String name) {
         return domain.children(section).flatMap(it -> it.children(name));
     }
 }

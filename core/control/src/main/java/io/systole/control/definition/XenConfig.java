@@ -1,11 +1,12 @@
 package io.systole.control.definition;
 
-import io.systole.control.definition.Definition.Disk;
+import io.systole.control.definition.HostUse.Role;
 import io.systole.control.definition.Parsed.Invalid;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -28,6 +29,15 @@ final class XenConfig {
 
     private static final Pattern READ_ONLY =
             Pattern.compile("(?:^|[,:])\\s*(?:(?:access=)?ro?|(?:devtype=)?cdrom)\\s*(?:,|$)");
+
+    /// A disk that a script provides, such as iSCSI and DRBD.
+    private static final Pattern SCRIPTED =
+            Pattern.compile("script=|(?:^|,)\\s*(?:drbd|iscsi|e?nbd):");
+
+    private static final Pattern BRIDGE = Pattern.compile("(?:^|,)\\s*bridge\\s*=\\s*([\\w-]+)");
+
+    private static final List<String> HOST_DEVICES =
+            List.of("pci", "usbdev", "dtdev", "irqs", "iomem", "ioports", "vtpm");
 
     private XenConfig() {}
 
@@ -54,10 +64,17 @@ final class XenConfig {
                 text,
                 first(settings, "name", ""),
                 first(settings, "uuid", ""),
+                "",
                 Long.parseLong(memory),
                 Integer.parseInt(cpus),
-                disks(settings),
-                List.of());
+                uses(settings),
+                obstacles(settings),
+                settings.getOrDefault("disk", List.of()).stream()
+                        .filter(it -> SCRIPTED.matcher(it).find())
+                        .map(it -> "disk " + it)
+                        .toList(),
+                Optional.empty(),
+                true);
     }
 
     private static List<String> values(String text) {
@@ -73,17 +90,51 @@ final class XenConfig {
         return settings.getOrDefault(name, List.of()).stream().findFirst().orElse(usual);
     }
 
-    /// Without those that a script provides, such as iSCSI and DRBD.
-    private static List<Disk> disks(Map<String, List<String>> settings) {
-        var disks = new ArrayList<Disk>();
+    private static List<HostUse> uses(Map<String, List<String>> settings) {
+        var uses = new ArrayList<HostUse>();
         for (String disk : settings.getOrDefault("disk", List.of())) {
             Matcher target = TARGET.matcher(disk);
-            if (!disk.contains("script=") && target.find())
-                disks.add(new Disk(target.group(1).strip(), !READ_ONLY.matcher(disk).find()));
+            if (!SCRIPTED.matcher(disk).find() && target.find())
+                uses.add(
+                        new HostUse(
+                                READ_ONLY.matcher(disk).find() ? Role.READ_ONLY : Role.DISK,
+                                target.group(1).strip()));
         }
-        for (String name : List.of("kernel", "ramdisk"))
-            if (first(settings, name, "").startsWith("/"))
-                disks.add(new Disk(first(settings, name, ""), false));
-        return List.copyOf(disks);
+        // With a bootloader these are paths inside the guest.
+        if (first(settings, "bootloader", "").isEmpty())
+            for (String name : List.of("kernel", "ramdisk"))
+                if (first(settings, name, "").startsWith("/"))
+                    uses.add(new HostUse(Role.READ_ONLY, first(settings, name, "")));
+        for (String share : settings.getOrDefault("p9", List.of()))
+            for (String part : share.split(",", -1))
+                if (part.strip().startsWith("path=/"))
+                    uses.add(new HostUse(Role.DIRECTORY, part.strip().substring("path=".length())));
+        for (String vif : settings.getOrDefault("vif", List.of()))
+            BRIDGE.matcher(vif)
+                    .results()
+                    .forEach(it -> uses.add(new HostUse(Role.BRIDGE, it.group(1))));
+        return uses.stream().distinct().toList();
+    }
+
+    private static List<MigrationObstacle> obstacles(Map<String, List<String>> settings) {
+        var obstacles = new ArrayList<MigrationObstacle>();
+        for (String name : HOST_DEVICES)
+            if (!settings.getOrDefault(name, List.of()).isEmpty())
+                obstacles.add(new MigrationObstacle(MigrationObstacle.Kind.HOST_DEVICE, name));
+        if (settings.getOrDefault("usbdevice", List.of()).stream()
+                .anyMatch(it -> it.startsWith("host:")))
+            obstacles.add(new MigrationObstacle(MigrationObstacle.Kind.HOST_DEVICE, "usbdevice"));
+        if (!first(settings, "nomigrate", "0").equals("0"))
+            obstacles.add(
+                    new MigrationObstacle(MigrationObstacle.Kind.SETTING, "the setting nomigrate"));
+        if (!first(settings, "nestedhvm", "0").equals("0"))
+            obstacles.add(
+                    new MigrationObstacle(
+                            MigrationObstacle.Kind.POSSIBLE, "the setting nestedhvm"));
+        if (!settings.getOrDefault("p9", List.of()).isEmpty())
+            obstacles.add(
+                    new MigrationObstacle(
+                            MigrationObstacle.Kind.POSSIBLE, "a shared directory (p9)"));
+        return List.copyOf(obstacles);
     }
 }

@@ -21,11 +21,23 @@ public final class EditedDefinitions {
 
     private EditedDefinitions() {}
 
+    /// For the history alone.
+    public static Element recorded(Element document, String vm, Instant now) {
+        return ResourceSettings.with(
+                document, vm, EDITED, now.truncatedTo(ChronoUnit.SECONDS).toString());
+    }
+
     public static Element noted(Element document, String vm, Instant now) {
-        Element changed =
-                ResourceSettings.with(
-                        document, vm, EDITED, now.truncatedTo(ChronoUnit.SECONDS).toString());
-        return ResourceSettings.with(changed, vm, NOTE, Long.toString(now.getEpochSecond()));
+        return ResourceSettings.with(
+                recorded(document, vm, now), vm, NOTE, Long.toString(now.getEpochSecond()));
+    }
+
+    /// The document with the note that the VM has in another one.
+    public static Element asIn(Element other, Element document, String vm) {
+        Optional<String> note = ResourceSettings.value(other, vm, NOTE);
+        if (note.equals(ResourceSettings.value(document, vm, NOTE))) return document;
+        return note.map(it -> ResourceSettings.with(document, vm, NOTE, it))
+                .orElseGet(() -> ResourceSettings.without(document, vm, NOTE));
     }
 
     /// Those that still run with the former definition.

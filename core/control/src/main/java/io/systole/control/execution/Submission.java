@@ -45,7 +45,7 @@ public final class Submission {
     public static Optional<Rejection> submit(
             OperatedCluster cluster, Request request, Optional<String> reason, Requester requester)
             throws InterruptedException {
-        if (request.isChecked()) cluster.cluster().repeatChecks();
+        if (request.needsCurrentReports()) cluster.cluster().repeatChecks();
         for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
             Snapshot now = cluster.snapshot();
             // Another operator may have made the same request meanwhile.

@@ -2,6 +2,7 @@ package io.systole.control.migration;
 
 import io.systole.control.report.MigrationProblem;
 import io.systole.control.report.MissedCheck;
+import io.systole.control.report.VmFinding;
 import io.systole.model.NodeName;
 import java.util.Optional;
 
@@ -18,6 +19,8 @@ public sealed interface CheckResult {
 
     /// The host starts the VM when it boots, because of this file.
     record Autostarts(String resource, String file) implements CheckResult {}
+
+    record Found(String resource, VmFinding.Kind kind, String subject) implements CheckResult {}
 
     record Unreachable(String resource, NodeName target, String error) implements CheckResult {}
 

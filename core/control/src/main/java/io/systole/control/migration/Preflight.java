@@ -6,6 +6,7 @@ import io.systole.cib.config.ResourceDefinition.GroupDefinition;
 import io.systole.cib.config.ResourceDefinition.PrimitiveDefinition;
 import io.systole.cib.document.Element;
 import io.systole.control.edit.ActiveOnHost;
+import io.systole.control.edit.DefinitionNotes;
 import io.systole.control.edit.DependencyGraph;
 import io.systole.control.report.Autostart;
 import io.systole.control.report.MigrationProblem;
@@ -175,6 +176,13 @@ public final class Preflight {
                                 atSource.getOrDefault(result.resource(), List.of()))
                         .ifPresent(problems::add);
         });
+        // The copies of a managed definition are compared by their versions.
+        var notes = DefinitionNotes.all(document);
+        problems.removeIf(it ->
+                it.kind() == Kind.DEFINITION_DIFFERS
+                        && notes.getOrDefault(it.resource(), DefinitionNotes.NONE)
+                                .version()
+                                .isPresent());
         return List.copyOf(problems);
     }
 
@@ -185,7 +193,8 @@ public final class Preflight {
             List<CheckResult> atSource) {
         boolean isSource = source.equals(Optional.of(host));
         return switch (result) {
-            case CheckResult.Unchecked _, CheckResult.Autostarts _ -> Optional.empty();
+            case CheckResult.Unchecked _, CheckResult.Autostarts _, CheckResult.Found _ ->
+                    Optional.empty();
             case CheckResult.Unreachable(var vm, var target, var error) ->
                     Optional.of(new MigrationProblem(vm, target, Kind.UNREACHABLE, error))
                             .filter(_ -> isSource);

@@ -1,6 +1,7 @@
 package io.systole.control.output;
 
 import io.systole.control.report.DomainTrouble;
+import io.systole.control.report.VmFinding;
 import io.systole.control.status.ClusterStatus;
 import io.systole.control.status.PlacedResource;
 import io.systole.control.status.PlacedResource.Migration;
@@ -58,7 +59,11 @@ public record MachineLine(
                         .map(it -> Duration.between(it.began(), status.at()))
                         .filter(Duration::isPositive),
                 DomainTrouble.about(machine.id(), status.troubles()).stream()
-                        .anyMatch(it -> it.kind() == DomainTrouble.Kind.SUSPENDED));
+                                .anyMatch(it -> it.kind() == DomainTrouble.Kind.SUSPENDED)
+                        || status.findings().stream()
+                                .anyMatch(it ->
+                                        it.kind() == VmFinding.Kind.PAUSED
+                                                && it.resource().equals(machine.id())));
     }
 
     private static MachineLine of(

@@ -4,6 +4,7 @@ import io.systole.control.edit.EditedDefinitions;
 import io.systole.control.edit.ResourceRelease;
 import io.systole.control.edit.Wish;
 import io.systole.control.load.HostLoad;
+import io.systole.control.report.VmFinding;
 import io.systole.control.status.ClusterStatus;
 import io.systole.control.status.HostStatus;
 import io.systole.control.status.PlacedResource;
@@ -22,6 +23,7 @@ import java.util.stream.Collectors;
 /// The status of hosts and virtual machines, a line each.
 public final class StatusTable {
     private static final int BAR = 24;
+    private static final int MOST_FINDINGS = 10;
 
     private final ClusterView view;
     private final List<HostStatus> hosts;
@@ -52,6 +54,17 @@ public final class StatusTable {
                 .ifPresent(lines::add);
         status.hosts().forEach(host -> host.quorumNote().ifPresent(lines::add));
         status.troubles().forEach(trouble -> lines.add(trouble.sentence()));
+        List<VmFinding> findings =
+                VmFinding.merged(status.findings()).stream()
+                        .filter(it -> !it.describe().equals(status.protection().reason()))
+                        .toList();
+        findings.stream()
+                .limit(MOST_FINDINGS)
+                .forEach(it -> lines.add(it.sentence() + " " + it.advice()));
+        if (findings.size() > MOST_FINDINGS)
+            lines.add(
+                    "`systole doctor` shows %d more such findings."
+                            .formatted(findings.size() - MOST_FINDINGS));
         status.failures().forEach(failure -> lines.add(failure.sentence()));
         EditedDefinitions.reminder(view.document()).ifPresent(lines::add);
         ResourceRelease.reminder(view.document()).ifPresent(lines::add);

@@ -17,7 +17,8 @@ public record HostChecks(
         List<NodeName> schedulers,
         List<LoadReport> loads,
         List<MissedCheck> missed,
-        List<Autostart> autostarts) {
+        List<Autostart> autostarts,
+        List<VmFinding> findings) {
     /// Of a document without a cluster.
     public static final HostChecks NONE = new HostChecks(List.of(), Map.of(), List.of(), List.of());
 
@@ -27,7 +28,7 @@ public record HostChecks(
             Map<String, String> boots,
             List<NodeName> schedulers,
             List<LoadReport> loads) {
-        this(problems, boots, schedulers, loads, List.of(), List.of());
+        this(problems, boots, schedulers, loads, List.of(), List.of(), List.of());
     }
 
     public static HostChecks unreadable(String error) {
@@ -38,7 +39,8 @@ public record HostChecks(
                         List.of(),
                         Optional.empty(),
                         error);
-        return new HostChecks(List.of(), Map.of(), List.of(), List.of(), List.of(all), List.of());
+        return new HostChecks(
+                List.of(), Map.of(), List.of(), List.of(), List.of(all), List.of(), List.of());
     }
 
     public Optional<String> boot(NodeName host) {
@@ -50,7 +52,7 @@ public record HostChecks(
         var all = new ArrayList<>(missed);
         for (String host : boots.keySet())
             all.add(MissedCheck.of(MissedCheck.Reason.NOT_ASKED, new NodeName(host), error));
-        return new HostChecks(problems, boots, schedulers, loads, all, autostarts);
+        return new HostChecks(problems, boots, schedulers, loads, all, autostarts, findings);
     }
 
     /// Whether its `systoled` has just ended.

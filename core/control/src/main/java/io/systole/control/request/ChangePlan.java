@@ -35,7 +35,10 @@ import io.systole.simulator.remedy.Advised;
 import io.systole.simulator.remedy.AdvisedImpact;
 import io.systole.simulator.remedy.Advisor;
 import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -244,7 +247,8 @@ public record ChangePlan(Snapshot before, Element changed, Schedule schedule, Im
         return request.refusal(this)
                 .map(it ->
                         request instanceof Request.DrainHosts drain ? withDefects(it, drain) : it)
-                .or(() -> isForced || !request.isChecked() ? Optional.empty() : failedChecks());
+                .or(() -> isForced || !request.isChecked() ? Optional.empty() : failedChecks())
+                .or(() -> isForced ? Optional.empty() : new GuestLosses(this).ofState());
     }
 
     public String withDefects(String refusal, Request.DrainHosts drain) {
@@ -256,7 +260,9 @@ public record ChangePlan(Snapshot before, Element changed, Schedule schedule, Im
     public Optional<String> failedChecks() {
         return Optional.of(problems().stream().filter(MigrationProblem::blocks).toList())
                 .filter(it -> !it.isEmpty())
-                .map(ChangePlan::refusal);
+                .map(ChangePlan::refusal)
+                .or(new GuestLosses(this)::ofState)
+                .or(new GuestLosses(this)::ofSnapshots);
     }
 
     static String refusal(List<MigrationProblem> defects) {
@@ -274,6 +280,7 @@ public record ChangePlan(Snapshot before, Element changed, Schedule schedule, Im
         problems().forEach(it -> notes.add(it.sentence()));
         warningsBeside(request.defects(this)).forEach(it -> notes.add(it.sentence()));
         postCopyWarnings().forEach(notes::add);
+        new GuestLosses(this).warnings().forEach(notes::add);
         if (request.isChecked())
             MissedCheck.warnings(missedChecks()).forEach(it -> notes.add(it.sentence()));
         notes.addAll(request.notes(this));
@@ -321,15 +328,28 @@ public record ChangePlan(Snapshot before, Element changed, Schedule schedule, Im
         return Advisor.of(before.schedule()).supposing(schedule);
     }
 
-    /// What is down, and comes up.
-    private Stream<String> starts() {
-        Set<String> single = schedule.input().cib().resources().single();
-        return schedule.explanation().summary().changes().stream()
-                .filter(it ->
-                        it.verb() == ResourceChange.Verb.START
-                                && !it.blocked()
-                                && single.contains(it.resource()))
-                .flatMap(it -> it.to().map(host -> it.resource() + " starts on " + host).stream());
+    /// What is down and comes up, with its host.
+    Map<String, NodeName> starts() {
+        return starts(schedule);
+    }
+
+    private static Map<String, NodeName> starts(Schedule plan) {
+        Set<String> single = plan.input().cib().resources().single();
+        var starts = new LinkedHashMap<String, NodeName>();
+        for (ResourceChange it : plan.explanation().summary().changes())
+            if (it.verb() == ResourceChange.Verb.START
+                    && !it.blocked()
+                    && single.contains(it.resource()))
+                it.to().ifPresent(host -> starts.put(it.resource(), host));
+        return starts;
+    }
+
+    /// Also without the change.
+    Set<String> interruptedOrStartedAnyway() {
+        Schedule due = before.schedule();
+        var resources = new HashSet<>(starts(due).keySet());
+        due.impact().planned().forEach(it -> resources.add(it.resource()));
+        return resources;
     }
 
     /// The same with what starts, and the notes.
@@ -342,7 +362,10 @@ public record ChangePlan(Snapshot before, Element changed, Schedule schedule, Im
                                         ? ImpactText.withMoves(
                                                 AdvisedImpact.withoutFixes(impact), display)
                                         : text(display));
-        Stream.concat(starts(), notes(request).stream())
+        Stream.concat(
+                        starts().entrySet().stream()
+                                .map(it -> it.getKey() + " starts on " + it.getValue()),
+                        notes(request).stream())
                 .forEach(note -> text.paragraph("  ", note));
         return text.toString();
     }

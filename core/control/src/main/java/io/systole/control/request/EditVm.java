@@ -3,6 +3,7 @@ package io.systole.control.request;
 import io.systole.cib.document.Element;
 import io.systole.control.definition.Definition;
 import io.systole.control.edit.ActiveOnHost;
+import io.systole.control.edit.DefinitionNotes;
 import io.systole.control.edit.EditedDefinitions;
 import io.systole.control.edit.ResourceSettings;
 import io.systole.control.view.ClusterView;
@@ -18,8 +19,15 @@ import java.util.Optional;
 /// What a new definition means for the resource of a VM.
 ///
 /// @param storage the resources that provide its new disks
+/// @param needsRestart false if the definition only takes over what the guest has
 /// @param remarks what happens to the files, as sentences
-public record EditVm(String vm, Definition definition, List<String> storage, List<String> remarks)
+public record EditVm(
+        String vm,
+        Definition definition,
+        List<String> storage,
+        List<DefinitionNotes.PendingEdit> pendingEdits,
+        boolean needsRestart,
+        List<String> remarks)
         implements VmRequest {
     @Override
     public List<String> resources() {
@@ -34,9 +42,13 @@ public record EditVm(String vm, Definition definition, List<String> storage, Lis
     @Override
     public Element in(Snapshot cluster) {
         var writer = new VmResources(cluster);
-        Element noted =
-                EditedDefinitions.noted(
-                        ResourceSettings.withoutReason(cluster.document(), vm), vm, cluster.now());
+        Element noted = ResourceSettings.withoutReason(cluster.document(), vm);
+        if (needsRestart)
+            noted =
+                    DefinitionNotes.of(noted, vm)
+                            .withPendingEdits(pendingEdits.stream())
+                            .in(EditedDefinitions.noted(noted, vm, cluster.now()), vm);
+        else noted = EditedDefinitions.recorded(noted, vm, cluster.now());
         return writer.withStorage(writer.resized(noted, vm, definition), vm, storage);
     }
 
@@ -61,7 +73,7 @@ public record EditVm(String vm, Definition definition, List<String> storage, Lis
     @Override
     public Progress progress(ClusterView view) {
         return new Progress.Done(
-                ActiveOnHost.hosts(view.document(), vm).isEmpty()
+                !needsRestart || ActiveOnHost.hosts(view.document(), vm).isEmpty()
                         ? "%s uses the new definition at its next start.".formatted(vm)
                         : "%1$s still runs with the former definition. To apply the new one: systole restart %1$s"
                                 .formatted(vm));

@@ -98,6 +98,11 @@ public sealed interface Request
                 || this instanceof MigrateResource;
     }
 
+    /// Whether the hosts look at their guests first. Before a stop, that finds a snapshot of the last second.
+    default boolean needsCurrentReports() {
+        return isChecked() || stopped().isPresent();
+    }
+
     /// The resource that the request stops, for good or until it starts again.
     default Optional<String> stopped() {
         return Optional.empty();

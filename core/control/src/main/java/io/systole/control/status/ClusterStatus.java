@@ -6,9 +6,11 @@ import io.systole.cib.status.FailedCheck;
 import io.systole.control.edit.CibDocument;
 import io.systole.control.load.HostLoad;
 import io.systole.control.load.Loads;
+import io.systole.control.migration.VmFindings;
 import io.systole.control.report.DomainTrouble;
 import io.systole.control.report.MigrationProgress;
 import io.systole.control.report.TaskFailure;
+import io.systole.control.report.VmFinding;
 import io.systole.control.view.ClusterView;
 import io.systole.control.view.Snapshot;
 import io.systole.model.NodeName;
@@ -34,6 +36,7 @@ import java.util.stream.Stream;
 /// @param strays  VMs that a hypervisor runs outside the cluster's control
 /// @param unhealthy the running VMs whose checks have not passed
 /// @param failures what Systole itself can't do at present
+/// @param findings why a VM may not come back as it was, the worst first
 public record ClusterStatus(
         String index,
         Instant at,
@@ -49,7 +52,9 @@ public record ClusterStatus(
         List<StrayGuest> strays,
         List<FailedCheck> unhealthy,
         List<HostLoad> loads,
-        List<TaskFailure> failures) {
+        List<TaskFailure> failures,
+        List<VmFinding> findings) {
+
     public static ClusterStatus of(
             Snapshot snapshot, ClusterView view, Map<String, MigrationProgress> migrations) {
         Element document = snapshot.document();
@@ -62,6 +67,8 @@ public record ClusterStatus(
         Observation observed = snapshot.observe();
         List<PlacedResource> resources =
                 new PlacedResources(view, observed, lost, migrations).all();
+        List<VmFinding> findings =
+                VmFindings.of(snapshot).stream().filter(it -> it.kind().isInStatus()).toList();
         return new ClusterStatus(
                 CibVersion.of(document).toString(),
                 snapshot.now(),
@@ -70,14 +77,15 @@ public record ClusterStatus(
                 snapshot.cib().hasQuorum(),
                 view.isSettled(),
                 snapshot.policy(),
-                new ProtectionCheck(view, observed, hosts, resources).verdict(),
+                new ProtectionCheck(view, observed, hosts, resources).verdict(findings),
                 hosts,
                 resources,
                 List.of(),
                 observed.strays(),
                 observed.failedChecks(),
                 Loads.of(snapshot).loads(),
-                SilentDaemons.withReportedFailures(snapshot));
+                SilentDaemons.withReportedFailures(snapshot),
+                findings);
     }
 
     /// The same with another name of the cluster.
@@ -124,7 +132,8 @@ public record ClusterStatus(
                 strays,
                 unhealthy,
                 loads,
-                failures);
+                failures,
+                findings);
     }
 
     /// The virtual machines; in a cluster without any, the services.

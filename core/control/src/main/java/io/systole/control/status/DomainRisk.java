@@ -2,6 +2,7 @@ package io.systole.control.status;
 
 import io.systole.cib.status.FailedCheck;
 import io.systole.control.report.DomainTrouble;
+import io.systole.control.report.VmFinding;
 import io.systole.control.status.Protection.Level;
 import java.util.List;
 import java.util.Optional;
@@ -32,11 +33,20 @@ public final class DomainRisk {
                 byDocument.unknown());
     }
 
+    /// @param findings the worst first
+    static Optional<Protection> of(List<VmFinding> findings) {
+        return VmFinding.merged(findings).stream()
+                .filter(it -> it.kind().isDanger())
+                .findFirst()
+                .map(it -> Protection.of(Level.AT_RISK, it.describe(), it.advice()));
+    }
+
     /// Whether nothing else puts the cluster at risk.
     public static boolean isTheOnlyOne(ClusterStatus status) {
         return Stream.of(
                         status.troubles().stream().map(DomainRisk::reason),
                         status.strays().stream().map(it -> it.resource() + " " + it.finding()),
+                        VmFinding.merged(status.findings()).stream().map(VmFinding::describe),
                         status.unhealthy().stream().map(FailedCheck::describe))
                 .flatMap(it -> it)
                 .anyMatch(status.protection().reason()::equals);

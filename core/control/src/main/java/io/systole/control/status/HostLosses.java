@@ -141,6 +141,11 @@ final class HostLosses {
                 LossTrial.of(
                         host, snapshot.scheduleWithout(host), snapshot.observe(), promoted, reach);
         var lost = new HashSet<>(trial.down());
+        // A start is tried on a host that lacks a disk or a bridge if there is no other, and fails.
+        for (var outage : trial.outages())
+            if (outage.to()
+                    .filter(snapshot.observe().unfitTargets(outage.resource())::containsKey)
+                    .isPresent()) lost.add(outage.resource());
         lost.remove(host.value()); // The connection to a remote node.
         List<String> down =
                 running.stream().map(PlacedResource::id).filter(lost::contains).toList();

@@ -5,6 +5,7 @@ import io.systole.control.edit.CibDocument;
 import io.systole.control.edit.Drain;
 import io.systole.control.quorum.QuorumLoss;
 import io.systole.control.report.SchedulerNotice;
+import io.systole.control.report.VmFinding;
 import io.systole.control.status.PlacedResource.State;
 import io.systole.control.status.Protection.Level;
 import io.systole.control.text.HostStateText;
@@ -55,7 +56,7 @@ final class ProtectionCheck {
                 HostFencing.of(snapshot, observed.primitives(), snapshot.reports().fenceHistory());
     }
 
-    Protection verdict() {
+    Protection verdict(List<VmFinding> findings) {
         if (!CibDocument.isAnyHostOnline(snapshot.document()))
             return atRisk(HostStateText.NOT_JOINED, "Check again in a minute, or on another host.");
         return stray(StrayGuest::runsTwice)
@@ -65,6 +66,7 @@ final class ProtectionCheck {
                 .or(this::unhealthy)
                 .or(this::schedulerNotice)
                 .or(() -> stray(_ -> true))
+                .or(() -> DomainRisk.of(findings))
                 .or(this::notRunning)
                 .or(this::noFencing)
                 .or(this::shutdown)

@@ -1,6 +1,7 @@
 package io.systole.control.vm;
 
 import io.systole.control.definition.Definition;
+import io.systole.control.edit.DefinitionNotes;
 import io.systole.model.NodeName;
 import java.util.List;
 import java.util.Map;
@@ -18,4 +19,5 @@ public record NewVm(
         String file,
         Optional<NodeName> host,
         List<String> storage,
-        Map<String, String> parameters) {}
+        Map<String, String> parameters,
+        DefinitionNotes notes) {}

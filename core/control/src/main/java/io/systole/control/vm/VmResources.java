@@ -52,6 +52,24 @@ public final class VmResources {
                 || cluster.hosts().stream().anyMatch(it -> it.isSame(id));
     }
 
+    /// Whether the agent replaces the definition by what libvirt has.
+    public static boolean isOverwritten(Snapshot cluster, Guest vm) {
+        return cluster.observe()
+                .agent(vm.resource())
+                .filter(it -> it.overwritesDefinition(vm.parameters()))
+                .isPresent();
+    }
+
+    /// Why Systole can't be the only writer of a VM's definition, as a clause.
+    public static Optional<String> whyNotManageable(Snapshot cluster, Guest vm) {
+        if (isOverwritten(cluster, vm))
+            return Optional.of(
+                    "its agent overwrites it (save_config_on_stop or sync_config_on_stop)");
+        return vm.definition()
+                .filter(it -> it.startsWith("/etc/libvirt/qemu/"))
+                .map("%s belongs to libvirt"::formatted);
+    }
+
     /// Where most of the other VMs have their definitions, except in the directories that the hypervisors manage.
     public String directory(Kind kind) {
         return commonest(
@@ -83,7 +101,7 @@ public final class VmResources {
         Kind kind = vm.definition().kind();
         var parameters = new LinkedHashMap<>(Map.of(kind.parameter, vm.file()));
         if (kind == Kind.XEN) parameters.put("name", vm.definition().name());
-        else parameters.put("hypervisor", "qemu:///system");
+        else parameters.put("hypervisor", vm.definition().hypervisor());
         parameters.putAll(
                 commonest(others(kind).map(VmResources::transport).filter(it -> !it.isEmpty()))
                         .orElse(
@@ -135,7 +153,9 @@ public final class VmResources {
 
     public Element adding(Element document, NewVm vm) {
         String id = vm.id();
-        var meta = new LinkedHashMap<>(Map.of("allow-migrate", "true"));
+        var meta =
+                new LinkedHashMap<>(
+                        Map.of("allow-migrate", Boolean.toString(vm.definition().canMigrate())));
         meta.put("on-change", "keep");
         if (!hasDefaultStickiness()) meta.put("resource-stickiness", "100");
         var utilization = new LinkedHashMap<String, String>();
@@ -166,7 +186,11 @@ public final class VmResources {
                         .adding(operations)
                         .adding(block("utilization", id, utilization));
         return withStorage(
-                CibDocument.changingSection(document, "resources", it -> it.adding(primitive)),
+                vm.notes()
+                        .in(
+                                CibDocument.changingSection(
+                                        document, "resources", it -> it.adding(primitive)),
+                                id),
                 id,
                 vm.storage());
     }
@@ -212,39 +236,60 @@ public final class VmResources {
         var known = Dependencies.of(cluster.cib());
         var constraints = new ArrayList<Element>();
         for (String needed : storage) {
+            // A DRBD device can be written only where it is promoted.
+            boolean isPromoted =
+                    !Collections.disjoint(
+                            cluster.observe().configured().promotable(),
+                            ResourceSettings.primitives(document, needed));
+            Element order =
+                    Element.of(
+                            "rsc_order",
+                            "id",
+                            "order-" + needed + "-" + vm,
+                            "first",
+                            needed,
+                            "then",
+                            vm,
+                            "kind",
+                            "Mandatory");
+            Element colocation =
+                    Element.of(
+                            "rsc_colocation",
+                            "id",
+                            "colocation-" + vm + "-" + needed,
+                            "rsc",
+                            vm,
+                            "with-rsc",
+                            needed,
+                            "score",
+                            "INFINITY");
             if (known.orderings().stream()
                     .noneMatch(it -> it.first().equals(needed) && it.then().equals(vm)))
                 constraints.add(
-                        Element.of(
-                                "rsc_order",
-                                "id",
-                                unusedId.apply("order-" + needed + "-" + vm),
-                                "first",
-                                needed,
-                                "then",
-                                vm,
-                                "kind",
-                                "Mandatory"));
+                        isPromoted
+                                ? order.with("first-action", "promote").with("then-action", "start")
+                                : order);
             if (known.colocations().stream()
                     .noneMatch(it -> it.with().equals(needed) && it.resource().equals(vm)))
                 constraints.add(
-                        Element.of(
-                                "rsc_colocation",
-                                "id",
-                                unusedId.apply("colocation-" + vm + "-" + needed),
-                                "rsc",
-                                vm,
-                                "with-rsc",
-                                needed,
-                                "score",
-                                "INFINITY"));
+                        isPromoted ? colocation.with("with-rsc-role", promotedRole()) : colocation);
         }
+        constraints.replaceAll(it -> it.with("id", unusedId.apply(it.id())));
         return CibDocument.changingConstraints(
                 document,
                 it ->
                         it.withChildren(
                                 Stream.concat(it.children().stream(), constraints.stream())
                                         .toList()));
+    }
+
+    /// Schemas before 3.7 know only the former name.
+    private String promotedRole() {
+        return cluster.document()
+                        .attribute("validate-with", "")
+                        .matches("pacemaker-([12]\\.\\d+|3\\.[0-6])")
+                ? "Master"
+                : "Promoted";
     }
 
     private Element operation(String vm, String name, int interval, long timeout) {

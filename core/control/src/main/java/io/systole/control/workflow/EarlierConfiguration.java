@@ -4,8 +4,12 @@ import io.systole.cib.document.Edit;
 import io.systole.cib.document.Element;
 import io.systole.cib.status.FailedCheck;
 import io.systole.control.edit.CibDocument;
+import io.systole.control.edit.DefinitionNotes;
+import io.systole.control.edit.EditedDefinitions;
+import io.systole.control.edit.ResourceSettings;
 import io.systole.control.edit.TemporaryRule;
 import io.systole.model.NodeName;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 
@@ -31,6 +35,14 @@ public final class EarlierConfiguration {
             changed = FailedChecks.without(changed, old.resource());
         for (FailedCheck now : FailedChecks.noted(present))
             changed = FailedChecks.with(changed, now);
+        // The files of the definitions are not restored, so the notes about them stay true.
+        var noted = new LinkedHashSet<>(DefinitionNotes.all(changed).keySet());
+        noted.addAll(DefinitionNotes.all(present).keySet());
+        noted.retainAll(ResourceSettings.ids(present));
+        for (String vm : noted)
+            changed =
+                    EditedDefinitions.asIn(
+                            present, DefinitionNotes.of(present, vm).in(changed, vm), vm);
         for (NodeName host : CibDocument.hosts(changed).keySet())
             for (String name : UNDER_WAY) changed = withPresent(changed, present, host, name);
         return changed;

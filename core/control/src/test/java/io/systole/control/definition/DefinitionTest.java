@@ -1,9 +1,10 @@
 package io.systole.control.definition;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.systole.control.definition.Definition.Disk;
 import io.systole.control.definition.Definition.Kind;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -40,15 +41,17 @@ class DefinitionTest {
                         """);
         assertEquals(
                 List.of(
-                        new Disk("/a & b", true),
-                        new Disk("/base", false),
-                        new Disk("/dev/drbd0", true),
-                        new Disk("p/v", true),
-                        new Disk("/x.iso", false)),
-                domain.disks());
+                        "DISK /a & b",
+                        "READ_ONLY /base",
+                        "DISK /dev/drbd0",
+                        "DISK p/v",
+                        "READ_ONLY /x.iso",
+                        "OPTIONAL /y.iso",
+                        "NVRAM /var/lib/libvirt/qemu/nvram/db_VARS.fd"),
+                uses(domain));
         assertEquals(4096, domain.memory());
         assertEquals(2, domain.cpus());
-        assertEquals(1, domain.warnings().size());
+        assertEquals(List.of(), domain.obstacles());
     }
 
     @Test
@@ -78,11 +81,95 @@ class DefinitionTest {
         assertEquals(512, guest.memory());
         assertEquals(2, guest.cpus());
         assertEquals(
+                List.of("DISK /dev/vg/mail", "DISK /srv/b.img", "READ_ONLY /x.iso"), uses(guest));
+        assertEquals(List.of("disk drbd:mail,xvdc,w"), guest.unchecked());
+    }
+
+    private static List<String> uses(Definition definition) {
+        return definition.uses().stream().map(it -> it.role() + " " + it.source()).toList();
+    }
+
+    private static Definition with(String top, String devices) {
+        return valid(
+                "<domain type='kvm'>\n<name>db</name>\n<uuid>0123456789ABCDEF0123456789abcdef</uuid><memory>1</memory>%s<devices>%s</devices></domain>"
+                        .formatted(top, devices));
+    }
+
+    @Test
+    void aDeviceOfTheHostPreventsAMigrationInEachOfItsForms() {
+        for (String device :
                 List.of(
-                        new Disk("/dev/vg/mail", true),
-                        new Disk("/srv/b.img", true),
-                        new Disk("/x.iso", false)),
-                guest.disks());
+                        "<hostdev mode='subsystem' type='mdev'/>",
+                        "<hostdev type='usb'/>",
+                        "<interface type='hostdev'/>",
+                        "<interface type='vdpa'/>",
+                        "<disk type='nvme'/>",
+                        "<tpm><backend type='passthrough'/></tpm>",
+                        "<input type='evdev'/>",
+                        "<serial type='dev'/>",
+                        "<shmem name='a'/>",
+                        "<disk><transient/></disk>"))
+            assertFalse(with("", device).canMigrate(), device);
+        for (String device :
+                List.of(
+                        "<interface type='hostdev'><teaming type='transient'/></interface>",
+                        "<shmem role='master'/>",
+                        "<serial type='file'><source path='/log'/></serial>"))
+            assertEquals(List.of(), with("", device).obstacles(), device);
+        for (String setting :
+                List.of("pci = [ '03:00.0' ]", "usbdevice = [ 'host:1.2' ]", "nomigrate = 1"))
+            assertFalse(valid("memory = 1\n" + setting).canMigrate(), setting);
+        assertTrue(valid("memory = 1\npci = [ ]\nusbdevice = 'tablet'").canMigrate());
+    }
+
+    @Test
+    void anInvariantTscNeedsAFrequency() {
+        String cpu = "<cpu><feature policy='require' name='invtsc'/></cpu>";
+        assertFalse(with(cpu, "").canMigrate());
+        assertTrue(
+                with(cpu + "<clock><timer name='tsc' frequency='2000000000'/></clock>", "")
+                        .canMigrate());
+        assertTrue(with(cpu.replace("require", "disable"), "").canMigrate());
+    }
+
+    @Test
+    void stateFilesAreFoundWhereLibvirtPutsThem() {
+        assertEquals(
+                List.of(
+                        "TPM_STATE /var/lib/libvirt/swtpm/01234567-89ab-cdef-0123-456789abcdef/tpm2/tpm2-00.permall",
+                        "NVRAM /var/lib/libvirt/qemu/nvram/db_VARS.fd"),
+                uses(
+                        with(
+                                "<os firmware='efi'/>",
+                                "<tpm><backend type='emulator' version='2.0'/></tpm>")));
+        assertEquals(
+                List.of("TPM_STATE /t/tpm2-00.permall", "NVRAM /v.fd"),
+                uses(
+                        with(
+                                "<os><nvram type='file'><source file='/v.fd'/></nvram></os>",
+                                "<tpm><backend type='emulator'><source type='dir' path='/t'/></backend></tpm>")));
+        assertEquals(
+                List.of(), uses(with("<os firmware='efi'><loader stateless='yes'/></os>", "")));
+    }
+
+    @Test
+    void withABootloaderAKernelIsInsideTheGuest() {
+        assertEquals(
+                List.of(), uses(valid("memory = 1\nbootloader = 'pygrub'\nkernel = '/boot/k'")));
+        assertEquals(List.of("READ_ONLY /boot/k"), uses(valid("memory = 1\nkernel = '/boot/k'")));
+        assertEquals(
+                List.of(),
+                uses(with("<bootloader>pygrub</bootloader><os><kernel>/boot/k</kernel></os>", "")));
+    }
+
+    @Test
+    void anUnknownElementWithAPathIsNotChecked() {
+        assertEquals(
+                List.of("<memory> with /dev/dax0", "<novel> with /srv/x"),
+                with(
+                                "",
+                                "<memory model='nvdimm'><source><path>/dev/dax0</path></source></memory><novel><source file='/srv/x'/></novel><sound model='ich9'/>")
+                        .unchecked());
     }
 
     @Test

@@ -51,9 +51,12 @@ record ResourceRoutes(Cluster cluster, ClusterFeed feed, Changes changes, Questi
         return List.of(
                 Route.change(Verb.POST, "/v1/moves", NewMove.class, "Move a VM once", this::move)
                         .with(Route.FORCE),
-                action("start", "Start a resource that was stopped", StartResource::new),
-                action("stop", "Stop a resource until it is started", StopResource::new),
-                action("restart", "Stop a resource, and start it", RestartResource::new),
+                action("start", "Start a resource that was stopped", StartResource::new)
+                        .with(Route.FORCE),
+                action("stop", "Stop a resource until it is started", StopResource::new)
+                        .with(Route.FORCE),
+                action("restart", "Stop a resource, and start it", RestartResource::new)
+                        .with(Route.FORCE),
                 action("cancel", "Abort the live migration of a VM", CancelMigration::new),
                 Route.change(
                                 Verb.POST,

@@ -67,7 +67,7 @@ public record Route(
     /// Each change can be given one.
     static final String REASON = "reason";
 
-    /// Set to `true`, it overrides the pre-flight checks of migrations.
+    /// Set to `true`, it overrides the pre-flight checks of migrations, and accepts the loss of a VM's TPM state or UEFI variables.
     static final String FORCE = "force";
 
     /// Set to `true`, it has an answer show passwords and other secrets.

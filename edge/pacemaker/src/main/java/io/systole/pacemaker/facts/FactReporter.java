@@ -20,6 +20,7 @@ import io.systole.pacemaker.tools.Programs;
 import io.systole.pacemaker.tools.ToolException;
 import io.systole.pacemaker.xen.Xl;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -58,11 +59,12 @@ public final class FactReporter {
             NodeName host,
             Programs programs,
             Xl xl,
+            Path root,
             Supplier<Snapshot> cluster,
             TaskStatus status,
             Consumer<String> log) {
         this.host = host;
-        this.hypervisors = new LocalDomains(programs, xl);
+        this.hypervisors = new LocalDomains(programs, xl, root);
         this.attribute = new FactAttribute(new PacemakerTools(programs));
         this.cluster = cluster;
         this.status = status;

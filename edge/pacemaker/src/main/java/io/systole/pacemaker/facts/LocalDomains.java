@@ -3,10 +3,12 @@ package io.systole.pacemaker.facts;
 import io.systole.control.facts.StrayFinder.State;
 import io.systole.control.migration.Hypervisor.Guest;
 import io.systole.control.xen.Domain;
+import io.systole.pacemaker.tools.LibvirtRunDirectory;
 import io.systole.pacemaker.tools.Programs;
 import io.systole.pacemaker.tools.ToolException;
 import io.systole.pacemaker.xen.Xl;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
@@ -14,7 +16,9 @@ import java.util.List;
 import java.util.Map;
 
 /// Asks the hypervisors of this host which domains exist.
-record LocalDomains(Programs programs, Xl xl) {
+///
+/// @param root of the file system
+record LocalDomains(Programs programs, Xl xl, Path root) {
     private static final Duration LIMIT = Duration.ofSeconds(5);
     private static final String SEPARATOR = "/";
 
@@ -34,7 +38,9 @@ record LocalDomains(Programs programs, Xl xl) {
                         .distinct()
                         .toList())
             // Each host would find the domains of a remote hypervisor.
-            if (uri.matches("\\w+(\\+unix)?:///(system)?")) domains.putAll(ofLibvirt(uri));
+            if (uri.matches("\\w+(\\+unix)?:///(system)?")
+                    && LibvirtRunDirectory.of(root, uri).mayHaveGuests())
+                domains.putAll(ofLibvirt(uri));
         return domains;
     }
 

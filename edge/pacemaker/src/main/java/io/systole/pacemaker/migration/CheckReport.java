@@ -3,10 +3,9 @@ package io.systole.pacemaker.migration;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.systole.control.migration.CheckResult;
-import io.systole.control.report.MigrationProblem;
 import io.systole.control.report.MissedCheck.Reason;
 import io.systole.model.LenientParser;
-import io.systole.model.NodeName;
+import io.systole.pacemaker.definition.CheckLines;
 import io.systole.pacemaker.tools.PacemakerTools;
 import io.systole.pacemaker.tools.ToolException;
 import java.time.Instant;
@@ -14,7 +13,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -33,8 +31,6 @@ record CheckReport(Instant at, long request, String boot, List<CheckResult> resu
 
     /// In bytes. Linux limits an argument to 128 KiB.
     private static final int MAX_LENGTH = 100_000;
-
-    private static final String NO_TARGET = "-";
 
     static long highestRequest(PacemakerTools tools) throws ToolException {
         return tools.attribute(REQUEST).values().stream()
@@ -69,7 +65,7 @@ record CheckReport(Instant at, long request, String boot, List<CheckResult> resu
             if (length > MAX_LENGTH) {
                 var rest =
                         CheckResult.Unchecked.of(CheckResult.Unchecked.ALL, Reason.TRUNCATED, "");
-                return text + "|" + rest.resource() + " " + finding(rest);
+                return text + "|" + rest.resource() + " " + CheckLines.finding(rest);
             }
             text.append('|').append(entry.replaceAll("[|\"\\p{Cntrl}]", " "));
         }
@@ -86,36 +82,13 @@ record CheckReport(Instant at, long request, String boot, List<CheckResult> resu
                         .toList())
             switch (result) {
                 case CheckResult.Lacks _, CheckResult.Defined _, CheckResult.Autostarts _ ->
-                        entries.add(result.resource() + " " + finding(result));
-                case CheckResult.Unreachable _, CheckResult.Unchecked _ ->
-                        shared.computeIfAbsent(finding(result), _ -> new ArrayList<>())
+                        entries.add(result.resource() + " " + CheckLines.finding(result));
+                case CheckResult.Unreachable _, CheckResult.Unchecked _, CheckResult.Found _ ->
+                        shared.computeIfAbsent(CheckLines.finding(result), _ -> new ArrayList<>())
                                 .add(result.resource());
             }
         shared.forEach((finding, vms) -> entries.add(String.join(",", vms) + " " + finding));
         return entries;
-    }
-
-    private static String finding(CheckResult result) {
-        return switch (result) {
-            case CheckResult.Defined(_, var checksum, var domain) ->
-                    "defines " + checksum + " " + domain;
-            case CheckResult.Lacks(_, var kind, var subject) -> word(kind) + " " + subject;
-            case CheckResult.Autostarts(_, var file) -> "autostart " + file;
-            case CheckResult.Unreachable(_, var target, var error) ->
-                    "unreachable " + target + " " + error;
-            case CheckResult.Unchecked(_, var reason, var target, var detail) ->
-                    String.join(
-                                    " ",
-                                    "unchecked",
-                                    word(reason),
-                                    target.map(NodeName::value).orElse(NO_TARGET),
-                                    detail)
-                            .strip();
-        };
-    }
-
-    private static String word(Enum<?> constant) {
-        return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
     /// Skips what it doesn't understand: another version may have written it.
@@ -130,7 +103,7 @@ record CheckReport(Instant at, long request, String boot, List<CheckResult> resu
                         .filter(it -> it.length == 2)
                         .flatMap(it ->
                                 Stream.of(it[0].split(","))
-                                        .flatMap(vm -> result(vm, it[1]).stream()))
+                                        .flatMap(vm -> CheckLines.result(vm, it[1]).stream()))
                         .toList();
         return Optional.of(
                 new CheckReport(
@@ -138,44 +111,5 @@ record CheckReport(Instant at, long request, String boot, List<CheckResult> resu
                         Long.parseLong(head[1]),
                         head[2],
                         results));
-    }
-
-    /// @param finding as the root helper prints it
-    static Optional<CheckResult> result(String resource, String finding) {
-        String[] words = (finding + "  ").split(" ", 3);
-        return switch (words[0]) {
-            case "defines" ->
-                    Optional.of(new CheckResult.Defined(resource, words[1], words[2].strip()));
-            case "autostart" ->
-                    Optional.of(
-                            new CheckResult.Autostarts(
-                                    resource, (words[1] + " " + words[2]).strip()));
-            case "unreachable" ->
-                    Optional.of(
-                            new CheckResult.Unreachable(
-                                    resource, new NodeName(words[1]), words[2].strip()));
-            case "unchecked" -> Optional.of(unchecked(resource, words[1], words[2].split(" ", 2)));
-            default ->
-                    Stream.of(MigrationProblem.Kind.values())
-                            .filter(it -> word(it).equals(words[0]))
-                            .findFirst()
-                            .map(it ->
-                                    new CheckResult.Lacks(
-                                            resource, it, (words[1] + " " + words[2]).strip()));
-        };
-    }
-
-    /// A reason of a later version is still a check that has not run.
-    private static CheckResult unchecked(String resource, String reason, String[] targetAndDetail) {
-        return new CheckResult.Unchecked(
-                resource,
-                Stream.of(Reason.values())
-                        .filter(it -> word(it).equals(reason))
-                        .findFirst()
-                        .orElse(Reason.FILES),
-                Optional.of(targetAndDetail[0])
-                        .filter(it -> !it.isEmpty() && !it.equals(NO_TARGET))
-                        .map(NodeName::new),
-                targetAndDetail.length > 1 ? targetAndDetail[1].strip() : "");
     }
 }

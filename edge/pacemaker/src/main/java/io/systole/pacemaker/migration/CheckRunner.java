@@ -2,6 +2,7 @@ package io.systole.pacemaker.migration;
 
 import io.systole.cib.document.Element;
 import io.systole.control.edit.CibDocument;
+import io.systole.control.edit.DefinitionNotes;
 import io.systole.control.facts.DefectFinder;
 import io.systole.control.migration.CheckResult;
 import io.systole.control.migration.Hypervisor.Guest;
@@ -9,9 +10,12 @@ import io.systole.control.migration.Preflight;
 import io.systole.control.report.MissedCheck;
 import io.systole.control.report.MissedCheck.Reason;
 import io.systole.control.report.TaskStatus;
+import io.systole.control.report.VmFinding;
 import io.systole.control.view.Snapshot;
+import io.systole.control.vm.VmResources;
 import io.systole.model.NodeName;
 import io.systole.pacemaker.facts.FactReporter;
+import io.systole.pacemaker.tools.ConfigurationToken;
 import io.systole.pacemaker.tools.PacemakerTools;
 import io.systole.pacemaker.tools.RootHelper;
 import io.systole.pacemaker.tools.ToolException;
@@ -58,21 +62,38 @@ public final class CheckRunner {
     /// @param guests those that may migrate
     /// @param files those of all VMs whose files must be here
     /// @param local the guests that run here
+    /// @param running all VMs that run here
     private record Subjects(
-            List<Guest> guests, List<Guest> files, List<Guest> local, List<NodeName> targets) {}
+            List<Guest> guests,
+            List<Guest> files,
+            List<Guest> local,
+            List<NodeName> targets,
+            Set<String> running) {}
+
+    /// What the other tasks of this host find, which is published with the checks.
+    @FunctionalInterface
+    public interface FurtherFindings {
+        /// Returns when they are current.
+        default void refresh() {}
+
+        List<CheckResult> latest();
+    }
 
     private final NodeName host;
     private final PacemakerTools tools;
     private final HelperChecks helper;
     private final FactReporter facts;
+    private final FurtherFindings further;
+    private final ConfigurationToken token = new ConfigurationToken();
     private final Supplier<Snapshot> cluster;
     private final TaskStatus status;
     private final Consumer<String> log;
 
-    private Subjects subjects = new Subjects(List.of(), List.of(), List.of(), List.of());
+    private Subjects subjects = new Subjects(List.of(), List.of(), List.of(), List.of(), Set.of());
     private List<DefectFinder.Vm> vms = List.of();
     private Subjects reported = subjects;
     private List<CheckResult> reportedFiles = List.of();
+    private List<CheckResult> reportedFindings = List.of();
     private @Nullable Element examined;
     private Instant examinedAt = Instant.EPOCH;
     private Optional<CheckReport> published = Optional.empty();
@@ -85,6 +106,7 @@ public final class CheckRunner {
             PacemakerTools tools,
             RootHelper helper,
             FactReporter facts,
+            FurtherFindings further,
             Supplier<Snapshot> cluster,
             TaskStatus status,
             Consumer<String> log) {
@@ -92,6 +114,7 @@ public final class CheckRunner {
         this.tools = tools;
         this.helper = new HelperChecks(helper);
         this.facts = facts;
+        this.further = further;
         this.cluster = cluster;
         this.status = status;
         this.log = log;
@@ -121,8 +144,10 @@ public final class CheckRunner {
         Duration interval = hasHelperFailed ? AFTER_A_CHANGE : INTERVAL;
         boolean isDue =
                 published
-                        .filter(it -> it.request() == request && isWithin(interval, it.at(), now))
-                        .isEmpty();
+                                .filter(it ->
+                                        it.request() == request && isWithin(interval, it.at(), now))
+                                .isEmpty()
+                        || !further.latest().equals(reportedFindings);
         boolean areFilesDue = facts.isCheckDue(now);
         if (!isDue && !areFilesDue) return;
         if (now.document() != examined || !isWithin(INTERVAL, examinedAt, now)) {
@@ -142,6 +167,8 @@ public final class CheckRunner {
 
     private void check(Snapshot now, long request) throws ToolException, IOException {
         var tests = testConnections();
+        further.refresh();
+        reportedFindings = further.latest();
         List<CheckResult> files = files(now);
         reported = subjects;
         reportedFiles = files;
@@ -159,6 +186,7 @@ public final class CheckRunner {
             throws ToolException, IOException {
         var results = new ArrayList<>(files);
         results.addAll(tested);
+        results.addAll(reportedFindings);
         var report = new CheckReport(now.now(), request, boot(), results);
         String text = report.format();
         tools.setPrivateAttribute(CheckReport.ATTRIBUTE, text);
@@ -196,13 +224,17 @@ public final class CheckRunner {
 
     private Subjects subjects(Snapshot now) {
         List<Guest> guests = Preflight.guests(now, host);
+        List<Guest> all = vms.stream().map(DefectFinder.Vm::guest).toList();
         return new Subjects(
                 guests,
-                Preflight.checkable(vms.stream().map(DefectFinder.Vm::guest).toList(), now, host),
+                Preflight.checkable(all, now, host),
                 Preflight.local(guests, now, host),
                 now.clusterNodes().stream()
                         .filter(it -> !it.equals(host) && CibDocument.isOnline(now.document(), it))
-                        .toList());
+                        .toList(),
+                Preflight.local(all, now, host).stream()
+                        .map(Guest::resource)
+                        .collect(Collectors.toSet()));
     }
 
     private CompletableFuture<List<CheckResult>> testConnections() {
@@ -246,25 +278,28 @@ public final class CheckRunner {
             results.put(host, checkFiles(now));
             facts.checked(cluster.get(), vms, results);
         }
-        Set<String> migratable =
-                subjects.guests().stream().map(Guest::resource).collect(Collectors.toSet());
-        return results.getOrDefault(host, List.of()).stream()
-                .filter(it ->
-                        migratable.contains(it.resource()) || it instanceof CheckResult.Autostarts)
-                .toList();
+        var notes = DefinitionNotes.all(now.document());
+        var own = new ArrayList<>(results.getOrDefault(host, List.of()));
+
+        for (Guest vm : subjects.files())
+            if (subjects.running().contains(vm.resource())
+                    && notes.getOrDefault(vm.resource(), DefinitionNotes.NONE).version().isEmpty()
+                    && VmResources.whyNotManageable(now, vm).isEmpty())
+                own.add(new CheckResult.Found(vm.resource(), VmFinding.Kind.UNMANAGED, ""));
+        return own;
     }
 
     private List<CheckResult> checkFiles(Snapshot before) {
         List<Guest> ready = subjects.files();
         var results = new ArrayList<CheckResult>();
         try {
-            results.addAll(helper.files(ready));
+            results.addAll(helper.files(ready, subjects.running(), token.of(before.document())));
             hasHelperFailed = false;
         } catch (IOException failure) {
             hasHelperFailed = true;
             status.failed(
                     "The checks before migrations can't run (%s).".formatted(failure.getMessage()),
-                    "Check `systemctl status systole-migration.socket`.");
+                    "Check `systemctl status %s`.".formatted(RootHelper.SOCKET));
             String cause = "the root helper has failed (%s)".formatted(failure.getMessage());
             for (Guest guest : ready)
                 results.add(CheckResult.Unchecked.of(guest.resource(), Reason.FILES, cause));
@@ -275,7 +310,8 @@ public final class CheckRunner {
                 && results.stream().anyMatch(CheckResult.Lacks.class::isInstance))
             ready = Preflight.checkable(ready, after, host);
         Set<String> checked = ready.stream().map(Guest::resource).collect(Collectors.toSet());
-        results.removeIf(it -> !checked.contains(it.resource()));
+        results.removeIf(
+                it -> !checked.contains(it.resource()) && !it.resource().equals(VmFinding.ALL));
         for (Guest guest : subjects.guests())
             if (!checked.contains(guest.resource()))
                 results.add(CheckResult.Unchecked.of(guest.resource(), Reason.NOT_READY, ""));

@@ -1,5 +1,6 @@
 package io.systole.pacemaker.migration;
 
+import io.systole.control.definition.Definition;
 import io.systole.control.migration.CheckResult;
 import io.systole.pacemaker.tools.PacemakerTools;
 import io.systole.pacemaker.tools.Programs;
@@ -12,12 +13,10 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.regex.Pattern;
 
 /// The names of this host's libvirt domains. Often only root may read a domain's XML; then the name comes from this host's
 /// [CheckReport]. To be used by any thread.
 final class DomainNames {
-    private static final Pattern NAME = Pattern.compile("<name>\\s*([^<]*?)\\s*</name>");
     private static final Duration MAX_AGE = Duration.ofSeconds(10);
 
     sealed interface Name {
@@ -57,8 +56,8 @@ final class DomainNames {
     /// @param file the resource's parameter `config`
     Name of(String resource, Path file) {
         try {
-            var name = NAME.matcher(Files.readString(file));
-            return name.find() ? new Name.Known(name.group(1)) : withoutFile(resource, file);
+            String name = Definition.domainName(Files.readString(file));
+            return name.isEmpty() ? withoutFile(resource, file) : new Name.Known(name);
         } catch (IOException unreadable) {
             return withoutFile(resource, file);
         }

@@ -2,9 +2,9 @@ package io.systole.pacemaker.migration;
 
 import io.systole.control.migration.CheckResult;
 import io.systole.control.migration.Hypervisor.Guest;
-import io.systole.control.report.MigrationProblem;
 import io.systole.control.report.MissedCheck.Reason;
 import io.systole.model.NodeName;
+import io.systole.pacemaker.definition.CheckLines;
 import io.systole.pacemaker.tools.RootHelper;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -12,8 +12,8 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -77,54 +77,36 @@ record HelperChecks(RootHelper helper) {
         return List.copyOf(results);
     }
 
+    /// @param token   of the configuration that names the guests
+    /// @param running those that run here
     /// @throws IOException if the helper fails
-    List<CheckResult> files(List<Guest> guests) throws IOException {
-        String files =
+    List<CheckResult> files(List<Guest> guests, Set<String> running, String token)
+            throws IOException {
+        if (guests.isEmpty()) return List.of();
+        String vms =
                 guests.stream()
-                        .flatMap(it -> it.definition().stream())
-                        .filter(it -> it.matches("/\\S+"))
-                        .distinct()
+                        .map(Guest::resource)
+                        .map(it -> running.contains(it) ? "+" + it : it)
                         .collect(Collectors.joining(" "));
-        Map<String, List<String>> findings =
-                (files.isEmpty() ? Stream.<String>empty() : ask("check " + files))
-                        .map(line -> line.split(" ", 2))
-                        .filter(words -> words.length == 2)
-                        .collect(
-                                Collectors.groupingBy(
-                                        words -> words[0],
-                                        Collectors.mapping(
-                                                words -> words[1], Collectors.toList())));
-        var results = new ArrayList<CheckResult>();
-        for (Guest guest : guests) {
-            String file = guest.definition().orElse("");
-            for (String finding : findings.getOrDefault(file, List.of("unchecked " + file)))
-                result(guest, finding).filter(it -> matters(it, guest)).ifPresent(results::add);
-        }
-        return List.copyOf(results);
-    }
-
-    private static Optional<CheckResult> result(Guest guest, String finding) {
-        String[] words = (finding + " ").split(" ", 2);
-        return words[0].equals("unchecked")
-                ? Optional.of(
+        var results =
+                new ArrayList<>(
+                        ask("check " + token + " " + vms)
+                                .flatMap(it -> CheckLines.parse(it).stream())
+                                .toList());
+        Set<String> answered =
+                results.stream().map(CheckResult::resource).collect(Collectors.toSet());
+        for (Guest guest : guests)
+            if (!answered.contains(guest.resource()))
+                results.add(
                         CheckResult.Unchecked.of(
                                 guest.resource(),
                                 Reason.FILES,
                                 "'%s' can't be read, or has an unusual name"
-                                        .formatted(words[1].strip())))
-                : CheckReport.result(guest.resource(), finding);
-    }
-
-    /// With `--copy-storage-all` libvirt creates the disks on the target.
-    private static boolean matters(CheckResult result, Guest guest) {
-        boolean copiesDisks =
-                guest.parameters().getOrDefault("migrate_options", "").contains("--copy-storage");
-        return !(copiesDisks
-                && result instanceof CheckResult.Lacks(_, var kind, _)
-                && kind == MigrationProblem.Kind.FILE_MISSING);
+                                        .formatted(guest.definition().orElse(""))));
+        return List.copyOf(results);
     }
 
     private Stream<String> ask(String request) throws IOException {
-        return helper.run("systole-migration.socket", request).lines();
+        return helper.run(RootHelper.SOCKET, request).lines();
     }
 }

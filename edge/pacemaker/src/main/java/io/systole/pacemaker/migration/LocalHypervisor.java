@@ -15,8 +15,8 @@ import java.util.concurrent.TimeUnit;
 
 /// libvirt and Xen on this host. Xen reports neither progress nor pauses, and needs no steering: `xl` stops after five rounds.
 public final class LocalHypervisor implements Hypervisor {
-    /// `migration-helper`, which also checks VMs before a migration.
-    public static final RootHelper HELPER = RootHelper.at("/run/systole-migration.sock");
+    /// It also checks the VMs, and keeps their definitions current.
+    public static final RootHelper HELPER = RootHelper.at("/run/systole-helper.sock");
 
     /// One guest in its final pause must not hold up the others.
     private static final Duration PATIENCE = Duration.ofMillis(700);
@@ -65,10 +65,10 @@ public final class LocalHypervisor implements Hypervisor {
 
     private Reply send(String request) {
         try {
-            helper.run("systole-migration.socket", request);
+            helper.run(RootHelper.SOCKET, request);
             return new Accepted();
         } catch (SocketException unreachable) {
-            return new Refused("systole-migration.socket does not answer");
+            return new Refused(RootHelper.SOCKET + " does not answer");
         } catch (IOException refused) {
             return new Refused(String.valueOf(refused.getMessage()));
         }

@@ -5,6 +5,7 @@ import io.systole.control.edit.CibDocument;
 import io.systole.control.migration.CheckResult;
 import io.systole.control.migration.HostAnswer;
 import io.systole.control.migration.Preflight;
+import io.systole.control.migration.VmFindings;
 import io.systole.control.report.HostChecks;
 import io.systole.model.NodeName;
 import io.systole.pacemaker.handover.Handover;
@@ -76,7 +77,8 @@ public final class ReportedChecks {
                 schedulers,
                 LoadReporter.reports(tools, document),
                 Preflight.missed(answers),
-                Preflight.autostarts(results));
+                Preflight.autostarts(results),
+                VmFindings.reported(results, document));
     }
 
     private HostAnswer answer(HostReport reported, Request request) {
@@ -146,5 +148,20 @@ public final class ReportedChecks {
 
     private static String error(ToolException failure) {
         return String.valueOf(failure.getMessage()).replaceFirst("\\.$", "");
+    }
+
+    /// Whether the hosts report one checksum for a VM's definition. False if that is not known.
+    public boolean areCopiesEqual(String vm, Element document) {
+        try {
+            return reports(document).values().stream()
+                            .flatMap(it -> it.report().results().stream())
+                            .filter(it ->
+                                    it instanceof CheckResult.Defined && it.resource().equals(vm))
+                            .distinct()
+                            .count()
+                    == 1;
+        } catch (ToolException unknown) {
+            return false;
+        }
     }
 }

@@ -71,6 +71,13 @@ public final class PacemakerTools {
                 .adding(xml("cibadmin", "--query", "--local", "--scope", "configuration"));
     }
 
+    /// The same with the attributes of the document, by which it is interpreted.
+    public Element withoutStatus() throws ToolException {
+        return xml("cibadmin", "--query", "--local", "--xpath", "/cib", "--no-children")
+                .withChildren(configured().children())
+                .adding(Element.of("status"));
+    }
+
     /// Of this host's CIB. It is quick at any size.
     public CibVersion version() throws ToolException {
         return CibVersion.of(

@@ -7,10 +7,13 @@ import java.net.UnixDomainSocketAddress;
 import java.nio.channels.Channels;
 import java.nio.channels.SocketChannel;
 
-/// A script of the package that systemd runs as root for each connection to its socket. systemd ends one that hangs.
+/// A program of the package that runs as root behind a socket. It answers one request on each connection, within a minute.
 @FunctionalInterface
 public interface RootHelper {
-    /// Takes a request of one line, and returns all that the script writes.
+    /// The unit of the helper for definitions and migrations.
+    String SOCKET = "systole-helper.socket";
+
+    /// Takes a request of one line, and returns the answer.
     String ask(String request) throws IOException;
 
     static RootHelper at(String socketFile) {
@@ -24,7 +27,7 @@ public interface RootHelper {
 
     /// Returns the answer if its last line is "ok".
     ///
-    /// @param program what the script runs, for the message if it says nothing
+    /// @param program what the helper runs, for the message if it says nothing
     /// @throws IOException with the last line otherwise
     default String run(String program, String request) throws IOException {
         String answer = ask(request).strip();

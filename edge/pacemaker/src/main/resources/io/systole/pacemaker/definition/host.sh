@@ -4,8 +4,11 @@
 export LC_ALL=C PATH="$PATH:/usr/local/sbin:/usr/sbin:/sbin"
 xen=${XEN_CONFIG_DIR:-/etc/xen}
 
+uri=qemu:///system own=${LIBVIRT_CONFIG_DIR:-/etc/libvirt/qemu}
+if grep -qs control_d /proc/xen/capabilities; then uri=xen:///system own=/etc/libvirt/libxl; fi
+
 libvirt() {
-    virsh --quiet --connect qemu:///system "$@" </dev/null
+    virsh --quiet --connect "$uri" "$@" </dev/null
 }
 
 list_libvirt() { # FACT OPTION..
@@ -20,19 +23,13 @@ list_xen() {
     printf '%s\n' "$names" | awk 'NR > 1 && $2 != 0 { print "XEN_RUNNING\t" $1 }'
 }
 
-list_files() { # FACT; reads paths
-    awk -v fact="$1" '{
-        name = ""
-        while (name == "" && (getline line <$0) > 0)
-            if (line ~ /<name>.*<\/name>/) { name = line; sub(/<\/name>.*/, "", name); sub(/.*<name>/, "", name) }
-            else if (line ~ /^[ \t]*name[ \t]*=[ \t]*["\047]/) { split(line, quoted, /["\047]/); name = quoted[2] }
-        close($0)
-        if (name != "") print fact "\t" name "\t" $0
-    }'
-}
-
-files() { # PATH..
-    for file; do [ ! -f "$file" ] || printf '%s\n' "$file"; done
+list_files() { # FACT PATH..
+    fact=$1
+    shift
+    for file; do
+        case $file in *.previous) continue ;; esac
+        [ ! -f "$file" ] || printf '%s\t\t%s\t%s\n' "$fact" "$file" "$(head -c 65536 -- "$file" | base64 -w 0)"
+    done
 }
 
 # A host may have the tools of both hypervisors, and run one of them.
@@ -48,9 +45,9 @@ LIST() {
         list_xen && answered=yes
     fi
     [ "$installed" = "$answered" ] || return 1
-    files "$xen"/*.cfg "$xen"/vm/* "$xen"/auto/* | list_files XEN_FILE
-    files "$xen"/auto/* | list_files AUTOSTART
-    while IFS= read -r file; do files "$file"; done | list_files NAMED
+    list_files XEN_FILE "$xen"/*.cfg "$xen"/vm/* "$xen"/auto/*
+    list_files AUTOSTART "$xen"/auto/*
+    while IFS= read -r named; do list_files NAMED "$named"; done
 }
 
 DUMP() {
@@ -66,11 +63,30 @@ READ() {
     cat -- "$1"
 }
 
+digest() { # FILE; empty if it is missing
+    [ ! -e "$1" ] || { sum=$(sha256sum <"$1") && printf %s "${sum%% *}"; }
+}
+
+versions_file() { # FILE
+    printf %s "${1%/*}/.${1##*/}.versions"
+}
+
+READ_COPY() {
+    [ -e "$1" ] || return 3
+    cp -p -- "$1" "$work/copy" && stat -c %Y "$work/copy" || return 1
+    printf '%s\n%s\n' "$(digest "$work/copy")" "$(head -n 1 -- "$(versions_file "$1")" 2>/dev/null)"
+    cat "$work/copy"
+}
+
 LOCATE() {
     path=$1
     case $path in /*) ;; *) path=$(libvirt vol-path --pool "${1%%/*}" --vol "${1#*/}") || return 3 ;; esac
     case $path in /*) ;; *) echo "network $1" && return ;; esac
-    if [ -b "$path" ]; then printf 'block %s\n' "$path" && return; fi
+    if [ -b "$path" ]; then
+        printf 'block %s\n' "$(realpath -- "$path")"
+        find -L /dev/mapper /dev/drbd/by-res /dev/disk/by-path -samefile "$path" 2>/dev/null
+        return 0
+    fi
     path=$(realpath -m -- "$path") || return 1
     parent=$path
     until [ -e "$parent" ]; do parent=$(dirname -- "$parent"); done
@@ -92,15 +108,51 @@ VALIDATE() {
     fi
 }
 
-# A new file is for root alone, because it may hold passwords. An existing one keeps its owner and mode.
+# A new file is for root alone, because it may hold passwords. An existing one keeps its owner and mode. The list of versions is replaced
+# first, so that it has the content of the file at any moment.
 WRITE() {
+    IFS= read -r expected && IFS= read -r versions || return 1
     file=$(realpath -m -- "$1") && mkdir -p -- "${file%/*}" && new=$(mktemp "${file%/*}/.systole.XXXXXX") || return 1
-    trap 'rm -f -- "$new"' EXIT
+    trap 'rm -f -- "$new" "$new.versions"' EXIT
+    # One writer at a time, where the file system allows that.
+    exec 9<"${file%/*}"
+    flock -w 20 9 2>/dev/null
     if [ -e "$file" ]; then cp -p -- "$file" "$new" || return 1; fi
-    cat >"$new" && sync -- "$new" || return 1
+    cat >"$new" && (umask 077 && printf '%s\n' "$versions" >"$new.versions") && sync -- "$new" "$new.versions" || return 1
+    if ! cmp -s -- "$new" "$file" && [ "$(digest "$file")" != "$expected" ]; then
+        echo "$1 has changed meanwhile" >&2
+        return 1
+    fi
+    mv -f -- "$new.versions" "$(versions_file "$1")" || return 1
     if cmp -s -- "$new" "$file"; then return; fi
     if [ -e "$file" ]; then cp -p -- "$file" "$file.previous" || return 1; fi
-    mv -f -- "$new" "$file"
+    mv -f -- "$new" "$file" && sync -- "${file%/*}"
+}
+
+SAVE_STATE() {
+    /usr/lib/systole/helper save-state
+}
+
+ACTIVATE_HOOK() {
+    pkill -HUP -x 'libvirtd|virtqemud' || true
+}
+
+# Fails if libvirt has no definition of its own. Its first one stays beside it, under a name that libvirt ignores.
+keep_own() { # DOMAIN
+    [ -e "$own/$1.xml" ] && { [ -e "$own/$1.xml.before-systole" ] || cp -p -- "$own/$1.xml" "$own/$1.xml.before-systole"; }
+}
+
+REDEFINE() {
+    keep_own "$1" || return 0
+    cat >"$work/domain.xml" && libvirt define "$work/domain.xml"
+}
+
+# libvirt would forget the snapshots and checkpoints of a transient domain when that stops.
+UNDEFINE() {
+    keep_own "$1" || return 0
+    [ -z "$(libvirt snapshot-list --name --domain "$1" 2>/dev/null)$(libvirt checkpoint-list --name --domain "$1" 2>/dev/null)" ] || return 0
+    libvirt list --name --all --with-managed-save | grep -qxF -- "$1" && return 0
+    case $uri in qemu*) libvirt undefine --keep-nvram --domain "$1" ;; *) libvirt undefine --domain "$1" ;; esac || [ ! -e "$own/$1.xml" ]
 }
 
 # The subject is a libvirt domain, or a file in /etc/xen/auto.

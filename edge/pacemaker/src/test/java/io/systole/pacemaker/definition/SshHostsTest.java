@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.systole.control.definition.DefinitionCopy;
 import io.systole.control.definition.DomainHosts.Call;
 import io.systole.control.definition.DomainHosts.Outcome;
 import io.systole.control.definition.DomainHosts.Reply;
@@ -14,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -24,6 +26,29 @@ class SshHostsTest {
     private List<Reply> ask(String shell, Call... calls) {
         return new SshHosts(_ -> List.of("sh", "-c", "cd \"$0\" && " + shell, directory.toString()))
                 .ask(new NodeName("kvm1"), List.of(calls));
+    }
+
+    private static Call write(Object file, String text, Optional<DefinitionCopy> former) {
+        return DefinitionCopy.next(text, former.stream().flatMap(it -> it.versions().stream()))
+                .write(file.toString(), former);
+    }
+
+    private Optional<DefinitionCopy> read(Path file) {
+        return DefinitionCopy.of(ask("sh", new Call(Verb.READ_COPY, file.toString())).getFirst());
+    }
+
+    @Test
+    void aFileThatHasChangedSinceItWasReadIsNotOverwritten() throws IOException {
+        Path file = directory.resolve("db.xml");
+        ask("sh", write(file, "first", Optional.empty()));
+        Optional<DefinitionCopy> first = read(file);
+        assertEquals(1, first.orElseThrow().version().orElseThrow().number());
+        Files.writeString(file, "by hand");
+        assertEquals(Optional.empty(), read(file).orElseThrow().version());
+        for (Call late :
+                List.of(write(file, "second", first), write(file, "second", Optional.empty())))
+            assertEquals(Outcome.FAILED, ask("sh", late).getFirst().outcome());
+        assertEquals("by hand", Files.readString(file));
     }
 
     private static String mode(Path file) throws IOException {
@@ -45,7 +70,7 @@ class SshHostsTest {
                 ask(
                         "echo banner; sh",
                         new Call(Verb.READ, file),
-                        new Call(Verb.WRITE, file, text),
+                        write(file, text, Optional.empty()),
                         new Call(Verb.READ, file));
         assertEquals(
                 List.of(
@@ -62,19 +87,19 @@ class SshHostsTest {
         Path file = Files.writeString(directory.resolve("db.xml"), "old");
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-r-----"));
         Path link = Files.createSymbolicLink(directory.resolve("link"), file);
-        var write = new Call(Verb.WRITE, link.toString(), "new");
+        var write = write(link, "new", read(link));
         ask("sh", write, write);
         assertEquals("new", Files.readString(file));
         assertEquals("rw-r-----", mode(file));
         assertEquals("old", Files.readString(directory.resolve("db.xml.previous")));
         try (var files = Files.list(directory)) {
-            assertEquals(3, files.count());
+            assertEquals(4, files.count(), "also the list of versions");
         }
     }
 
     @Test
     void anInputThatIsCutOffWritesNothing() throws IOException {
-        var write = new Call(Verb.WRITE, directory + "/db.xml", "x".repeat(300));
+        var write = write(directory + "/db.xml", "x".repeat(300), Optional.empty());
         int length = SshHosts.input(List.of(write)).length();
         for (int missing : new int[] {2, 6, 47, 207})
             assertEquals(

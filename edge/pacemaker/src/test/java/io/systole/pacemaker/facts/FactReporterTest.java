@@ -15,12 +15,17 @@ import io.systole.model.NodeName;
 import io.systole.model.Policy;
 import io.systole.pacemaker.tools.Programs;
 import io.systole.pacemaker.xen.Xl;
+import java.io.IOException;
 import java.io.StringReader;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /// What kvm2 publishes about `web`, which the cluster has on kvm1. Its domain is `www`.
 class FactReporterTest implements TaskStatus {
@@ -54,7 +59,25 @@ class FactReporterTest implements TaskStatus {
     private String inCib = "";
     private Element document = parse(running.replace("FACTS", ""));
     private Programs.Result virsh = new Programs.Result(0, "/", "");
-    private FactReporter reporter = start();
+    private FactReporter reporter;
+    private int virshCalls;
+
+    @TempDir private Path root;
+
+    @BeforeEach
+    void startWithAGuest() throws IOException {
+        Files.createFile(
+                Files.createDirectories(root.resolve("run/libvirt/qemu")).resolve("www.xml"));
+        reporter = start();
+    }
+
+    @Test
+    void aLibvirtWithoutGuestsIsNotAskedBecauseThatWouldStartIt() throws IOException {
+        Files.delete(root.resolve("run/libvirt/qemu/www.xml"));
+        check(DEFINED);
+        pass(120);
+        assertEquals(0, virshCalls);
+    }
 
     @Test
     void aHealthyHostWritesNothing() {
@@ -136,11 +159,20 @@ class FactReporterTest implements TaskStatus {
 
     private FactReporter start() {
         return new FactReporter(
-                KVM2, (_, command) -> run(command), new Xl(_ -> ""), this::snapshot, this, _ -> {});
+                KVM2,
+                (_, command) -> run(command),
+                new Xl(_ -> ""),
+                root,
+                this::snapshot,
+                this,
+                _ -> {});
     }
 
     private Programs.Result run(List<String> command) {
-        if (command.getFirst().equals("virsh")) return virsh;
+        if (command.getFirst().equals("virsh")) {
+            virshCalls++;
+            return virsh;
+        }
         writes.add(command.getLast());
         if (command.contains("--update")) setInCib(command.getLast());
         if (command.contains("--delete")) setInCib("");

@@ -23,6 +23,7 @@ import io.systole.pacemaker.xen.Xl;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -80,7 +81,7 @@ class CheckRunnerTest {
     private static RootHelper answering(String file, String connection) {
         return request -> {
             assertFalse(request.contains("my.cnf") || request.contains(" db "), request);
-            return (request.startsWith("check") ? "/etc/web.xml " + file : connection) + "\nok";
+            return (request.startsWith("check") ? "web " + file : connection) + "\nok";
         };
     }
 
@@ -127,6 +128,7 @@ class CheckRunnerTest {
                         new NodeName(host),
                         programs(host),
                         new Xl(helper),
+                        Path.of("/"),
                         this::snapshot,
                         status,
                         log::add);
@@ -136,6 +138,7 @@ class CheckRunnerTest {
                         tools(host),
                         helper,
                         facts,
+                        List::of,
                         this::snapshot,
                         status,
                         log::add);
@@ -210,7 +213,8 @@ class CheckRunnerTest {
         assertTrue(
                 firstReport
                         .join()
-                        .endsWith("|web defines 1 www|* unchecked connection-pending kvm2"),
+                        .endsWith(
+                                "|web defines 1 www|web found unmanaged|* unchecked connection-pending kvm2"),
                 firstReport::join);
         assertEquals(
                 List.of(MissedCheck.Reason.NO_REPORT),

@@ -33,7 +33,8 @@ class DomainNamesTest {
     @Test
     void theXmlComesFirst() throws IOException {
         Path file =
-                Files.writeString(directory.resolve("a.xml"), "<domain><name>new</name></domain>");
+                Files.writeString(
+                        directory.resolve("a.xml"), "<domain>\n<name>new</name>\n</domain>");
         assertEquals(new Name.Known("new"), names.of("web", file));
     }
 

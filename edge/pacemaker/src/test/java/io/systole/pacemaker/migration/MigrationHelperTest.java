@@ -4,6 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.systole.control.definition.DefinitionChecksum;
+import io.systole.pacemaker.definition.SshHosts;
+import io.systole.pacemaker.helper.HelperService;
+import io.systole.pacemaker.tools.Programs;
 import io.systole.scheduler.observe.RunningMigration;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -11,13 +15,14 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-/// The root helper. Real hosts test it with libvirt and Pacemaker's tools.
+/// The root helper's checks, and its part in migrations. Real hosts test it with libvirt and Pacemaker's tools.
 @EnabledOnOs(OS.LINUX)
 class MigrationHelperTest {
     private static final String XML =
@@ -58,9 +63,14 @@ class MigrationHelperTest {
     void install() throws IOException {
         host = new StandIns(directory);
         config = host.file("web.xml", XML);
-        host.program("cibadmin", "cat %s/resources".formatted(directory));
-        host.program("crm_resource", "exit 102");
-        host.program("crm_node", "echo 1 kvm1 member; echo 2 kvm2.lan member; echo 3 kvm3 lost");
+        host.program(
+                "cibadmin",
+                "case \"$*\" in *--no-children*) echo \"<cib validate-with='pacemaker-3.9'/>\" ;; *) cat %s/resources ;; esac"
+                        .formatted(directory));
+        host.program(
+                "crm_node",
+                "[ $1 = --name ] && echo kvm1 && exit; echo 1 kvm1 member; echo 2 kvm2.lan member; echo 3 kvm3 lost");
+        host.file("proc/self/mounts", "none / nfs4 rw 0 0");
         host.program("pgrep", "exit 1");
         host.program("ssh", "exit 255");
         virsh("*domjobinfo*) echo 'Operation: Outgoing migration' ;;");
@@ -90,59 +100,87 @@ class MigrationHelperTest {
         host.file(
                 "resources",
                 """
+                <configuration>
+                <nodes><node id="1" uname="kvm1"/><node id="2" uname="kvm2.lan"/><node id="3" uname="kvm3"/></nodes>
                 <resources>
-                  <primitive id="web" class="ocf" type="%s">
+                  <primitive id="web" class="ocf" provider="heartbeat" type="%s">
                     <instance_attributes id="p">
                       <nvpair id="c" value="%s" name="%s"/>
                       %s
                     </instance_attributes>
                   </primitive>
-                </resources>
+                </resources></configuration>
                 """
                         .formatted(
                                 agent, config, agent.equals("Xen") ? "xmfile" : "config", pairs));
     }
 
-    private List<String> ask(String request) throws Exception {
-        return ask("sh", request);
-    }
-
-    private List<String> ask(String shell, String request) throws Exception {
-        return host.run(shell, "migration-helper", request, Map.of()).stream()
-                .map(it -> it.replace(config + " ", ""))
+    private List<String> ask(String request) {
+        Programs programs =
+                (limit, command) ->
+                        Programs.ofThisHost()
+                                .run(
+                                        limit,
+                                        Stream.concat(
+                                                        Stream.of(
+                                                                "env",
+                                                                "PATH="
+                                                                        + directory
+                                                                        + ":"
+                                                                        + System.getenv("PATH")),
+                                                        command.stream())
+                                                .toList());
+        return new HelperService(
+                        programs,
+                        directory,
+                        StandIns.SCRIPTS.resolve("migration-helper"),
+                        _ -> new SshHosts(_ -> List.of("false")))
+                .ask(request)
+                .lines()
+                .map(it -> it.replaceFirst("^web (?!is )", ""))
                 .toList();
     }
 
-    /// With each shell and awk that is installed.
-    private void assertFinds(String... findings) throws Exception {
-        for (String awk : List.of("awk", "mawk", "gawk"))
-            for (String shell : List.of("sh", "dash", "bash")) {
-                if (!Files.exists(Path.of("/usr/bin", awk))
-                        || !Files.exists(Path.of("/bin", shell))) continue;
-                host.program("awk", "exec /usr/bin/%s \"$@\"".formatted(awk));
-                assertEquals(
-                        String.join("\n", findings) + "\nok\n0",
-                        String.join("\n", ask(shell, "check /etc/hostname " + config)),
-                        shell + " and " + awk);
-            }
+    private void assertFinds(String... findings) {
+        assertEquals(
+                String.join("\n", findings) + "\nok",
+                String.join("\n", ask("check 0 /etc/hostname web")));
     }
 
-    /// The checksums here and below are those that commit efea6f85 reports.
+    /// The checksums are those that commit efea6f85 reports.
+    @Test
+    void hostsOfAllReleasesAgreeOnTheChecksum() {
+        assertEquals("3815990430", DefinitionChecksum.of(XML));
+        assertEquals("3626423023", DefinitionChecksum.of(XEN));
+    }
+
     @Test
     void theDisksAndBridgesOfALibvirtGuestAreChecked() throws Exception {
+        String valid = XML.replace("<devices>", "<memory>1024</memory><devices>");
+        host.file("web.xml", valid);
         assertFinds(
-                "defines 3815990430 www",
+                "defines " + DefinitionChecksum.of(valid) + " www",
                 "file-missing /gone/a b.img",
-                "unchecked /gone/a&amp;b",
+                "file-missing /gone/a&b",
                 "bridge-missing gonebr0");
     }
 
     @Test
+    void anInvalidDefinitionStillHasItsNameAndIsNotTakenForChecked() {
+        assertFinds(
+                "defines 3815990430 www",
+                "unchecked files - "
+                        + config
+                        + ":1: <memory> needs a number, and a unit such as MiB");
+    }
+
+    @Test
     void theDisksAndBridgesOfAXenGuestAreChecked() throws Exception {
-        host.file("web.xml", XEN);
+        String valid = XEN + "memory = 64\n";
+        host.file("web.xml", valid);
         configure("Xen");
         assertFinds(
-                "defines 3626423023 www",
+                "defines " + DefinitionChecksum.of(valid) + " www",
                 "file-missing /gone/a",
                 "file-missing /gone/b",
                 "file-missing /gone/c",
@@ -155,76 +193,95 @@ class MigrationHelperTest {
         assertFinds("definition-missing " + config);
     }
 
+    @Test
+    void whatLibvirtKeepsBesideARunningGuestIsFound() throws Exception {
+        host.file(
+                "web.xml",
+                "<domain>\n<name>www</name>\n<memory>1</memory><devices><hostdev type='pci'/></devices></domain>");
+        host.file("var/lib/libvirt/qemu/save/www.save", "");
+        host.file("var/lib/libvirt/qemu/snapshot/www/1.xml", "");
+        host.file("run/systemd/units/invocation:libvirt-guests.service", "");
+        assertEquals(
+                List.of(
+                        "* found guest-service libvirt-guests",
+                        "found saved-image www",
+                        "found snapshots www",
+                        "found cannot-migrate uses a device of its host (<hostdev type='pci'>), which prevents live migration"),
+                ask("check 0 +web").stream().filter(it -> it.contains("found")).toList());
+    }
+
     private List<String> bridge(String name) throws Exception {
-        host.file("web.xml", "<interface><source bridge='%s'/></interface>".formatted(name));
-        return ask("bash", "check " + config).stream().filter(it -> it.contains(name)).toList();
+        host.file(
+                "web.xml",
+                "<domain>\n<name>www</name>\n<memory>1</memory><devices><interface><source bridge='%s'/></interface></devices></domain>"
+                        .formatted(name));
+        return ask("check 0 web").stream()
+                .filter(it -> it.contains(name))
+                .map(it -> it.replaceFirst(" files - [^']*'([^']*)'.*", " $1"))
+                .toList();
     }
 
     @Test
     void aLinuxBridgeMustBeUpAndHaveAnUplink() throws Exception {
-        host.file("net/br0/flags", "0x1003\n");
-        host.file("net/br0/brif/vnet0", "");
+        host.file("sys/class/net/br0/flags", "0x1003\n");
+        host.file("sys/class/net/br0/brif/vnet0", "");
         assertEquals(List.of("bridge-down br0"), bridge("br0"));
-        host.file("net/br0/brif/eth0", "");
+        host.file("sys/class/net/br0/brif/eth0", "");
         assertEquals(List.of(), bridge("br0"));
-        host.file("net/br0/flags", "0x1002\n");
+        host.file("sys/class/net/br0/flags", "0x1002\n");
         assertEquals(List.of("bridge-down br0"), bridge("br0"));
     }
 
     @Test
     void aBridgeOfOpenVswitchMayBeDown() throws Exception {
-        host.file("net/ovs0/flags", "0x1002\n");
+        host.file("sys/class/net/ovs0/flags", "0x1002\n");
         assertEquals(List.of(), bridge("ovs0"));
     }
 
     @Test
     void neitherTheNameNorTheFlagsOfABridgeAreTrusted() throws Exception {
-        for (String bridge : List.of("net/br0", "outside")) {
+        for (String bridge : List.of("sys/class/net/br0", "sys/class/outside")) {
             host.file(bridge + "/flags", "first[$(touch %s/evaluated)]\n".formatted(directory));
             host.file(bridge + "/brif/eth0", "");
         }
         assertEquals(List.of("unchecked br0"), bridge("br0"));
         assertFalse(Files.exists(directory.resolve("evaluated")));
-        host.file("outside/flags", "0x1003\n");
+        host.file("sys/class/outside/flags", "0x1003\n");
         assertEquals(List.of("unchecked ../outside"), bridge("../outside"));
     }
 
     @Test
     void aDatabaseWithAParameterConfigIsNoVm() throws Exception {
         configure("mysql");
-        assertEquals(List.of("ok", "0"), ask("check " + config));
-        assertEquals(List.of("web is not a VM of this cluster", "1"), ask("abort web"));
+        assertEquals(List.of("ok"), ask("check 0 web"));
+        assertEquals(List.of("web is not a VM of this cluster"), ask("abort web"));
     }
 
     @Test
-    void aTemplateGivesTheAgentAndPacemakerItsParameters() throws Exception {
+    void aTemplateGivesTheAgent() throws Exception {
         host.file(
                 "resources",
                 """
+                <configuration><nodes><node id="1" uname="kvm1"/></nodes><resources>
                 <primitive id="web" template="vm">
                   <instance_attributes id="p">
                     <nvpair id="c" name="config" value="%s"/>
                   </instance_attributes>
                 </primitive>
-                <template id="vm" class="ocf" type="VirtualDomain"/>
+                <template id="vm" class="ocf" provider="heartbeat" type="VirtualDomain"/>
+                </resources></configuration>
                 """
                         .formatted(config));
-        assertTrue(ask("check " + config).getFirst().startsWith("defines "));
-        assertEquals(
-                List.of("crm_resource can't read the parameter hypervisor of web", "1"),
-                ask("abort web"));
-        host.program("crm_resource", "[ $4 != config ] || echo " + config);
-        assertEquals(List.of("ok", "0"), ask("abort web"));
+        assertTrue(ask("check 0 web").getFirst().startsWith("defines "));
+        assertEquals(List.of("ok"), ask("abort web"));
     }
 
     @Test
     void aToolThatFailsIsNamed() throws Exception {
         virsh("*) echo 'error: no socket' >&2; exit 1 ;;");
-        assertEquals(List.of("libvirt can't be asked: error: no socket", "1"), ask("abort web"));
+        assertEquals(List.of("libvirt can't be asked: error: no socket"), ask("abort web"));
         host.program("cibadmin", "exit 102");
-        assertEquals(
-                List.of("cibadmin can't read the resources of the cluster", "1"),
-                ask("check " + config));
+        assertTrue(ask("check 0 web").getFirst().startsWith("No cluster answers"));
     }
 
     @Test
@@ -250,7 +307,7 @@ class MigrationHelperTest {
 
     private void assertConnects(String uri, String... parameters) throws Exception {
         configure("VirtualDomain", parameters);
-        assertEquals(List.of("reachable kvm2.lan", "ok", "0"), ask("connect web kvm2.lan"));
+        assertEquals(List.of("reachable kvm2.lan", "ok"), ask("connect web kvm2.lan"));
         assertEquals("--readonly --connect " + uri + " hostname\n", calls());
     }
 
@@ -294,7 +351,6 @@ class MigrationHelperTest {
         virsh("*kvm1*) exec sleep 60 ;; *) echo 'error: refused'; exit 1 ;;");
         assertEquals(
                 List.of(
-                        "0",
                         "ok",
                         "unreachable kvm3 error: refused",
                         "untested kvm1 no answer within 3 s"),
@@ -310,7 +366,7 @@ class MigrationHelperTest {
         virsh(
                 "*domjobinfo*) grep -q domjobabort %s/calls && echo 'Job type: None' || echo 'Operation: Outgoing migration' ;; *domstate*) echo %s ;;"
                         .formatted(directory, state));
-        assertEquals(List.of("ok", "0"), ask("abort web"));
+        assertEquals(List.of("ok"), ask("abort web"));
         assertTrue(calls().contains("domjobabort"));
         waiting.getOutputStream().close();
         assertTrue(waiting.waitFor(1, TimeUnit.MINUTES));
@@ -332,7 +388,7 @@ class MigrationHelperTest {
                 "pgrep",
                 "case \"$*\" in *'-u 0 '* | *-P*) exit 1 ;; *) echo 99999999 xl migrate www kvm2 ;; esac");
         host.program("xl", "echo domains");
-        assertEquals(List.of("xl is not sending www", "1"), ask("abort web"));
+        assertEquals(List.of("xl is not sending www"), ask("abort web"));
         assertEquals(
                 List.of("--", "domains", "--", "ok", "0"),
                 host.run("sh", "xen-domains", "list", Map.of()));

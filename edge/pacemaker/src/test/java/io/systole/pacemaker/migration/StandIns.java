@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/// Runs the package's scripts with stand-ins for the programs that they call, and with `net` in the directory for `/sys/class/net`.
+/// Runs the package's scripts with stand-ins for the programs that they call.
 record StandIns(Path folder) {
     static final Path SCRIPTS =
             Path.of(System.getProperty("systole.home"), "app/packages/src/main/systole");
@@ -30,8 +30,7 @@ record StandIns(Path folder) {
             throws IOException, InterruptedException {
         String text =
                 Files.readString(SCRIPTS.resolve(script))
-                        .replace("/usr/lib/systole/helper", folder + "/helper")
-                        .replace("/sys/class/net", folder + "/net");
+                        .replace("/usr/lib/systole/helper", folder + "/helper");
         var builder =
                 new ProcessBuilder(shell, file("script", text).toString())
                         .redirectErrorStream(true)

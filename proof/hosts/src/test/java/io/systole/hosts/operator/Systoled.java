@@ -2,8 +2,10 @@ package io.systole.hosts.operator;
 
 import static io.systole.hosts.cluster.Await.until;
 
+import io.systole.control.definition.StateCopy;
 import io.systole.hosts.machine.Command;
 import io.systole.hosts.machine.Host;
+import io.systole.operator.helper.HelperMain;
 import io.systole.operator.signin.PasswordCheck;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -13,7 +15,7 @@ import java.util.List;
 public final class Systoled implements AutoCloseable {
     private static final String PASSWORD_CHECK = "/run/systole-check-password.sock";
     private static final String XEN = "/run/systole-xen.sock";
-    private static final String MIGRATION = "/run/systole-migration.sock";
+    private static final String HELPER = "/run/systole-helper.sock";
     private static final String LOG = "/var/log/systoled.log";
 
     private final Host host;
@@ -50,8 +52,44 @@ public final class Systoled implements AutoCloseable {
         HostJava java = HostJava.on(host);
         serve(host, PASSWORD_CHECK, java.program(PasswordCheck.class));
         serveScript(host, XEN, "xen-domains");
-        serveScript(host, MIGRATION, "migration-helper");
+        installHelper(host, java);
+        // It ends when it is not used.
+        host.start(
+                "bash",
+                "-c",
+                "while :; do rm -f %1$s; (until chown hacluster %1$s; do sleep 0.05; done) & systemd-socket-activate --inetd --listen=%1$s /usr/lib/systole/helper serve; done 2>>/var/log/systole-helper.log"
+                        .formatted(HELPER));
+        until(HELPER + " is there", () -> host.attempt("chown hacluster " + HELPER).succeeded());
         return new Systoled(host, java);
+    }
+
+    /// The root helper with its scripts and libvirt's hook, where the package has them.
+    public static void installHelper(Host host) {
+        installHelper(host, HostJava.on(host));
+    }
+
+    private static void installHelper(Host host, HostJava java) {
+        host.run("mkdir -p /usr/lib/systole /etc/libvirt/hooks/qemu.d");
+        for (String name : List.of("migration-helper", "libvirt-hook"))
+            host.receive(
+                    Path.of(
+                            System.getProperty("systole.home"),
+                            "app/packages/src/main/systole",
+                            name),
+                    "/usr/lib/systole/" + name);
+        host.write(
+                "/usr/lib/systole/helper",
+                "#!/bin/sh\nexec %s \"$@\"\n"
+                        .formatted(String.join(" ", java.program(HelperMain.class))));
+        host.run(
+                "chmod +x /usr/lib/systole/helper; ln -sf /usr/lib/systole/libvirt-hook "
+                        + StateCopy.HOOK);
+    }
+
+    /// A command line that sends a request to the root helper, as `systoled` does.
+    public static String asking(String request) {
+        return "python3 -IS -c 'import socket, sys; s = socket.socket(socket.AF_UNIX); s.connect(sys.argv[1]); s.sendall(sys.argv[2].encode() + bytes([10])); print(s.makefile().read())' %s \"%s\""
+                .formatted(HELPER, request);
     }
 
     private static void serveScript(Host host, String socket, String name) {

@@ -19,7 +19,9 @@ final class Round {
     private static final int SECONDS = 25;
 
     private static final String ABORT_ALL =
-            "pgrep -af '[x]l migrate ' | awk '{ print $(NF - 1) }' | while read -r vm; do echo abort $vm | sh /opt/migration-helper; done";
+            "pgrep -af '[x]l migrate ' | awk '{ print $(NF - 1) }' | while read -r vm; do "
+                    + Systoled.asking("abort $vm")
+                    + "; done";
 
     /// @param after    time since the beginning of the round
     /// @param injected whether it is a failure, not a change by the administrator

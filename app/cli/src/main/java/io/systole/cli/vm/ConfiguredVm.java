@@ -1,0 +1,110 @@
+package io.systole.cli.vm;
+
+import io.systole.cib.document.Element;
+import io.systole.cli.command.ExitCodes;
+import io.systole.cli.command.Failure;
+import io.systole.control.definition.CopyChoice;
+import io.systole.control.definition.Definition;
+import io.systole.control.definition.Definition.Kind;
+import io.systole.control.definition.DefinitionCopy;
+import io.systole.control.definition.DomainHosts;
+import io.systole.control.definition.DomainHosts.Call;
+import io.systole.control.definition.DomainHosts.Verb;
+import io.systole.control.edit.ActiveOnHost;
+import io.systole.control.edit.DefinitionNotes;
+import io.systole.control.edit.EditedDefinitions;
+import io.systole.control.migration.Hypervisor.Guest;
+import io.systole.model.NodeName;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.stream.Stream;
+
+/// A VM of the cluster whose definition is edited or copied.
+///
+/// @param host  where it runs
+/// @param home  that host, or else this one
+/// @param notes without edits that a start has applied
+record ConfiguredVm(Guest guest, Optional<NodeName> host, NodeName home, DefinitionNotes notes) {
+    /// @param names empty for all
+    static List<ConfiguredVm> among(Hosts hosts, List<Guest> guests, List<String> names) {
+        Element document = hosts.cluster.document();
+        var active = ActiveOnHost.in(document);
+        var all = DefinitionNotes.all(document);
+        List<String> edited = EditedDefinitions.awaitingRestart(document);
+        List<NodeName> online = hosts.online();
+        var vms = new ArrayList<ConfiguredVm>();
+        for (Guest guest : guests) {
+            String id = guest.resource();
+            if (!names.isEmpty() && !names.contains(id)) continue;
+            Optional<NodeName> host =
+                    online.stream().filter(it -> active.on(it).contains(id)).findFirst();
+            DefinitionNotes notes = all.getOrDefault(id, DefinitionNotes.NONE);
+            vms.add(
+                    new ConfiguredVm(
+                            guest,
+                            host,
+                            host.orElse(hosts.here),
+                            edited.contains(id) ? notes : notes.withPendingEdits(Stream.empty())));
+        }
+        return vms;
+    }
+
+    String id() {
+        return guest.resource();
+    }
+
+    String file() {
+        return guest.definition().orElseThrow();
+    }
+
+    Kind kind() {
+        return guest.isXen() ? Kind.XEN : Kind.LIBVIRT;
+    }
+
+    /// What libvirt has of the domain on the VM's host. Empty if it does not run, or libvirt does not know it.
+    Optional<Definition> dump(Hosts hosts, Verb verb, String domain) {
+        return host.filter(_ -> kind() == Kind.LIBVIRT)
+                .map(it -> hosts.attempt(it, new Call(verb, domain)))
+                .filter(DomainHosts.Reply::isOk)
+                .map(it -> Definitions.ofGuest(it.text(), domain));
+    }
+
+    /// The copy that counts.
+    ///
+    /// @param isForced an outdated one will do
+    /// @return empty if no host has one
+    /// @throws Failure if it is unclear which that is
+    Optional<CopyChoice.Chosen> choose(
+            SequencedMap<NodeName, DefinitionCopy> copies,
+            Optional<NodeName> named,
+            boolean isForced) {
+        return switch (CopyChoice.among(copies, notes.version(), named)) {
+            case CopyChoice.Chosen it -> Optional.of(it);
+            case CopyChoice.None _ -> {
+                if (named.isEmpty() || copies.isEmpty()) yield Optional.empty();
+                throw new Failure(
+                        Failure.NO_INPUT, "%s does not have %s.".formatted(named.get(), file()));
+            }
+            case CopyChoice.Conflict(var one, var other) ->
+                    throw refusal(
+                            "%1$s differs between %2$s and %3$s, and the one on %3$s may be newer or edited by hand. Compare them, then name the right one: systole edit %4$s --sync --from HOST"
+                                    .formatted(file(), one, other, id()));
+            case CopyChoice.Superseded(var by) ->
+                    throw refusal(
+                            "%s has a newer version of %s than %s. To go back to the older one: systole edit %s --file FILE"
+                                    .formatted(by, file(), named.orElseThrow(), id()));
+            case CopyChoice.OnlyOutdated(var newest) -> {
+                if (isForced) yield Optional.of(newest);
+                throw refusal(
+                        "No host that answers has the current version of %s, and the older one on %s may name outdated disks. Bring back a host that has it, or check that copy and add --force."
+                                .formatted(file(), newest.host()));
+            }
+        };
+    }
+
+    static Failure refusal(String why) {
+        return new Failure(ExitCodes.BLOCKED, why + "\nNothing has been changed.");
+    }
+}

@@ -1,0 +1,166 @@
+package io.systole.cli.vm;
+
+import io.systole.control.definition.Definition;
+import io.systole.control.definition.DefinitionCopy;
+import io.systole.control.definition.DeviceChange;
+import io.systole.control.definition.DomainComparison;
+import io.systole.control.definition.DomainEditor;
+import io.systole.control.definition.DomainHosts.Verb;
+import io.systole.control.edit.ActiveOnHost;
+import io.systole.control.edit.DefinitionNotes.PendingEdit;
+import io.systole.control.request.EditVm;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/// Checks a new definition of one VM against the former one and the running guest, and makes the request for it.
+final class DefinitionEdit {
+    /// @param waiting      the devices in which the running guest is meant to differ from it
+    /// @param needsRestart the guest may differ in anything else, too
+    record Change(
+            Definition definition,
+            List<DeviceChange> waiting,
+            boolean needsRestart,
+            List<String> remarks) {}
+
+    private final Hosts hosts;
+    private final ConfiguredVm vm;
+    private final Optional<DefinitionCopy> before;
+    private final Optional<Definition> former;
+    private final boolean isForced;
+
+    DefinitionEdit(
+            Hosts hosts, ConfiguredVm vm, Optional<DefinitionCopy> before, boolean isForced) {
+        this.hosts = hosts;
+        this.vm = vm;
+        this.before = before;
+        this.former =
+                before.map(it -> Definition.parse(vm.kind(), it.text()))
+                        .filter(Definition.class::isInstance)
+                        .map(Definition.class::cast);
+        this.isForced = isForced;
+    }
+
+    /// To what a person has written.
+    Change to(Definition written) {
+        Definition definition =
+                former.flatMap(Definition::stateCopy).isPresent()
+                        ? DomainEditor.withUuid(written, former.orElseThrow().uuid())
+                        : written;
+        checkIdentity(definition);
+        Optional<Definition> guest = vm.dump(hosts, Verb.DUMP_LIVE, definition.name());
+        List<DeviceChange> changes =
+                former.or(() -> guest)
+                        .map(it -> DomainComparison.between(it, definition))
+                        .orElse(List.of());
+        for (DeviceChange it :
+                guest.map(live -> DomainComparison.between(definition, live)).orElse(List.of()))
+            if (it.kind() == DeviceChange.Kind.OVERLAY
+                    && !isForced
+                    && changes.stream().anyMatch(edit -> edit.key().equals(it.key())))
+                throw ConfiguredVm.refusal(
+                        "The new definition names %s, but since a snapshot %s writes to %s, and its next start would lose that data. Begin with the current definition (systole edit %2$s), or add --force."
+                                .formatted(it.defined(), vm.id(), it.used()));
+        var remarks =
+                changes.stream()
+                        .filter(DeviceChange::isOfImage)
+                        .map(it ->
+                                "From its next start on, %s uses %s."
+                                        .formatted(vm.id(), it.describe()))
+                        .toList();
+        return new Change(definition, changes, true, remarks);
+    }
+
+    /// To what the guest has, and what was changed in libvirt's own definition. An edit that waits for the next start is kept.
+    Change toGuest() {
+        String digest = before.orElseThrow().digest();
+        Definition definition = Definitions.parse(vm.kind(), before.get().text(), vm.file());
+        Definition guest =
+                vm.dump(hosts, Verb.DUMP_LIVE, definition.name())
+                        .orElseThrow(() ->
+                                ConfiguredVm.refusal(
+                                        "--from-guest needs a guest that runs under libvirt. To change the definition yourself: systole edit "
+                                                + vm.id()));
+        Definition own = vm.dump(hosts, Verb.DUMP, definition.name()).orElse(guest);
+        Predicate<DeviceChange> isNoEdit =
+                change ->
+                        vm.notes().pendingEdits().stream()
+                                .noneMatch(it ->
+                                        it.device().equals(change.key()) && it.isWritten(digest));
+        List<DeviceChange> live = DomainComparison.between(definition, guest);
+        List<DeviceChange> waiting =
+                DomainComparison.between(definition, own).stream()
+                        .filter(it ->
+                                live.stream().noneMatch(other -> other.key().equals(it.key())))
+                        .toList();
+        Definition adopted =
+                DomainEditor.adopting(
+                        DomainEditor.adopting(definition, own, waiting::contains),
+                        guest,
+                        isNoEdit.and(live::contains));
+        var remarks =
+                Stream.concat(live.stream().filter(isNoEdit), waiting.stream())
+                        .map(it ->
+                                "The definition of %s now has %s."
+                                        .formatted(vm.id(), it.describe()))
+                        .toList();
+        return new Change(adopted, waiting, !waiting.isEmpty(), remarks);
+    }
+
+    EditVm request(Change change, Storage storage, DefinitionUpdate update, String origin) {
+        var uses = new ArrayList<>(change.definition().uses());
+        former.ifPresent(it -> uses.removeAll(it.uses()));
+        var needs = new LinkedHashSet<>(storage.resources(vm.id(), uses, vm.home(), isForced));
+        var result = update.plan(vm, change.definition(), former, origin, isForced);
+        needs.addAll(result.storage());
+        var remarks = new ArrayList<>(update.remarks());
+        remarks.addAll(change.remarks());
+        List<String> known = former.map(it -> Definitions.warnings(vm.id(), it)).orElse(List.of());
+        Definitions.warnings(vm.id(), result.definition()).stream()
+                .filter(it -> !known.contains(it))
+                .forEach(remarks::add);
+        // A file that is missing has no digest, and any other is the edited one.
+        String digest = before.map(DefinitionCopy::digest).orElse("-".repeat(8));
+        List<PendingEdit> pending =
+                Stream.concat(
+                                vm.notes().pendingEdits().stream(),
+                                change.waiting().stream()
+                                        .filter(_ -> vm.host().isPresent())
+                                        .map(it -> PendingEdit.of(it.key(), digest)))
+                        .toList();
+        return new EditVm(
+                vm.id(),
+                result.definition(),
+                List.copyOf(needs),
+                pending,
+                change.needsRestart(),
+                remarks);
+    }
+
+    /// The agents find a guest by the name in the file. With another one they would start a second guest on the same disks.
+    private void checkIdentity(Definition definition) {
+        if (former.isPresent() && former.get().name().equals(definition.name())) {
+            if (former.get().uuid().isEmpty()
+                    || former.get().uuid().equalsIgnoreCase(definition.uuid())) return;
+            throw Definitions.invalid(
+                    "The UUID of %s must stay %s.".formatted(vm.id(), former.get().uuid()));
+        }
+        if (former.isPresent())
+            throw Definitions.invalid(
+                    "The domain must keep its name, '%s'. To rename it: systole remove %s --stop, then systole add --file FILE"
+                            .formatted(former.get().name(), vm.id()));
+        var domains = new Domains(hosts, List.of());
+        Optional<String> other = domains.owner(definition.name()).filter(it -> !it.equals(vm.id()));
+        if (other.isPresent())
+            throw Definitions.invalid(
+                    "The domain '%s' belongs to %s.".formatted(definition.name(), other.get()));
+        if (!ActiveOnHost.hosts(hosts.cluster.document(), vm.id()).isEmpty()
+                && domains.host(definition.name()).isEmpty())
+            throw Definitions.invalid(
+                    "%s runs, but no running domain is named '%s'."
+                            .formatted(vm.id(), definition.name()));
+    }
+}

@@ -1,0 +1,182 @@
+package io.systole.cli.vm;
+
+import io.systole.cib.document.Element;
+import io.systole.cib.status.OutdatedDisk;
+import io.systole.cli.command.ExitCodes;
+import io.systole.cli.command.Failure;
+import io.systole.control.definition.Definition;
+import io.systole.control.definition.DomainComparison;
+import io.systole.control.definition.DomainHosts.Verb;
+import io.systole.control.definition.StateCopy;
+import io.systole.control.edit.DefinitionNotes;
+import io.systole.control.view.Snapshot;
+import io.systole.control.vm.VmResources;
+import io.systole.model.NameList;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
+/// Gives VMs of the cluster a version of their definitions, on all hosts. From then on Systole manages them.
+///
+/// The request is made first, because a guest that differs from its definition must be known to do so on purpose. The state is saved
+/// before a definition names its copy, and the version is noted only when the hosts have it. So it can end at any point.
+final class DefinitionUpdate {
+    private static final String REPEAT =
+            "The copies may differ now. Repeat the command to continue.";
+    private static final int ATTEMPTS = 10;
+
+    /// @param definition as the hosts get it
+    /// @param storage    the resources that provide the copy of its state
+    record Result(Definition definition, List<String> storage, boolean isChanged) {}
+
+    private final Hosts hosts;
+    private final DefinitionCopies copies;
+    private final Storage storage;
+    private final Takeover takeover;
+    private final Snapshot cluster;
+    private final Map<String, UnaryOperator<DefinitionNotes>> notes = new LinkedHashMap<>();
+    private final List<String> remarks = new ArrayList<>();
+    private final List<String> adopted = new ArrayList<>();
+
+    DefinitionUpdate(
+            Hosts hosts,
+            DefinitionCopies copies,
+            Storage storage,
+            Optional<String> stateDirectory) {
+        this.hosts = hosts;
+        this.copies = copies;
+        this.storage = storage;
+        this.cluster = hosts.cluster.snapshot();
+        this.takeover = new Takeover(hosts, storage, stateDirectory);
+    }
+
+    /// @param origin          of the text, for the plan
+    /// @param acceptsOutdated the operator lets it start on an outdated disk
+    Result plan(
+            ConfiguredVm vm,
+            Definition wanted,
+            Optional<Definition> former,
+            String origin,
+            boolean acceptsOutdated) {
+        Optional<String> unmanageable = VmResources.whyNotManageable(cluster, vm.guest());
+        if (unmanageable.isPresent()) {
+            remarks.add(
+                    "Warning: the definition of %s does not follow its disks, because %s."
+                            .formatted(vm.id(), unmanageable.get()));
+            notes.put(
+                    vm.id(),
+                    it -> it.withOutdatedDisks(stillOutdated(it, wanted, acceptsOutdated)));
+            return new Result(
+                    wanted,
+                    List.of(),
+                    copies.plan(vm.file(), wanted.text(), Optional.empty(), origin).isWritten()
+                            || !vm.notes().outdatedDisks().isEmpty());
+        }
+        Optional<StateCopy> formerCopy = former.flatMap(Definition::stateCopy);
+        Optional<Definition> guest =
+                wanted.stateFiles().isEmpty() || formerCopy.isPresent()
+                        ? Optional.empty()
+                        : vm.dump(hosts, Verb.DUMP_LIVE, wanted.name());
+        var prepared =
+                takeover.prepare(
+                        new Takeover.Domain(
+                                vm.id(), wanted, vm.home(), vm.host().isPresent(), guest),
+                        formerCopy);
+        prepared.obstacle().ifPresent(it -> remarks.add("Warning: " + it));
+        Definition definition = prepared.definition();
+        var planned = copies.plan(vm.file(), definition.text(), vm.notes().version(), origin);
+        if (vm.notes().version().isEmpty()) adopted.add(vm.id());
+        for (OutdatedDisk disk : vm.notes().outdatedDisks())
+            if (DomainComparison.isOutdated(definition, disk) && vm.host().isEmpty())
+                remarks.add(
+                        "Warning: %s %s: %s."
+                                .formatted(
+                                        vm.id(),
+                                        acceptsOutdated
+                                                ? "starts without its latest data"
+                                                : "is still not started",
+                                        disk.describe()));
+        UnaryOperator<DefinitionNotes> change =
+                it ->
+                        it.withVersion(
+                                        planned.version(),
+                                        planned.lacking().stream()
+                                                .filter(host ->
+                                                        !it.version()
+                                                                        .equals(
+                                                                                Optional.of(
+                                                                                        planned
+                                                                                                .version()))
+                                                                || it.outdatedHosts()
+                                                                        .contains(host))
+                                                .toList())
+                                .withOutdatedDisks(stillOutdated(it, definition, acceptsOutdated));
+        notes.put(vm.id(), change);
+        boolean isChanged =
+                planned.isWritten()
+                        || !change.apply(vm.notes()).equals(vm.notes())
+                        || !definition.stateCopy().equals(formerCopy);
+        if (isChanged) takeover.removeOwnDefinition(definition);
+        List<String> needs =
+                definition
+                        .stateCopy()
+                        .flatMap(it -> storage.on(vm.home()).resource(it.directory()))
+                        .stream()
+                        .toList();
+        return new Result(definition, needs, isChanged);
+    }
+
+    private static List<OutdatedDisk> stillOutdated(
+            DefinitionNotes notes, Definition definition, boolean isAccepted) {
+        return notes.outdatedDisks().stream()
+                .filter(it -> !isAccepted && DomainComparison.isOutdated(definition, it))
+                .toList();
+    }
+
+    List<String> remarks() {
+        List<String> managed =
+                adopted.isEmpty()
+                        ? List.of()
+                        : List.of(
+                                "From now on Systole keeps the definition of %s current on all hosts."
+                                        .formatted(NameList.and(adopted)));
+        return Stream.of(managed, copies.remarks(), takeover.remarks(), remarks)
+                .flatMap(List::stream)
+                .toList();
+    }
+
+    /// To be called when the request is in the CIB.
+    void carryOut() {
+        takeover.saveState(REPEAT);
+        copies.write(REPEAT);
+        note();
+        takeover.finish(REPEAT);
+    }
+
+    private void note() {
+        for (int attempt = 1; ; attempt++) {
+            Element document = hosts.cluster.document();
+            Element changed = document;
+            var all = DefinitionNotes.all(document);
+            for (var it : notes.entrySet()) {
+                DefinitionNotes present = all.getOrDefault(it.getKey(), DefinitionNotes.NONE);
+                if (!it.getValue().apply(present).equals(present))
+                    changed = it.getValue().apply(present).in(changed, it.getKey());
+            }
+            Optional<String> refusal =
+                    changed == document
+                            ? Optional.empty()
+                            : hosts.cluster.change(document, changed);
+            if (refusal.isEmpty()) return;
+            if (attempt == ATTEMPTS)
+                throw new Failure(
+                        ExitCodes.FAILED,
+                        "The cluster refused the new version: %s\n%s"
+                                .formatted(refusal.get(), REPEAT));
+        }
+    }
+}

@@ -1,0 +1,144 @@
+package io.systole.cli.vm;
+
+import static io.systole.cli.vm.VmCluster.DB;
+import static io.systole.cli.vm.VmCluster.HOSTS;
+import static io.systole.cli.vm.VmCluster.xml;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.systole.cib.document.Element;
+import io.systole.control.edit.DefinitionNotes;
+import io.systole.control.workflow.EarlierConfiguration;
+import io.systole.model.NodeName;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Which copy of a definition counts.
+class VersionsTest {
+    private static final NodeName KVM3 = new NodeName("kvm3");
+    private static final String FIRST = xml("db", "/srv/vms/db");
+    private static final String SECOND = xml("db", "/srv/vms/app");
+
+    private final VmCluster vms = new VmCluster();
+
+    @TempDir Path directory;
+
+    private String editTo(String text) throws IOException {
+        return "edit db --file " + Files.writeString(directory.resolve("db.xml"), text);
+    }
+
+    private void assertEverywhere(String text) {
+        for (String host : HOSTS) assertEquals(text, vms.hosts.files.get(host + ":" + DB), host);
+    }
+
+    private void editWithoutKvm3() throws IOException {
+        vms.expect(
+                "edit --sync", 0, "From now on Systole keeps the definition of db and app current");
+        vms.cluster.membership().shutDown(KVM3);
+        vms.pass();
+        vms.hosts.unreachable.add("kvm3");
+        vms.expect(
+                editTo(SECOND),
+                0,
+                "From its next start on, db uses /srv/vms/app instead of /srv/vms/db.");
+        vms.hosts.unreachable.clear();
+    }
+
+    @Test
+    void aHostThatHasMissedAnEditIsNotedAndNeverCounts() throws IOException {
+        editWithoutKvm3();
+        assertEquals(List.of(KVM3), vms.notes().outdatedHosts());
+        assertEquals("disk:vda", vms.notes().pendingEdits().getFirst().device());
+        vms.expectRefusal("edit db --sync --from kvm3", 12, "kvm2 has a newer version");
+        vms.expect("edit --sync", 0);
+        assertEverywhere(SECOND);
+        assertEquals(List.of(), vms.notes().outdatedHosts());
+    }
+
+    @Test
+    void anOutdatedCopyThatIsTheOnlyOneNeedsForce() throws IOException {
+        editWithoutKvm3();
+        vms.hosts.files.keySet().removeAll(List.of("kvm1:" + DB, "kvm2:" + DB));
+        vms.expectRefusal("edit db --sync", 12, "No host that answers has the current version");
+        vms.expect("edit db --sync --force", 0);
+        assertEverywhere(FIRST);
+        assertEquals(3, vms.notes().version().orElseThrow().number());
+    }
+
+    @Test
+    void anEditByHandIsOverwrittenOrSpreadOnlyOnRequest() throws IOException {
+        vms.expect("edit --sync", 0);
+        vms.hosts.files.put("kvm1:" + DB, SECOND);
+        vms.expectRefusal("edit --sync", 12, "the one on kvm1 may be newer or edited by hand");
+        vms.expectRefusal(editTo(FIRST.replace(">3<", ">4<")), 12, "kvm1");
+        vms.expect("edit db --sync --from kvm1", 0);
+        assertEverywhere(SECOND);
+    }
+
+    @Test
+    void withoutVersionsAYoungerCopyIsNotOverwrittenByThatOfTheVmsHost() {
+        vms.hosts.files.put("kvm1:" + DB, SECOND);
+        vms.hosts.times.put("kvm1:" + DB, 1);
+        vms.expectRefusal("edit --sync", 12, "differs between kvm2 and kvm1");
+    }
+
+    @Test
+    void aFileFromBeforeASnapshotIsRefused() throws IOException {
+        String overlay =
+                SECOND.replace(
+                        "<target",
+                        "<backingStore><source file='/srv/vms/db'/></backingStore><target");
+        vms.hosts.guests.put("kvm2:db", overlay);
+        vms.expect("edit db --from-guest", 0, "now has /srv/vms/app instead of /srv/vms/db");
+        vms.expectRefusal(
+                editTo(FIRST.replace(">3<", ">4<")),
+                12,
+                "since a snapshot db writes to /srv/vms/app");
+    }
+
+    @Test
+    void aLiveChangeIsKeptTogetherWithAnEditThatWaits() throws IOException {
+        vms.expect(editTo(FIRST.replace(">3<", ">4<")), 0);
+        vms.hosts.guests.put(
+                "kvm2:db",
+                FIRST.replace(
+                        "</devices>",
+                        "<disk><source file='/srv/vms/app'/><target dev='vdb'/></disk></devices>"));
+        vms.expect("edit db --from-guest", 0, "now has the disk vdb (/srv/vms/app)");
+        String kept = vms.hosts.files.get("kvm1:" + DB);
+        assertTrue(kept.contains("vdb") && kept.contains("<vcpu>4<"), kept);
+    }
+
+    @Test
+    void aVmWithAnOutdatedDiskStartsOnlyWhenItsDefinitionIsCorrected() throws IOException {
+        vms.expect("stop db --yes", 0);
+        vms.configure(it ->
+                it.replace(
+                        "<nvpair id=\"db-live\"",
+                        "<nvpair id='o' name='systole-outdated-disks' value='vda /srv/vms/db /srv/vms/app'/><nvpair id=\"db-live\""));
+        vms.expect("start db", 12);
+        vms.expect(
+                "why db",
+                0,
+                "names /srv/vms/db for the disk vda",
+                "its latest data is in /srv/vms/app");
+        vms.expect("edit db --sync", 0, "db is still not started");
+        vms.expect(editTo(SECOND), 0);
+        vms.expect("start db", 0, "db runs on");
+    }
+
+    @Test
+    void anEarlierConfigurationBringsNoEarlierVersionBack() throws IOException {
+        vms.expect("edit --sync", 0);
+        Element earlier = vms.cluster.document();
+        vms.expect(editTo(SECOND), 0);
+        assertEquals(
+                vms.notes(),
+                DefinitionNotes.of(
+                        EarlierConfiguration.restored(vms.cluster.document(), earlier), "db"));
+    }
+}

@@ -1,0 +1,67 @@
+package io.systole.operator.helper;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.systole.pacemaker.helper.HelperService;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.nio.channels.Channels;
+import java.nio.channels.SelectionKey;
+import java.nio.channels.Selector;
+import java.nio.channels.ServerSocketChannel;
+import java.nio.channels.SocketChannel;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+
+/// Answers one request on each connection, side by side, and ends when it is no longer used. systemd starts it again for the next one.
+final class HelperServer {
+    /// Longer than the pause between two checks.
+    private static final Duration IDLE = Duration.ofMinutes(2);
+
+    /// A hung mount must not hold up the caller forever.
+    private static final Duration LIMIT = Duration.ofMinutes(1);
+
+    private final ServerSocketChannel socket;
+    private final HelperService service;
+    private final ExecutorService threads =
+            Executors.newCachedThreadPool(Thread.ofPlatform().daemon().factory());
+
+    HelperServer(ServerSocketChannel socket, HelperService service) {
+        this.socket = socket;
+        this.service = service;
+    }
+
+    void run() throws IOException {
+        try (var selector = Selector.open()) {
+            socket.configureBlocking(false).register(selector, SelectionKey.OP_ACCEPT);
+            while (selector.select(_ -> {}, IDLE.toMillis()) > 0) {
+                SocketChannel connection = socket.accept();
+                if (connection != null) threads.execute(() -> answer(connection));
+            }
+        }
+    }
+
+    private void answer(SocketChannel connection) {
+        try (connection) {
+            String request = new BufferedReader(Channels.newReader(connection, UTF_8)).readLine();
+            String answer =
+                    CompletableFuture.supplyAsync(
+                                    () -> service.ask(Objects.requireNonNullElse(request, "")),
+                                    threads)
+                            .exceptionally(
+                                    bug -> "a bug in Systole, please report it: " + bug.getCause())
+                            .completeOnTimeout(
+                                    "no answer within a minute; a mount may hang",
+                                    LIMIT.toSeconds(),
+                                    TimeUnit.SECONDS)
+                            .join();
+            Channels.newOutputStream(connection).write((answer + "\n").getBytes(UTF_8));
+        } catch (IOException gone) {
+            // systoled has ended, and its next run asks again.
+        }
+    }
+}

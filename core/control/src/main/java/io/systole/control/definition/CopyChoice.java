@@ -1,0 +1,72 @@
+package io.systole.control.definition;
+
+import io.systole.cib.status.DefinitionVersion;
+import io.systole.model.NodeName;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.function.Predicate;
+
+/// Chooses the copy of a definition that replaces the others. It refuses where that could overwrite a newer copy, or somebody's edit.
+public sealed interface CopyChoice {
+    record Chosen(NodeName host, DefinitionCopy copy) implements CopyChoice {}
+
+    /// No host has the file.
+    record None() implements CopyChoice {}
+
+    /// A person must decide between the copies on these hosts.
+    record Conflict(NodeName one, NodeName other) implements CopyChoice {}
+
+    /// The named host has an older version than another.
+    record Superseded(NodeName by) implements CopyChoice {}
+
+    /// The hosts that answer have only older versions than the CIB names.
+    record OnlyOutdated(Chosen newest) implements CopyChoice {}
+
+    /// @param copies  that of the VM's host first
+    /// @param current as the CIB names it
+    /// @param named   the host that the operator has chosen
+    static CopyChoice among(
+            SequencedMap<NodeName, DefinitionCopy> copies,
+            Optional<DefinitionVersion> current,
+            Optional<NodeName> named) {
+        List<Chosen> all =
+                copies.entrySet().stream()
+                        .map(it -> new Chosen(it.getKey(), it.getValue()))
+                        .toList();
+        Optional<Chosen> newest =
+                all.stream()
+                        .filter(it -> it.copy.version().isPresent())
+                        .max(
+                                Comparator.comparingLong(
+                                        it -> it.copy.version().orElseThrow().number()));
+        Predicate<Chosen> isKnown =
+                it -> newest.filter(best -> best.copy.supersedes(it.copy)).isPresent();
+        Optional<Chosen> candidate =
+                named.isPresent()
+                        ? all.stream().filter(it -> it.host.equals(named.get())).findFirst()
+                        : all.stream()
+                                .findFirst()
+                                .flatMap(own -> isKnown.test(own) ? newest : Optional.of(own));
+        if (candidate.isEmpty()) return new None();
+        Chosen chosen = candidate.get();
+        if (isKnown.test(chosen)
+                && !chosen.copy.digest().equals(newest.orElseThrow().copy.digest()))
+            return new Superseded(newest.get().host);
+        for (Chosen other : named.isPresent() ? List.<Chosen>of() : all) {
+            if (other.copy.digest().equals(chosen.copy.digest())) continue;
+            boolean isLater =
+                    !isKnown.test(chosen) && other.copy.modified().isAfter(chosen.copy.modified());
+            if (isLater || (current.isPresent() && !isKnown.test(other)))
+                return new Conflict(chosen.host, other.host);
+        }
+        boolean isOutdated =
+                isKnown.test(chosen)
+                        && current.filter(it ->
+                                        !newest.orElseThrow().copy.isAtLeast(it)
+                                                && !it.digest().equals(chosen.copy.digest()))
+                                .isPresent();
+        return isOutdated ? new OnlyOutdated(chosen) : chosen;
+    }
+}

@@ -1,0 +1,124 @@
+package io.systole.control.definition;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.stream.Collectors.joining;
+
+import io.systole.cib.status.DefinitionVersion;
+import io.systole.control.definition.DomainHosts.Call;
+import io.systole.control.definition.DomainHosts.Reply;
+import io.systole.control.definition.DomainHosts.Verb;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// One host's copy of a definition. A hidden file beside it lists the versions that Systole has written, so root's files alone say
+/// which of two copies is newer, and whether one was edited by hand.
+///
+/// @param digest   SHA-256 of the file
+/// @param versions the latest first
+public record DefinitionCopy(
+        String text, String digest, Instant modified, List<DefinitionVersion> versions) {
+    /// A host's own list has its copy however old that is. The others matter only for a file that is restored from a backup.
+    private static final int MOST_VERSIONS = 50;
+
+    /// The path of the list of versions; `host.sh` has the same rule.
+    public static String versionsFile(String file) {
+        return file.replaceFirst("([^/]+)$", ".$1.versions");
+    }
+
+    /// @param list versions separated by commas
+    public static List<DefinitionVersion> parseVersions(String list) {
+        return Stream.of(list.strip().split(",", -1))
+                .flatMap(it -> DefinitionVersion.parse(it).stream())
+                .toList();
+    }
+
+    /// @param reply to [Verb#READ_COPY]: a line each with the time, the digest and the versions, then the text
+    public static Optional<DefinitionCopy> of(Reply reply) {
+        String[] parts = reply.text().split("\n", 4);
+        if (!reply.isOk() || parts.length < 4 || !parts[0].matches("\\d{1,12}"))
+            return Optional.empty();
+        return Optional.of(
+                new DefinitionCopy(
+                        parts[3],
+                        parts[1],
+                        Instant.ofEpochSecond(Long.parseLong(parts[0])),
+                        parseVersions(parts[2])));
+    }
+
+    public static String digest(byte[] content) {
+        try {
+            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(content));
+        } catch (NoSuchAlgorithmException impossible) {
+            throw new IllegalStateException("every Java has SHA-256", impossible);
+        }
+    }
+
+    /// The latest of the known versions if it has this text, and else the one after it.
+    public static DefinitionCopy next(String text, Stream<DefinitionVersion> known) {
+        var versions =
+                new ArrayList<>(
+                        known.distinct()
+                                .sorted(Comparator.comparingLong(it -> -it.number()))
+                                .limit(MOST_VERSIONS)
+                                .toList());
+        String digest = digest(text.getBytes(UTF_8));
+        if (versions.isEmpty() || !versions.getFirst().digest().equals(digest))
+            versions.addFirst(
+                    new DefinitionVersion(
+                            versions.isEmpty() ? 1 : versions.getFirst().number() + 1, digest));
+        return new DefinitionCopy(text, digest, Instant.EPOCH, List.copyOf(versions));
+    }
+
+    /// Empty if Systole has not written this content here.
+    public Optional<DefinitionVersion> version() {
+        return versionOf(digest);
+    }
+
+    private Optional<DefinitionVersion> versionOf(String content) {
+        return versions.stream().filter(it -> it.digest().equals(content)).findFirst();
+    }
+
+    /// Whether Systole has written it, as this version or a later one.
+    public boolean isAtLeast(DefinitionVersion wanted) {
+        return version()
+                .filter(it -> it.equals(wanted) || it.number() > wanted.number())
+                .isPresent();
+    }
+
+    /// Whether this copy may replace another without a person's decision: Systole has written both, and this one is not older.
+    public boolean supersedes(DefinitionCopy other) {
+        Optional<DefinitionVersion> theirs = other.version().or(() -> versionOf(other.digest));
+        return version().isPresent()
+                && theirs.isPresent()
+                && theirs.get().number() <= version().get().number();
+    }
+
+    /// The call that gives a host this copy. Its text has a line each with the digest that the file must still have and the versions,
+    /// then the definition.
+    ///
+    /// @param former what the host has
+    public Call write(String file, Optional<DefinitionCopy> former) {
+        // The list is written first, and the former file must stay known if the write ends there.
+        String list =
+                Stream.concat(versions.stream(), former.flatMap(DefinitionCopy::version).stream())
+                        .distinct()
+                        .map(DefinitionVersion::format)
+                        .collect(joining(","));
+        return new Call(
+                Verb.WRITE,
+                file,
+                former.map(DefinitionCopy::digest).orElse("") + "\n" + list + "\n" + text);
+    }
+
+    @Override
+    public String toString() {
+        return digest;
+    }
+}

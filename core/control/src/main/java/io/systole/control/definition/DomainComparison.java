@@ -1,0 +1,235 @@
+package io.systole.control.definition;
+
+import static java.util.stream.Collectors.joining;
+
+import io.systole.cib.document.Element;
+import io.systole.cib.status.OutdatedDisk;
+import io.systole.control.definition.DeviceChange.Kind;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// Compares a libvirt definition with a running guest, or with another definition, in what can be changed while a guest runs. The XML
+/// of a guest has many defaults and run-time details, which are no differences.
+public final class DomainComparison {
+    private static final List<String> DEVICES =
+            List.of("disk", "interface", "hostdev", "filesystem", "memory");
+
+    /// libvirt rounds the memory up.
+    private static final long ALIGNMENT = 4 << 20;
+
+    /// A difference with the elements that it concerns.
+    record Pair(DeviceChange change, Optional<Element> defined, Optional<Element> used) {}
+
+    private final List<Pair> pairs = new ArrayList<>();
+
+    DomainComparison(Element defined, Element used) {
+        for (String name : DEVICES) devices(name, defined, used);
+        memory(defined, used);
+        String cpus = DomainXml.cpus(defined);
+        if (!cpus.equals(DomainXml.cpus(used)))
+            add(
+                    Kind.HARDWARE,
+                    "cpus",
+                    cpus + " CPUs",
+                    DomainXml.cpus(used) + " CPUs",
+                    defined.child("vcpu"),
+                    used.child("vcpu"));
+    }
+
+    /// Empty for Xen's files.
+    public static List<DeviceChange> between(Definition defined, Definition used) {
+        if (defined.kind() == Definition.Kind.XEN) return List.of();
+        return new DomainComparison(
+                        new XmlText(defined.text()).root(), new XmlText(used.text()).root())
+                .pairs.stream().map(Pair::change).toList();
+    }
+
+    /// Whether the definition names the outdated image for that disk.
+    public static boolean isOutdated(Definition definition, OutdatedDisk disk) {
+        return definition.kind() == Definition.Kind.LIBVIRT
+                && DomainXml.below(new XmlText(definition.text()).root(), "devices", "disk")
+                        .map(DomainDisk::new)
+                        .anyMatch(it ->
+                                it.target().equals(disk.target())
+                                        && it.labels().contains(disk.defined()));
+    }
+
+    List<Pair> pairs() {
+        return pairs;
+    }
+
+    private void add(
+            Kind kind,
+            String key,
+            String before,
+            String after,
+            Optional<Element> defined,
+            Optional<Element> used) {
+        pairs.add(
+                new Pair(
+                        new DeviceChange(kind, key.replaceAll("[^\\w:.#-]", "_"), before, after),
+                        defined,
+                        used));
+    }
+
+    /// A defined device that has no identity, such as an interface without a MAC address, matches any that is left.
+    private void devices(String name, Element defined, Element used) {
+        var left = new ArrayList<>(DomainXml.below(used, "devices", name).toList());
+        var all =
+                DomainXml.below(defined, "devices", name)
+                        .sorted(Comparator.comparing(it -> identity(it).isEmpty()))
+                        .toList();
+        for (Element device : all) {
+            String identity = identity(device);
+            Optional<Element> match =
+                    left.stream()
+                            .filter(it -> identity.isEmpty() || identity(it).equals(identity))
+                            .findFirst();
+            match.ifPresent(left::remove);
+            if (match.isPresent()) compare(device, match.get());
+            else if (!new DomainDisk(device).isOptional())
+                add(Kind.HARDWARE, key(device), label(device), "", Optional.of(device), match);
+        }
+        for (Element added : left)
+            add(Kind.HARDWARE, key(added), "", label(added), Optional.empty(), Optional.of(added));
+    }
+
+    private void compare(Element defined, Element used) {
+        if (defined.is("disk")) compare(new DomainDisk(defined), new DomainDisk(used));
+        else if (defined.is("interface")
+                && !network(defined).isEmpty()
+                && !network(used).isEmpty()
+                && !network(defined).equals(network(used)))
+            add(
+                    Kind.HARDWARE,
+                    key(used),
+                    label(defined),
+                    label(used),
+                    Optional.of(defined),
+                    Optional.of(used));
+    }
+
+    private void compare(DomainDisk defined, DomainDisk used) {
+        if (defined.isTransient() || (defined.isOptional() && used.image().isEmpty())) return;
+        boolean isData =
+                used.isWritable()
+                        && used.element().attribute("device", "disk").matches("disk|lun")
+                        && !used.image().isEmpty();
+        List<String> listed = defined.backingImages();
+        int detail;
+        if (!defined.image().equals(used.image())) detail = 0;
+        else if (!isData) return;
+        else if (!defined.format().equals(used.format())) detail = 1;
+        else if (!used.backingImages().stream().limit(listed.size()).toList().equals(listed))
+            detail = 2;
+        else return;
+        Kind kind = used.backingImages().contains(defined.image()) ? Kind.OVERLAY : Kind.IMAGE;
+        add(
+                isData ? kind : Kind.MEDIUM,
+                key(defined.element()),
+                isData ? defined.labels().get(detail) : medium(defined),
+                isData ? used.labels().get(detail) : medium(used),
+                Optional.of(defined.element()),
+                Optional.of(used.element()));
+    }
+
+    private static String medium(DomainDisk drive) {
+        return (drive.image().isEmpty() ? "no medium" : drive.image()) + " in " + drive.target();
+    }
+
+    /// A guest has all its memory until its balloon driver has started, if it has one.
+    private void memory(Element defined, Element used) {
+        long most = size(used, "memory", 0);
+        long definedMost = size(defined, "memory", 0);
+        long now = size(used, "currentMemory", most);
+        long definedNow = size(defined, "currentMemory", definedMost);
+        if (Math.abs(most - definedMost) >= ALIGNMENT)
+            add(
+                    Kind.HARDWARE,
+                    "memory",
+                    memory(definedMost),
+                    memory(most),
+                    defined.child("memory"),
+                    used.child("memory"));
+        else if (Math.abs(now - definedNow) >= ALIGNMENT && now != most)
+            add(
+                    Kind.HARDWARE,
+                    "memory",
+                    memory(definedNow),
+                    memory(now),
+                    defined.child("memory"),
+                    used.child("memory"));
+    }
+
+    private static long size(Element domain, String name, long usual) {
+        return domain.child(name).map(it -> DomainXml.bytes(it).orElse(usual)).orElse(usual);
+    }
+
+    private static String memory(long bytes) {
+        return (bytes >> 20) + " MiB of memory";
+    }
+
+    private static String key(Element device) {
+        return device.name() + ":" + identity(device);
+    }
+
+    private static String identity(Element device) {
+        return switch (device.name()) {
+            case "disk" -> new DomainDisk(device).target();
+            case "interface" -> values(device.children("mac"), "address").toLowerCase(Locale.ROOT);
+            case "filesystem" -> values(device.children("target"), "dir");
+            case "hostdev" -> {
+                List<Element> source =
+                        device.children("source").flatMap(Element::everything).toList();
+                // libvirt adds the address of a USB device that is named by its product.
+                String product = values(source.stream(), "id", "uuid");
+                yield product.isEmpty()
+                        ? values(
+                                source.stream(),
+                                "bus",
+                                "slot",
+                                "function",
+                                "device",
+                                "target",
+                                "unit")
+                        : product;
+            }
+            default -> "";
+        };
+    }
+
+    /// Numbers may be decimal or hexadecimal.
+    private static String values(Stream<Element> elements, String... attributes) {
+        return elements.flatMap(element ->
+                        Stream.of(attributes).flatMap(it -> element.attribute(it).stream()))
+                .map(it ->
+                        it.matches("0x\\p{XDigit}{1,8}|[1-9]\\d{0,8}")
+                                ? Long.toHexString(Long.decode(it))
+                                : it)
+                .collect(joining(":"));
+    }
+
+    private static String network(Element adapter) {
+        return adapter.child("source")
+                .flatMap(it -> it.attribute("network").or(() -> it.attribute("bridge")))
+                .orElse("");
+    }
+
+    private static String label(Element device) {
+        String identity = identity(device).isEmpty() ? "" : " " + identity(device);
+        return switch (device.name()) {
+            case "disk" -> "the disk%s (%s)".formatted(identity, new DomainDisk(device).image());
+            case "interface" ->
+                    "the interface"
+                            + identity
+                            + (network(device).isEmpty() ? "" : " on " + network(device));
+            case "filesystem" -> "the shared directory" + identity;
+            case "hostdev" -> "the host device" + identity;
+            default -> "a memory module";
+        };
+    }
+}

@@ -1,0 +1,86 @@
+package io.systole.control.definition;
+
+import io.systole.cib.document.Element;
+import java.util.ArrayList;
+import java.util.List;
+
+/// A `<disk>` of a libvirt domain.
+record DomainDisk(Element element) {
+    /// The path, or `POOL/VOLUME`, in the `<source>` of an element. Empty if it has none, or a source on the network.
+    static String path(Element parent) {
+        return parent.child("source")
+                .flatMap(source ->
+                        source.attribute("file")
+                                .or(() -> source.attribute("dev"))
+                                .or(() -> source.attribute("dir"))
+                                .or(() ->
+                                        source.attribute("pool")
+                                                .map(it ->
+                                                        it + "/" + source.attribute("volume", ""))))
+                .orElse("");
+    }
+
+    /// The same with a name for a source on the network.
+    private static String image(Element parent) {
+        return parent.child("source")
+                .flatMap(source ->
+                        source.attribute("protocol")
+                                .map(it -> it + ":" + source.attribute("name", "")))
+                .orElseGet(() -> path(parent));
+    }
+
+    String target() {
+        return element.child("target").flatMap(it -> it.attribute("dev")).orElse("");
+    }
+
+    String image() {
+        return image(element);
+    }
+
+    String format() {
+        return element.child("driver").flatMap(it -> it.attribute("type")).orElse("raw");
+    }
+
+    boolean isWritable() {
+        return element.child("readonly").isEmpty()
+                && !element.attribute("device", "").equals("cdrom");
+    }
+
+    boolean isOptional() {
+        return element.children("source")
+                .anyMatch(it -> it.attribute("startupPolicy", "").equals("optional"));
+    }
+
+    /// The guest writes to an overlay that libvirt discards.
+    boolean isTransient() {
+        return element.child("transient").isPresent();
+    }
+
+    /// From the top down.
+    List<Element> backingStores() {
+        var chain = new ArrayList<Element>();
+        for (var next = element.child("backingStore");
+                next.isPresent();
+                next = next.get().child("backingStore"))
+            if (next.get().child("source").isPresent()) chain.add(next.get());
+        return chain;
+    }
+
+    /// Those that the XML lists. If it lists none, libvirt reads them from the images.
+    List<String> backingImages() {
+        return backingStores().stream().map(DomainDisk::image).toList();
+    }
+
+    /// The image in words, with more detail each. Two disks are described by the first in which they differ.
+    List<String> labels() {
+        return List.of(
+                image(),
+                "%s (%s)".formatted(image(), format()),
+                "%s (backed by %s)"
+                        .formatted(
+                                image(),
+                                backingImages().isEmpty()
+                                        ? "nothing"
+                                        : String.join(", ", backingImages())));
+    }
+}

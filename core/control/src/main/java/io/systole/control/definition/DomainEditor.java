@@ -1,0 +1,165 @@
+package io.systole.control.definition;
+
+import io.systole.cib.document.Element;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/// Changes a libvirt definition. Only the elements concerned are rewritten, so an edit that waits for the next start is kept.
+public final class DomainEditor {
+    /// The children of a `<disk>` that belong to its image.
+    private static final List<String> IMAGE =
+            List.of("source", "backingStore", "auth", "encryption");
+
+    private XmlText xml;
+
+    private DomainEditor(Definition definition) {
+        xml = new XmlText(definition.text());
+    }
+
+    /// The definition with some of the changes that a guest has.
+    public static Definition adopting(
+            Definition definition, Definition guest, Predicate<DeviceChange> which) {
+        var editor = new DomainEditor(definition);
+        Element used = new XmlText(guest.text()).root();
+        // Each change makes new elements, so the comparison is repeated.
+        for (DeviceChange change : DomainComparison.between(definition, guest))
+            if (which.test(change))
+                new DomainComparison(editor.xml.root(), used)
+                        .pairs().stream()
+                                .filter(it -> it.change().equals(change))
+                                .findFirst()
+                                .ifPresent(it -> editor.adopt(it, used));
+        return editor.result();
+    }
+
+    /// The definition with this UUID, unless it has one.
+    public static Definition withUuid(Definition definition, String uuid) {
+        if (!definition.uuid().isEmpty()) return definition;
+        var editor = new DomainEditor(definition);
+        editor.set(new Element("uuid", Map.of(), List.of(), uuid, 0), "name");
+        return editor.result();
+    }
+
+    /// The definition with a TPM whose state libvirt keeps, and with the note of this copy.
+    public static Definition keepingState(Definition definition, Optional<StateCopy> copy) {
+        var editor = new DomainEditor(definition);
+        for (int i = 0; i < DomainXml.tpmBackends(editor.xml.root()).count(); i++) {
+            Element backend = DomainXml.tpmBackends(editor.xml.root()).toList().get(i);
+            if (!backend.attribute("persistent_state", "").equals("yes"))
+                editor.xml = editor.xml.with(backend, "persistent_state", "yes");
+        }
+        if (copy.isPresent() && !copy.equals(definition.stateCopy()))
+            editor.note(copy.get().element());
+        return editor.result();
+    }
+
+    private Definition result() {
+        return switch (DomainXml.parse(xml.text(), false)) {
+            case Definition it -> it;
+            case Parsed.Invalid it ->
+                    throw new IllegalStateException(
+                            "a change should leave a valid definition, but " + it.what());
+        };
+    }
+
+    private void note(Element note) {
+        Optional<Element> former = StateCopy.find(xml.root());
+        Optional<Element> metadata = xml.root().child("metadata");
+        if (former.isPresent()) xml = xml.replacing(former.get(), note);
+        else if (metadata.isPresent()) xml = xml.appending(metadata.get(), note);
+        else set(Element.of("metadata").adding(note), "memory");
+    }
+
+    /// Replaces a child of `<domain>`, or inserts it after another. `<name>` must stay the last element on its line.
+    private void set(Element element, String after) {
+        Optional<Element> former = xml.root().child(element.name());
+        xml =
+                former.isPresent()
+                        ? xml.replacing(former.get(), element)
+                        : xml.inserting(xml.root().child(after).orElseThrow(), element);
+    }
+
+    private void adopt(DomainComparison.Pair pair, Element guest) {
+        Optional<Element> defined = pair.defined();
+        Optional<Element> used = pair.used().map(this::inactive);
+        if (pair.change().key().equals("memory")) {
+            guest.child("memory").ifPresent(it -> set(it, "name"));
+            guest.child("currentMemory").ifPresent(it -> set(it, "memory"));
+        } else if (pair.change().key().equals("cpus")) {
+            set(
+                    guest.child("vcpu").orElse(new Element("vcpu", Map.of(), List.of(), "1", 0)),
+                    "memory");
+            guest.child("vcpus").ifPresent(it -> set(it, "vcpu"));
+        } else if (defined.isEmpty()) {
+            if (xml.root().child("devices").isEmpty())
+                xml = xml.appending(xml.root(), Element.of("devices"));
+            xml =
+                    xml.appending(
+                            xml.root().child("devices").orElseThrow(),
+                            withoutChildren(used.orElseThrow(), List.of("backingStore")));
+        } else if (used.isEmpty()) xml = xml.without(defined.get());
+        else
+            xml =
+                    xml.replacing(
+                            defined.get(),
+                            defined.get().is("disk")
+                                    ? withImage(defined.get(), used.get())
+                                    : used.get());
+    }
+
+    /// A backing chain is written only where the definition lists one. Otherwise libvirt reads it from the images, which stays true
+    /// after a commit.
+    private static Element withImage(Element disk, Element used) {
+        boolean listsChain = !new DomainDisk(disk).backingImages().isEmpty();
+        Element driver = disk.child("driver").orElse(Element.of("driver", "name", "qemu"));
+        var children = new ArrayList<>(List.of(driver.with("type", new DomainDisk(used).format())));
+        for (Element child : used.children())
+            if (IMAGE.contains(child.name()) && (listsChain || !child.is("backingStore")))
+                children.add(child);
+        for (Element child : disk.children())
+            if (!IMAGE.contains(child.name()) && !child.is("driver")) children.add(child);
+        return disk.with("type", used.attribute("type", "file")).withChildren(children);
+    }
+
+    /// A device without what libvirt has chosen for the running guest.
+    private Element inactive(Element device) {
+        var chosen = new ArrayList<>(List.of("mirror"));
+        if (device.children("alias").noneMatch(it -> it.attribute("name", "").startsWith("ua-")))
+            chosen.add("alias");
+        if (xml.root()
+                .everything()
+                .noneMatch(it -> it.is("controller") && it.attribute("type", "").equals("pci")))
+            chosen.add("address");
+        if (!device.is("interface")) return withoutIndexes(withoutChildren(device, chosen));
+        if (device.children("target")
+                .anyMatch(it -> it.attribute("dev", "").matches("(vnet|macvtap|vif)[\\d.]+")))
+            chosen.add("target");
+        Element adapter = withoutChildren(device, chosen);
+        return adapter.child("source")
+                .flatMap(it -> it.attribute("network"))
+                .map(name ->
+                        adapter.with("type", "network")
+                                .changingChild(
+                                        "source",
+                                        it ->
+                                                it.without("bridge")
+                                                        .without("portid")
+                                                        .without("dev")
+                                                        .without("mode")))
+                .orElse(adapter);
+    }
+
+    private static Element withoutChildren(Element parent, List<String> names) {
+        return parent.withChildren(
+                parent.children().stream().filter(it -> !names.contains(it.name())).toList());
+    }
+
+    private static Element withoutIndexes(Element element) {
+        return element.without("index")
+                .withChildren(
+                        element.children().stream().map(DomainEditor::withoutIndexes).toList());
+    }
+}

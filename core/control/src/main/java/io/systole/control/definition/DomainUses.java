@@ -1,0 +1,231 @@
+package io.systole.control.definition;
+
+import io.systole.cib.document.Element;
+import io.systole.control.definition.HostUse.Role;
+import io.systole.control.definition.MigrationObstacle.Kind;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/// Finds what a libvirt domain uses of its host, and what keeps it from migrating.
+final class DomainUses {
+    private final Set<HostUse> uses = new LinkedHashSet<>();
+    private final Set<MigrationObstacle> obstacles = new LinkedHashSet<>();
+    private final Set<String> unchecked = new LinkedHashSet<>();
+    private final String uuid;
+
+    DomainUses(Element domain, String name, String uuid) {
+        this.uuid = uuid;
+        domain.children("devices").flatMap(it -> it.children().stream()).forEach(this::device);
+        domain.children("os").forEach(os -> boot(os, name, domain.child("bootloader").isPresent()));
+        processor(domain);
+        if (domain.child("launchSecurity").isPresent())
+            obstacle(Kind.SETTING, "encrypted memory (<launchSecurity>)");
+        domain.children().stream()
+                .filter(it -> it.name().endsWith(":commandline"))
+                .forEach(this::unknown);
+    }
+
+    List<HostUse> uses() {
+        return List.copyOf(uses);
+    }
+
+    List<MigrationObstacle> obstacles() {
+        return List.copyOf(obstacles);
+    }
+
+    List<String> unchecked() {
+        return List.copyOf(unchecked);
+    }
+
+    private void use(Role role, String source) {
+        if (!source.isBlank()) uses.add(new HostUse(role, source));
+    }
+
+    private void obstacle(Kind kind, String subject) {
+        obstacles.add(new MigrationObstacle(kind, subject));
+    }
+
+    private void passedThrough(Element device) {
+        obstacle(Kind.HOST_DEVICE, tag(device));
+    }
+
+    private static String tag(Element element) {
+        return "<"
+                + element.name()
+                + element.attribute("type").map(" type='%s'"::formatted).orElse("")
+                + ">";
+    }
+
+    private static String value(Element parent, String child, String attribute) {
+        return parent.child(child).flatMap(it -> it.attribute(attribute)).orElse("");
+    }
+
+    private void device(Element device) {
+        String type = device.attribute("type", "");
+        switch (device.name()) {
+            case "disk" -> disk(device);
+            case "filesystem" -> sharedDirectory(device);
+            case "interface" -> network(device);
+            case "tpm" -> tpm(device);
+            case "hostdev" -> {
+                if (value(device, "source", "startupPolicy").equals("optional"))
+                    obstacle(Kind.POSSIBLE, "an optional device of its host");
+                else passedThrough(device);
+            }
+            case "input" -> {
+                if (type.matches("passthrough|evdev")) passedThrough(device);
+            }
+            case "smartcard" -> {
+                if (device.attribute("mode", "").equals("host")) passedThrough(device);
+            }
+            // The other types are sockets, terminals and logs, which each host creates for itself.
+            case "serial", "parallel", "console", "channel" -> {
+                if (type.equals("dev")) passedThrough(device);
+                else if (type.equals("pipe") || value(device, "source", "mode").equals("connect"))
+                    unknown(device);
+            }
+            case "shmem" -> {
+                if (!device.attribute("role", "").equals("master"))
+                    obstacle(Kind.SETTING, "memory that it shares with its host (<shmem>)");
+            }
+            case "video" -> {
+                if (device.everything().anyMatch(it -> it.attribute("accel3d", "").equals("yes")))
+                    obstacle(Kind.SETTING, "3D acceleration");
+            }
+            case "graphics" -> {
+                if (value(device, "gl", "enable").equals("yes")) obstacle(Kind.POSSIBLE, "OpenGL");
+            }
+            case "rng" -> {
+                if (device.children("backend")
+                        .noneMatch(it -> it.text().strip().matches("/dev/u?random")))
+                    unknown(device);
+            }
+            // libvirt refuses a definition whose emulator is missing, and each distribution has its
+            // own path.
+            case "emulator" -> {}
+            default -> unknown(device);
+        }
+    }
+
+    /// Notes an element that has a path anywhere in it.
+    private void unknown(Element element) {
+        element.everything()
+                .filter(it -> !it.name().matches("target|alias"))
+                .flatMap(it ->
+                        Stream.concat(
+                                it.attributes().values().stream(), Stream.of(it.text().strip())))
+                .filter(it -> it.startsWith("/") || it.contains("=/"))
+                .findFirst()
+                // Arguments for QEMU may hold a password beside the path.
+                .ifPresent(it ->
+                        unchecked.add(tag(element) + (it.startsWith("/") ? " with " + it : "")));
+    }
+
+    private void disk(Element element) {
+        var disk = new DomainDisk(element);
+        if (element.attribute("type", "").matches("nvme|vhostvdpa")) passedThrough(element);
+        else if (element.attribute("type", "").equals("vhostuser")) unknown(element);
+        if (disk.isTransient()) obstacle(Kind.SETTING, "a <transient> disk");
+        Role role =
+                disk.isOptional() ? Role.OPTIONAL : disk.isWritable() ? Role.DISK : Role.READ_ONLY;
+        use(role, DomainDisk.path(element));
+        for (Element backing : disk.backingStores())
+            use(disk.isOptional() ? role : Role.READ_ONLY, DomainDisk.path(backing));
+        element.children("source")
+                .flatMap(it -> it.children("dataStore"))
+                .forEach(it -> use(role, DomainDisk.path(it)));
+    }
+
+    private void sharedDirectory(Element share) {
+        String path = DomainDisk.path(share);
+        use(share.child("readonly").isPresent() ? Role.READ_ONLY : Role.DIRECTORY, path);
+        if (path.isEmpty()) unknown(share);
+        obstacle(
+                Kind.POSSIBLE,
+                "a shared directory (%s)"
+                        .formatted(
+                                value(share, "driver", "type").equals("virtiofs")
+                                        ? "virtiofs"
+                                        : "9p"));
+    }
+
+    private void network(Element adapter) {
+        switch (adapter.attribute("type", "")) {
+            case "hostdev", "vdpa" -> {
+                // libvirt unplugs such a device for the migration.
+                if (!value(adapter, "teaming", "type").equals("transient")) passedThrough(adapter);
+            }
+            case "direct" ->
+                    unchecked.add(tag(adapter) + " with " + value(adapter, "source", "dev"));
+            default -> {
+                if (value(adapter, "source", "network").isEmpty())
+                    use(Role.BRIDGE, value(adapter, "source", "bridge"));
+                unknown(adapter);
+            }
+        }
+    }
+
+    private void tpm(Element tpm) {
+        Element backend = tpm.child("backend").orElse(tpm);
+        switch (backend.attribute("type", "")) {
+            case "emulator" -> use(Role.TPM_STATE, tpmState(backend));
+            case "passthrough" -> passedThrough(tpm);
+            default -> unknown(tpm);
+        }
+    }
+
+    private String tpmState(Element backend) {
+        boolean isOld = backend.attribute("version", "").equals("1.2");
+        String file = isOld ? "tpm-00.permall" : "tpm2-00.permall";
+        String path = value(backend, "source", "path");
+        if (path.isEmpty())
+            return "/var/lib/libvirt/swtpm/%s/%s/%s"
+                    .formatted(uuid, isOld ? "tpm1.2" : "tpm2", file);
+        return value(backend, "source", "type").equals("file") ? path : path + "/" + file;
+    }
+
+    private void boot(Element os, String name, boolean hasBootloader) {
+        boolean hasFlash = value(os, "loader", "type").equals("pflash");
+        for (Element it : os.children())
+            // With a bootloader a kernel is a path inside the guest.
+            if (it.text().strip().startsWith("/")
+                    && ((it.name().matches("kernel|initrd|dtb|shim") && !hasBootloader)
+                            || (it.is("loader") && hasFlash)))
+                use(Role.READ_ONLY, it.text().strip());
+        os.children("acpi")
+                .flatMap(it -> it.children("table"))
+                .forEach(it -> use(Role.READ_ONLY, it.text().strip()));
+        Optional<Element> nvram = os.child("nvram");
+        boolean isUefi =
+                hasFlash || os.attribute("firmware", "").equals("efi") || nvram.isPresent();
+        if (!isUefi
+                || value(os, "loader", "stateless").equals("yes")
+                || value(os, "nvram", "type").equals("network")) return;
+        use(
+                Role.NVRAM,
+                nvram.map(it -> it.text().strip() + DomainDisk.path(it))
+                        .filter(it -> !it.isEmpty())
+                        .orElse("/var/lib/libvirt/qemu/nvram/%s_VARS.fd".formatted(name)));
+    }
+
+    private void processor(Element domain) {
+        boolean hasInvariantTsc =
+                DomainXml.below(domain, "cpu", "feature")
+                        .anyMatch(it ->
+                                it.attribute("name", "").equals("invtsc")
+                                        && it.attribute("policy", "require")
+                                                .matches("require|force"));
+        boolean hasFrequency =
+                DomainXml.below(domain, "clock", "timer")
+                        .anyMatch(it ->
+                                it.attribute("name", "").equals("tsc")
+                                        && it.attribute("frequency").isPresent());
+        if (hasInvariantTsc && !hasFrequency)
+            obstacle(Kind.SETTING, "the CPU feature invtsc without a TSC frequency");
+        else if (value(domain, "cpu", "migratable").equals("off"))
+            obstacle(Kind.POSSIBLE, "a CPU with migratable='off'");
+    }
+}

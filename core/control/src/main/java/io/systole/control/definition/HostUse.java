@@ -1,0 +1,48 @@
+package io.systole.control.definition;
+
+import io.systole.model.NameList;
+import java.util.List;
+
+/// A file, device or bridge of the host that a guest uses.
+///
+/// @param source an absolute path, `POOL/VOLUME`, or the name of a bridge
+public record HostUse(Role role, String source) {
+    public enum Role {
+        /// A disk that the guest writes to.
+        DISK,
+        /// A directory that the guest writes to.
+        DIRECTORY,
+        /// A backing file, an ISO image, a kernel or firmware. Each host may have a copy of its own.
+        READ_ONLY,
+        /// An image without which the guest starts, too.
+        OPTIONAL,
+        /// The UEFI variables. libvirt creates the file if it is missing.
+        NVRAM,
+        /// The state of an emulated TPM. libvirt creates a new one if it is missing.
+        TPM_STATE,
+        BRIDGE
+    }
+
+    /// Whether it is a file or device without which the guest can't start.
+    public boolean isRequiredFile() {
+        return isData() || role == Role.READ_ONLY;
+    }
+
+    /// Whether all hosts must see the same content.
+    public boolean isData() {
+        return role == Role.DISK || role == Role.DIRECTORY;
+    }
+
+    public boolean isState() {
+        return role == Role.NVRAM || role == Role.TPM_STATE;
+    }
+
+    /// The state files in words: "UEFI variables and TPM state".
+    public static String describeState(List<HostUse> files) {
+        return NameList.and(
+                files.stream()
+                        .map(it -> it.role == Role.NVRAM ? "UEFI variables" : "TPM state")
+                        .distinct()
+                        .toList());
+    }
+}

@@ -1,0 +1,127 @@
+package io.systole.control.edit;
+
+import static java.util.stream.Collectors.joining;
+
+import io.systole.cib.document.Element;
+import io.systole.cib.status.DefinitionVersion;
+import io.systole.cib.status.OutdatedDisk;
+import io.systole.model.NodeName;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// What the meta-attributes of a VM say about its definition.
+///
+/// @param version       the current one; empty if Systole does not manage the definition
+/// @param outdatedHosts those that don't have that version yet
+/// @param outdatedDisks the VM is not started while there is one
+/// @param pendingEdits  devices in which the guest differs from its definition on purpose, until its next start
+public record DefinitionNotes(
+        Optional<DefinitionVersion> version,
+        List<NodeName> outdatedHosts,
+        List<OutdatedDisk> outdatedDisks,
+        List<PendingEdit> pendingEdits) {
+    public static final DefinitionNotes NONE =
+            new DefinitionNotes(Optional.empty(), List.of(), List.of(), List.of());
+
+    private static final String PENDING_EDITS = "systole-pending-edits";
+
+    /// @param device as `DeviceChange` names it
+    /// @param before the beginning of the digest that the file had. An edit is noted before it is written, and counts only after that
+    public record PendingEdit(String device, String before) {
+        public static PendingEdit of(String device, String digest) {
+            return new PendingEdit(device, digest.substring(0, 8));
+        }
+
+        public boolean isWritten(String digest) {
+            return !digest.startsWith(before);
+        }
+    }
+
+    public static DefinitionNotes of(Element document, String vm) {
+        return ResourceSettings.find(document, vm).map(DefinitionNotes::of).orElse(NONE);
+    }
+
+    /// By VM, for those that have any.
+    public static Map<String, DefinitionNotes> all(Element document) {
+        var all = new LinkedHashMap<String, DefinitionNotes>();
+        ResourceSettings.all(document).forEach(it -> all.put(it.id(), of(it)));
+        all.values().removeIf(NONE::equals);
+        return all;
+    }
+
+    private static DefinitionNotes of(Element vm) {
+        return new DefinitionNotes(
+                ResourceSettings.value(vm, DefinitionVersion.ATTRIBUTE)
+                        .flatMap(DefinitionVersion::parse),
+                words(vm, DefinitionVersion.OUTDATED_HOSTS).map(NodeName::new).toList(),
+                ResourceSettings.value(vm, OutdatedDisk.ATTRIBUTE)
+                        .map(OutdatedDisk::parse)
+                        .orElse(List.of()),
+                words(vm, PENDING_EDITS)
+                        .map(it -> it.split("@", 2))
+                        .filter(it -> it.length == 2)
+                        .map(it -> new PendingEdit(it[0], it[1]))
+                        .toList());
+    }
+
+    private static Stream<String> words(Element vm, String name) {
+        return ResourceSettings.value(vm, name).stream()
+                .flatMap(it -> Stream.of(it.split(" ")))
+                .filter(it -> !it.isEmpty());
+    }
+
+    /// The same document if it has these notes already.
+    public Element in(Element document, String vm) {
+        Element changed =
+                set(
+                        document,
+                        vm,
+                        DefinitionVersion.ATTRIBUTE,
+                        version.map(DefinitionVersion::format).orElse(""));
+        changed =
+                set(
+                        changed,
+                        vm,
+                        DefinitionVersion.OUTDATED_HOSTS,
+                        outdatedHosts.stream().map(NodeName::value).collect(joining(" ")));
+        changed = set(changed, vm, OutdatedDisk.ATTRIBUTE, OutdatedDisk.format(outdatedDisks));
+        return set(
+                changed,
+                vm,
+                PENDING_EDITS,
+                pendingEdits.stream().map(it -> it.device + "@" + it.before).collect(joining(" ")));
+    }
+
+    private static Element set(Element document, String vm, String name, String value) {
+        if (ResourceSettings.value(document, vm, name).orElse("").equals(value)) return document;
+        return value.isEmpty()
+                ? ResourceSettings.without(document, vm, name)
+                : ResourceSettings.with(document, vm, name, value);
+    }
+
+    /// With this version, unless a later one is noted.
+    public DefinitionNotes withVersion(DefinitionVersion current, List<NodeName> lacking) {
+        if (version.filter(it -> it.number() > current.number()).isPresent()) return this;
+        return new DefinitionNotes(Optional.of(current), lacking, outdatedDisks, pendingEdits);
+    }
+
+    public DefinitionNotes withHost(NodeName host, boolean isOutdated) {
+        if (outdatedHosts.contains(host) == isOutdated) return this;
+        var hosts = new ArrayList<>(outdatedHosts);
+        if (!hosts.remove(host)) hosts.add(host);
+        return new DefinitionNotes(version, List.copyOf(hosts), outdatedDisks, pendingEdits);
+    }
+
+    public DefinitionNotes withOutdatedDisks(List<OutdatedDisk> disks) {
+        return new DefinitionNotes(version, outdatedHosts, disks, pendingEdits);
+    }
+
+    public DefinitionNotes withPendingEdits(Stream<PendingEdit> edits) {
+        return new DefinitionNotes(
+                version, outdatedHosts, outdatedDisks, edits.distinct().toList());
+    }
+}

@@ -1,0 +1,74 @@
+package io.systole.control.facts;
+
+import io.systole.cib.status.DefinitionVersion;
+import io.systole.control.definition.DefinitionCopy;
+import io.systole.control.edit.DefinitionNotes;
+import io.systole.model.NodeName;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// How a host's copy of a managed definition compares with the current version.
+///
+/// @param isShared the file is on shared storage; not looked up for a current copy
+/// @param version  of the copy, if Systole has written it
+public record CopyReport(
+        String vm, State state, boolean isShared, Optional<DefinitionVersion> version) {
+    public enum State {
+        CURRENT,
+        /// It has the current content, but not its number.
+        UNNUMBERED,
+        MISSING,
+        OLDER,
+        /// The CIB has missed it: its writer has ended early, or an earlier configuration was restored.
+        NEWER,
+        EDITED;
+
+        public static State of(Optional<DefinitionCopy> copy, DefinitionVersion current) {
+            if (copy.isEmpty()) return MISSING;
+            Optional<DefinitionVersion> own = copy.get().version();
+            if (own.filter(it -> it.number() > current.number()).isPresent()) return NEWER;
+            if (copy.get().digest().equals(current.digest()))
+                return own.equals(Optional.of(current)) ? CURRENT : UNNUMBERED;
+            return own.isPresent() ? OLDER : EDITED;
+        }
+    }
+
+    /// Whether another host may have a better copy. It may also know that an edited one is an old version.
+    public boolean needsFetch() {
+        return state != State.CURRENT && state != State.NEWER && !isShared;
+    }
+
+    /// The notes that this report calls for.
+    ///
+    /// @param others all hosts but the reporting one
+    public DefinitionNotes appliedTo(DefinitionNotes notes, NodeName host, List<NodeName> others) {
+        return switch (state) {
+            case CURRENT, UNNUMBERED -> notes.withHost(host, false);
+            case OLDER -> notes.withHost(host, true);
+            case NEWER -> notes.withVersion(version.orElseThrow(), isShared ? List.of() : others);
+            // Storage that follows the VM will bring the file.
+            case MISSING -> isShared ? notes.withHost(host, false) : notes;
+            case EDITED -> notes;
+        };
+    }
+
+    /// As the root helper prints it.
+    public String format() {
+        return "%s %s %s %s"
+                .formatted(vm, state, isShared, version.map(DefinitionVersion::format).orElse("-"));
+    }
+
+    public static Optional<CopyReport> parse(String line) {
+        String[] words = line.split(" ", 4);
+        return Stream.of(State.values())
+                .filter(it -> words.length == 4 && it.name().equals(words[1]))
+                .findFirst()
+                .map(it ->
+                        new CopyReport(
+                                words[0],
+                                it,
+                                Boolean.parseBoolean(words[2]),
+                                DefinitionVersion.parse(words[3])));
+    }
+}

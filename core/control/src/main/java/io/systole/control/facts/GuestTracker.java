@@ -1,0 +1,111 @@
+package io.systole.control.facts;
+
+import io.systole.cib.status.OutdatedDisk;
+import io.systole.control.definition.DeviceChange;
+import io.systole.control.edit.DefinitionNotes;
+import io.systole.control.edit.DefinitionNotes.PendingEdit;
+import io.systole.control.migration.CheckResult;
+import io.systole.control.report.VmFinding.Kind;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Decides what the differences between a host's guests and their definitions mean. The guest is right, except where somebody has
+/// edited the definition for the next start.
+public final class GuestTracker {
+    /// @param notes   what the CIB should say
+    /// @param isEdited the file has just been edited by hand
+    /// @param findings the differences that only an operator can settle
+    public record Verdict(
+            DefinitionNotes notes, boolean isEdited, List<CheckResult.Found> findings) {}
+
+    private Map<String, GuestReport> earlier = Map.of();
+
+    /// To be called when the verdicts about these reports are in the CIB.
+    public void remember(List<GuestReport> reports) {
+        earlier = reports.stream().collect(Collectors.toMap(GuestReport::vm, it -> it));
+    }
+
+    /// @param awaitsRestart  the definition was edited since the guest's start
+    /// @param areCopiesEqual no host reports another copy of the definition
+    public Verdict judge(
+            GuestReport report,
+            DefinitionNotes notes,
+            boolean awaitsRestart,
+            BooleanSupplier areCopiesEqual) {
+        List<String> differing = report.changes().stream().map(DeviceChange::key).toList();
+        List<PendingEdit> byHand = editsByHand(report, notes);
+        List<PendingEdit> pending =
+                Stream.concat(
+                                notes.pendingEdits().stream()
+                                        .filter(it ->
+                                                awaitsRestart
+                                                        && (!it.isWritten(report.digest())
+                                                                || differing.contains(
+                                                                        it.device()))),
+                                byHand.stream())
+                        .toList();
+        var outdated = new ArrayList<OutdatedDisk>();
+        var findings = new ArrayList<CheckResult.Found>();
+        for (DeviceChange change : report.changes()) {
+            if (pending.stream()
+                    .anyMatch(it ->
+                            it.device().equals(change.key()) && it.isWritten(report.digest())))
+                continue;
+
+            if (change.isOfImage()) outdated.add(change.asOutdatedDisk());
+            else
+                findings.add(
+                        new CheckResult.Found(
+                                report.vm(),
+                                change.kind() == DeviceChange.Kind.MEDIUM
+                                        ? Kind.MEDIUM_CHANGED
+                                        : Kind.GUEST_CHANGED,
+                                change.describe()));
+        }
+        // This host's file is right again, but another host may still name the old image.
+        if (outdated.isEmpty()
+                && !notes.outdatedDisks().isEmpty()
+                && !isCurrent(report, notes, areCopiesEqual))
+            notes.outdatedDisks().stream()
+                    .filter(disk ->
+                            pending.stream()
+                                    .noneMatch(it ->
+                                            it.device()
+                                                            .equals(
+                                                                    DeviceChange.keyOfDisk(
+                                                                            disk.target()))
+                                                    && it.isWritten(report.digest())))
+                    .forEach(outdated::add);
+        return new Verdict(
+                notes.withOutdatedDisks(outdated).withPendingEdits(pending.stream()),
+                !byHand.isEmpty(),
+                findings);
+    }
+
+    private static boolean isCurrent(
+            GuestReport report, DefinitionNotes notes, BooleanSupplier areCopiesEqual) {
+        return notes.version()
+                .map(it -> it.digest().equals(report.digest()))
+                .orElseGet(areCopiesEqual::getAsBoolean);
+    }
+
+    /// Differences that have appeared together with a new file. A guest that has changed in the same second would be mistaken for an
+    /// edit, except after a snapshot.
+    private List<PendingEdit> editsByHand(GuestReport report, DefinitionNotes notes) {
+        GuestReport before = earlier.get(report.vm());
+        if (before == null
+                || before.digest().equals(report.digest())
+                || notes.version().isPresent()) return List.of();
+        return report.changes().stream()
+                .filter(it ->
+                        it.kind() != DeviceChange.Kind.OVERLAY
+                                && before.changes().stream()
+                                        .noneMatch(old -> old.key().equals(it.key())))
+                .map(it -> PendingEdit.of(it.key(), before.digest()))
+                .toList();
+    }
+}

@@ -1,0 +1,116 @@
+package io.systole.control.migration;
+
+import io.systole.cib.document.Element;
+import io.systole.cib.status.HostFact;
+import io.systole.cib.status.OutdatedDisk;
+import io.systole.control.edit.ActiveOnHost;
+import io.systole.control.edit.CibDocument;
+import io.systole.control.edit.DefinitionNotes;
+import io.systole.control.report.MigrationProblem;
+import io.systole.control.report.VmFinding;
+import io.systole.control.report.VmFinding.Kind;
+import io.systole.control.view.Snapshot;
+import io.systole.model.LenientParser;
+import io.systole.model.NameList;
+import io.systole.model.NodeName;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// Collects the [VmFinding]s of a cluster: those that the hosts report, and those that the CIB notes.
+public final class VmFindings {
+    private VmFindings() {}
+
+    /// The worst first.
+    public static List<VmFinding> of(Snapshot cluster) {
+        Element document = cluster.document();
+        var found = new ArrayList<>(cluster.reports().checks().findings());
+        found.removeIf(it ->
+                (it.kind() == Kind.CANNOT_MIGRATE || it.kind() == Kind.SNAPSHOTS)
+                        && !cluster.observe()
+                                .metaAttribute(it.resource(), "allow-migrate")
+                                .map(LenientParser::isTrue)
+                                .orElse(false));
+        DefinitionNotes.all(document)
+                .forEach((vm, notes) -> {
+                    for (OutdatedDisk disk : notes.outdatedDisks())
+                        found.add(
+                                new VmFinding(
+                                        vm,
+                                        ActiveOnHost.hosts(document, vm).stream()
+                                                .filter(it -> CibDocument.isOnline(document, it))
+                                                .findFirst(),
+                                        Kind.DISK_OUTDATED,
+                                        disk.describe()));
+                    for (NodeName host : notes.outdatedHosts())
+                        if (CibDocument.isOnline(document, host))
+                            found.add(new VmFinding(vm, Optional.of(host), Kind.COPY_OUTDATED, ""));
+                });
+        found.sort(Comparator.comparing(VmFinding::kind));
+        return List.copyOf(found);
+    }
+
+    /// @param results by the host that has reported them
+    public static List<VmFinding> reported(
+            Map<NodeName, List<CheckResult>> results, Element document) {
+        if (results.isEmpty()) return List.of();
+        var active = ActiveOnHost.in(document);
+        var homes = new HashMap<String, NodeName>();
+        for (NodeName host : CibDocument.hosts(document).keySet())
+            for (String vm : active.on(host)) homes.putIfAbsent(vm, host);
+        var found = new ArrayList<VmFinding>();
+        var defects = new LinkedHashMap<String, Map<NodeName, HostFact.Unfit>>();
+        results.forEach((host, all) -> {
+            for (CheckResult result : all) {
+                // A host keeps the state files of a guest that has left it.
+                if (result instanceof CheckResult.Found(var vm, var kind, var subject)
+                        && (!(kind.isOfState() || kind == Kind.PAUSED)
+                                || homes.getOrDefault(vm, host).equals(host)))
+                    found.add(new VmFinding(vm, Optional.of(host), kind, subject));
+                if (result instanceof CheckResult.Lacks(var vm, var kind, var subject))
+                    new MigrationProblem(vm, host, kind, subject)
+                            .asFact()
+                            .ifPresent(it ->
+                                    defects.computeIfAbsent(vm, _ -> new LinkedHashMap<>())
+                                            .putIfAbsent(host, it));
+            }
+        });
+        List<NodeName> online =
+                CibDocument.hosts(document).keySet().stream()
+                        .filter(it -> CibDocument.isOnline(document, it))
+                        .toList();
+        defects.forEach((vm, byHost) ->
+                withoutHost(vm, Optional.ofNullable(homes.get(vm)), online, byHost)
+                        .ifPresent(found::add));
+        return List.copyOf(found);
+    }
+
+    /// Present if all hosts but the VM's own lack something.
+    private static Optional<VmFinding> withoutHost(
+            String vm,
+            Optional<NodeName> home,
+            List<NodeName> online,
+            Map<NodeName, HostFact.Unfit> defects) {
+        List<NodeName> others =
+                online.stream().filter(it -> !home.equals(Optional.of(it))).toList();
+        if (!defects.keySet().containsAll(others)) return Optional.empty();
+        HostFact.Unfit first =
+                others.stream()
+                        .map(defects::get)
+                        .findFirst()
+                        .orElseGet(() -> defects.values().iterator().next());
+        List<NodeName> alike =
+                defects.keySet().stream().filter(it -> first.equals(defects.get(it))).toList();
+        String text =
+                "no %shost could start %s: %s"
+                        .formatted(
+                                defects.keySet().containsAll(online) ? "" : "other ",
+                                vm,
+                                first.describe("on " + NameList.and(alike)));
+        return Optional.of(new VmFinding(vm, home, Kind.NO_HOST, text));
+    }
+}

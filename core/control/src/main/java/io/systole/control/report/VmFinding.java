@@ -1,0 +1,174 @@
+package io.systole.control.report;
+
+import io.systole.model.NameList;
+import io.systole.model.NodeName;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// Something because of which a VM may not come back as it was, or can't migrate.
+///
+/// @param resource [#ALL] if it concerns all VMs of the host
+/// @param host     where it was found; for [Kind#DISK_OUTDATED] and [Kind#NO_HOST] where the VM runs
+/// @param subject  the file, the device or the error
+public record VmFinding(String resource, Optional<NodeName> host, Kind kind, String subject) {
+    public static final String ALL = "*";
+
+    /// The worst first. `status` shows those up to [#MEDIUM_CHANGED].
+    public enum Kind {
+        DISK_OUTDATED,
+        TPM_VOLATILE,
+        PAUSED,
+        STATE_LOCAL,
+        STATE_NOT_SAVED,
+        SAVED_IMAGE,
+        NO_HOST,
+        COPY_OUTDATED,
+        COPY_EDITED,
+        GUEST_CHANGED,
+        LIBVIRT_CHANGED,
+        MEDIUM_CHANGED,
+        SNAPSHOTS,
+        CANNOT_MIGRATE,
+        LOCAL_DISK,
+        STORAGE_NOT_ORDERED,
+        GUEST_SERVICE,
+        UNMANAGED,
+        NOT_CHECKED;
+
+        /// Whether the cluster is not protected then.
+        public boolean isDanger() {
+            return compareTo(LIBVIRT_CHANGED) <= 0;
+        }
+
+        public boolean isInStatus() {
+            return compareTo(MEDIUM_CHANGED) <= 0;
+        }
+
+        public boolean isOfState() {
+            return this == TPM_VOLATILE || this == STATE_LOCAL || this == STATE_NOT_SAVED;
+        }
+
+        /// Whether the next start undoes what was changed.
+        public boolean isUnsavedChange() {
+            return this == GUEST_CHANGED || this == LIBVIRT_CHANGED || this == MEDIUM_CHANGED;
+        }
+    }
+
+    /// The findings that differ only in their VM, as one.
+    public static List<VmFinding> merged(List<VmFinding> findings) {
+        var alike = new LinkedHashMap<VmFinding, List<String>>();
+        for (VmFinding it : findings) {
+            boolean isCommon = it.kind == Kind.UNMANAGED || it.kind == Kind.COPY_OUTDATED;
+            var key =
+                    isCommon
+                            ? new VmFinding(
+                                    ALL,
+                                    it.host.filter(_ -> it.kind != Kind.UNMANAGED),
+                                    it.kind,
+                                    it.subject)
+                            : it;
+            alike.computeIfAbsent(key, _ -> new ArrayList<>()).add(it.resource);
+        }
+        return alike.entrySet().stream()
+                .map(it ->
+                        new VmFinding(
+                                NameList.and(it.getValue()),
+                                it.getKey().host,
+                                it.getKey().kind,
+                                it.getKey().subject))
+                .toList();
+    }
+
+    private String where() {
+        return host.map(NodeName::value).orElse("its host");
+    }
+
+    /// A sentence without its full stop.
+    public String describe() {
+        String template =
+                switch (kind) {
+                    case DISK_OUTDATED -> "a start of %1$s would lose data: %3$s";
+                    case TPM_VOLATILE -> "libvirt deletes the TPM state of %1$s when it stops";
+                    case PAUSED -> "%1$s is paused on %2$s (%3$s)";
+                    case STATE_LOCAL -> "only %2$s has the %3$s of %1$s";
+                    case STATE_NOT_SAVED ->
+                            "the TPM state or UEFI variables of %1$s can't be saved on %2$s (%3$s)";
+                    case SAVED_IMAGE ->
+                            "%1$s has a managed save image on %2$s, which the cluster does not resume";
+                    case NO_HOST -> "%3$s";
+                    case COPY_OUTDATED -> "%2$s lacks the current definition of %1$s";
+                    case COPY_EDITED -> "the definition of %1$s was changed by hand on %2$s";
+                    case GUEST_CHANGED, MEDIUM_CHANGED ->
+                            "%1$s differs from its definition: it has %3$s";
+                    case LIBVIRT_CHANGED ->
+                            "libvirt's own definition of %1$s on %2$s differs from the cluster's: it has %3$s";
+                    case SNAPSHOTS -> "libvirt refuses to migrate %1$s while it has snapshots";
+                    case CANNOT_MIGRATE -> "%1$s %3$s";
+                    case LOCAL_DISK -> "%3$s of %1$s seems to be local to %2$s";
+                    case STORAGE_NOT_ORDERED ->
+                            "%1$s uses the storage of %3$s, but does not depend on it";
+                    case GUEST_SERVICE ->
+                            "%3$s on %2$s stops or saves the cluster's guests when it is stopped";
+                    case UNMANAGED ->
+                            "the definition of %1$s does not follow snapshots, and hosts don't repair their copies";
+                    case NOT_CHECKED -> "not checked for %1$s: %3$s";
+                };
+        return template.formatted(resource, where(), subject);
+    }
+
+    /// What would happen, and what to do.
+    public String advice() {
+        String template =
+                switch (kind) {
+                    case DISK_OUTDATED ->
+                            host.isPresent()
+                                    ? "Update the definition: systole edit %1$s --from-guest"
+                                    : "Name the right image in the definition: systole edit %1$s";
+                    case TPM_VOLATILE, STATE_LOCAL ->
+                            "Keep a copy on shared storage, without a restart: systole edit %1$s --sync";
+                    case PAUSED -> "Remove the cause, then run on %2$s: virsh resume %1$s";
+                    case STATE_NOT_SAVED ->
+                            "After a host failure it would start with older ones. Repair the storage; systoled keeps trying.";
+                    case SAVED_IMAGE ->
+                            "Once the disk has changed, resuming it damages the disk. Discard it on %2$s: virsh managedsave-remove %3$s";
+                    case NO_HOST ->
+                            "Make that available, or change the definition: systole edit %1$s";
+                    case COPY_OUTDATED ->
+                            "Its systoled fetches it within seconds. If this stays: systole edit --sync";
+                    case COPY_EDITED ->
+                            "To keep the change: systole edit %1$s --sync --from %2$s. To discard it, name another host.";
+                    case GUEST_CHANGED, MEDIUM_CHANGED, LIBVIRT_CHANGED ->
+                            "The next start undoes that. To keep it: systole edit %1$s --from-guest";
+                    case SNAPSHOTS -> "On %2$s, see: virsh snapshot-list %3$s";
+                    case CANNOT_MIGRATE ->
+                            "A drain would keep trying to migrate it. Remove the cause, or its meta-attribute allow-migrate.";
+                    case LOCAL_DISK ->
+                            "Another host would not have its data. Move it to shared storage.";
+                    case STORAGE_NOT_ORDERED ->
+                            "The cluster may stop that storage under the guest. Order and colocate %1$s with %3$s.";
+                    case GUEST_SERVICE ->
+                            "On %2$s run `systemctl disable %3$s`, which takes effect at the next boot. With --now it would stop the guests.";
+                    case UNMANAGED ->
+                            "Let Systole manage it, without a restart: systole edit --sync";
+                    case NOT_CHECKED -> "Make sure that each host provides it.";
+                };
+        return template.formatted(resource, where(), subject);
+    }
+
+    /// [#describe] as a sentence.
+    public String sentence() {
+        String text = describe();
+        boolean beginsWithName =
+                Stream.of(resource, where(), subject, "libvirt")
+                                .anyMatch(it -> !it.isEmpty() && text.startsWith(it))
+                        && kind != Kind.NO_HOST;
+        return (beginsWithName
+                        ? text
+                        : text.substring(0, 1).toUpperCase(Locale.ROOT) + text.substring(1))
+                + ".";
+    }
+}

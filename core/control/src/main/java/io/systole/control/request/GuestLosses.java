@@ -1,0 +1,95 @@
+package io.systole.control.request;
+
+import static java.util.stream.Collectors.joining;
+
+import io.systole.control.report.VmFinding;
+import io.systole.control.report.VmFinding.Kind;
+import io.systole.model.NodeName;
+import io.systole.scheduler.outage.ResourceImpact.Outage;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/// What the guests would lose by a plan, according to the hosts' findings.
+record GuestLosses(ChangePlan plan) {
+    private Stream<VmFinding> findings() {
+        return plan.before().reports().checks().findings().stream();
+    }
+
+    private boolean stops(String vm) {
+        return plan.outages().stream().map(Outage::resource).anyMatch(vm::equals);
+    }
+
+    private boolean migrates(String vm) {
+        return plan.impact().live().stream().anyMatch(it -> it.resource().equals(vm));
+    }
+
+    /// Where the VM boots next, if the plan says so.
+    private Optional<NodeName> bootsOn(String vm) {
+        return plan.outages().stream()
+                .filter(it -> it.resource().equals(vm))
+                .flatMap(it -> it.to().stream())
+                .findFirst()
+                .or(() -> Optional.ofNullable(plan.starts().get(vm)));
+    }
+
+    private boolean losesState(VmFinding finding) {
+        if (!finding.kind().isOfState()) return false;
+        if (finding.kind() == Kind.TPM_VOLATILE && stops(finding.resource())) return true;
+        Optional<NodeName> next = bootsOn(finding.resource());
+        return next.isPresent()
+                && findings()
+                        .noneMatch(it ->
+                                it.resource().equals(finding.resource())
+                                        && it.kind().isOfState()
+                                        && it.host().equals(next));
+    }
+
+    private static String loss(VmFinding finding) {
+        return "%s would lose state that it may need to boot: %s."
+                .formatted(finding.resource(), finding.describe());
+    }
+
+    /// The refusal of a plan that loses state. Consent to an interruption is no consent to that.
+    Optional<String> ofState() {
+        if (findings().noneMatch(this::losesState)) return Optional.empty();
+        Set<String> anyway = plan.interruptedOrStartedAnyway();
+        return refusal(
+                findings()
+                        .filter(it -> losesState(it) && !anyway.contains(it.resource()))
+                        .map(it -> loss(it) + " " + it.advice()),
+                "To accept the loss, stop, start, restart, relocate and drain take --force.");
+    }
+
+    /// The refusal of migrations that libvirt would refuse.
+    Optional<String> ofSnapshots() {
+        return refusal(
+                findings()
+                        .filter(it -> it.kind() == Kind.SNAPSHOTS && migrates(it.resource()))
+                        .map(it -> it.sentence() + " " + it.advice()),
+                "To try anyway, add --force.");
+    }
+
+    private static Optional<String> refusal(Stream<String> reasons, String override) {
+        return Optional.of(reasons.collect(joining("\n")))
+                .filter(it -> !it.isEmpty())
+                .map(it -> it + "\n" + override);
+    }
+
+    /// For the plan, as sentences.
+    Stream<String> warnings() {
+        return findings()
+                .flatMap(it -> {
+                    if (losesState(it)) return Stream.of("Warning: " + loss(it));
+                    boolean matters =
+                            it.kind().isUnsavedChange()
+                                    ? stops(it.resource())
+                                    : (it.kind() == Kind.SNAPSHOTS
+                                                    || it.kind() == Kind.CANNOT_MIGRATE)
+                                            && migrates(it.resource());
+                    return matters
+                            ? Stream.of("Warning: %s. %s".formatted(it.describe(), it.advice()))
+                            : Stream.empty();
+                });
+    }
+}

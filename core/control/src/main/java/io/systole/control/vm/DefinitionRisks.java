@@ -1,0 +1,58 @@
+package io.systole.control.vm;
+
+import io.systole.control.definition.Definition;
+import io.systole.control.definition.HostUse;
+import io.systole.control.definition.MigrationObstacle;
+import io.systole.control.migration.CheckResult.Found;
+import io.systole.control.report.VmFinding.Kind;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.function.Predicate;
+
+/// Finds the risks in the definition of a VM that is in the cluster, whoever has created it.
+public record DefinitionRisks(String vm, Definition definition, StorageResources.OnHost storage) {
+    /// For a VM that runs on this host.
+    ///
+    /// @param needs whether the cluster starts a storage resource before it
+    public List<Found> ofRunning(Predicate<String> needs) {
+        var found = new LinkedHashSet<Found>();
+
+        for (MigrationObstacle it : definition.obstacles())
+            found.add(new Found(vm, Kind.CANNOT_MIGRATE, it.describe()));
+        for (String it : definition.unchecked()) found.add(new Found(vm, Kind.NOT_CHECKED, it));
+        for (HostUse use : definition.uses()) {
+            if (use.role() == HostUse.Role.BRIDGE || use.isState()) continue;
+            if (!use.source().startsWith("/"))
+                found.add(new Found(vm, Kind.NOT_CHECKED, "the volume " + use.source()));
+            else if (use.isData()
+                    && storage.locate(use.source()).exists()
+                    && storage.isLocal(use.source()))
+                found.add(new Found(vm, Kind.LOCAL_DISK, use.source()));
+            else
+                storage.resource(use.source())
+                        .filter(needs.negate())
+                        .ifPresent(it -> found.add(new Found(vm, Kind.STORAGE_NOT_ORDERED, it)));
+        }
+        return List.copyOf(found);
+    }
+
+    /// The state that this host has, and that a stop or another host would lose.
+    ///
+    /// @param guest as it runs here, or else the definition
+    public List<Found> ofState(Definition guest) {
+        List<HostUse> unsaved =
+                guest.stateFiles().stream()
+                        .filter(it ->
+                                definition.stateCopy().filter(copy -> copy.includes(it)).isEmpty())
+                        .filter(it -> storage.locate(it.source()).exists())
+                        .toList();
+        if (unsaved.stream().anyMatch(it -> it.role() == HostUse.Role.TPM_STATE)
+                && !(guest.isTpmKept() && definition.isTpmKept()))
+            return List.of(new Found(vm, Kind.TPM_VOLATILE, ""));
+        List<HostUse> local =
+                unsaved.stream().filter(it -> storage.isLocal(it, definition)).toList();
+        return local.isEmpty()
+                ? List.of()
+                : List.of(new Found(vm, Kind.STATE_LOCAL, HostUse.describeState(local)));
+    }
+}

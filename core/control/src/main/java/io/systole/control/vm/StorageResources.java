@@ -1,0 +1,168 @@
+package io.systole.control.vm;
+
+import io.systole.cib.document.Element;
+import io.systole.control.definition.Definition;
+import io.systole.control.definition.HostUse;
+import io.systole.control.definition.PathLocation;
+import io.systole.control.edit.CibDocument;
+import io.systole.control.view.Snapshot;
+import io.systole.model.NodeName;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/// The resources of a cluster that provide storage: file systems, volume groups, DRBD and iSCSI.
+public final class StorageResources {
+    /// On another host such a name means another disk.
+    private static final String KERNEL_NAMES = "/dev/(sd|vd|xvd|hd|nvme|md|loop|dm-)[^/]*";
+
+    /// @param resource the primitive, or its clone
+    private record Mount(String directory, String resource) {}
+
+    private record Devices(Pattern names, String resource) {}
+
+    private final List<Mount> mounts = new ArrayList<>();
+    private final List<Devices> devices = new ArrayList<>();
+
+    public StorageResources(Snapshot cluster, NodeName host) {
+        for (Element top : CibDocument.entries(cluster.document(), "resources").toList())
+            for (Element primitive : top.everything().filter(it -> it.is("primitive")).toList()) {
+                // In a clone only the instances have parameters.
+                String instance =
+                        primitive.id() + (top.is("group") || top.is("primitive") ? "" : ":0");
+                cluster.observe()
+                        .agent(primitive.id())
+                        .ifPresent(agent ->
+                                note(
+                                        agent.type(),
+                                        () -> cluster.observe().parameters(instance, host),
+                                        top.is("group") ? primitive.id() : top.id()));
+            }
+    }
+
+    private void note(String agent, Supplier<Map<String, String>> parameters, String resource) {
+        UnaryOperator<String> value = name -> parameters.get().getOrDefault(name, "");
+        switch (agent) {
+            case "Filesystem" -> {
+                if (value.apply("directory").startsWith("/"))
+                    mounts.add(new Mount(value.apply("directory"), resource));
+            }
+            case "LVM-activate" ->
+                    note(volumes(value.apply("vgname"), value.apply("lvname")), resource);
+            case "LVM" -> note(volumes(value.apply("volgrpname"), ""), resource);
+            case "drbd" ->
+                    note(
+                            "/dev/drbd/by-res/%s(/\\d+)?"
+                                    .formatted(Pattern.quote(value.apply("drbd_resource"))),
+                            resource);
+            case "iscsi" ->
+                    note(
+                            "/dev/disk/by-path/.*-iscsi-%s-lun-.*"
+                                    .formatted(Pattern.quote(value.apply("target"))),
+                            resource);
+            default -> {}
+        }
+    }
+
+    private void note(String names, String resource) {
+        devices.add(new Devices(Pattern.compile(names), resource));
+    }
+
+    /// The device mapper doubles each hyphen in a name.
+    private static String volumes(String group, String volume) {
+        return "/dev/%s/%s|/dev/(mapper/|disk/by-id/dm-name-)%s-%s"
+                .formatted(
+                        Pattern.quote(group), volume.isEmpty() ? ".+" : Pattern.quote(volume),
+                        Pattern.quote(group.replace("-", "--")),
+                                volume.isEmpty()
+                                        ? "[^-].*"
+                                        : Pattern.quote(volume.replace("-", "--")));
+    }
+
+    /// The mount points, which may be links.
+    public Stream<String> directories() {
+        return mounts.stream().map(Mount::directory);
+    }
+
+    /// The storage as one host sees it.
+    ///
+    /// @param locations of the paths that are asked about, and of the [#directories]
+    public OnHost on(Function<String, PathLocation> locations) {
+        return new OnHost(locations);
+    }
+
+    public final class OnHost {
+        private final Function<String, PathLocation> locations;
+
+        private OnHost(Function<String, PathLocation> locations) {
+            this.locations = locations;
+        }
+
+        public PathLocation locate(String path) {
+            return locations.apply(path);
+        }
+
+        private Stream<String> names(String path) {
+            return Stream.concat(locate(path).names().stream(), Stream.of(path));
+        }
+
+        /// The resource that provides a path. Of nested file systems, the innermost.
+        public Optional<String> resource(String path) {
+            return devices.stream()
+                    .filter(it -> names(path).anyMatch(it.names().asMatchPredicate()))
+                    .map(Devices::resource)
+                    .findFirst()
+                    .or(() ->
+                            mounts.stream()
+                                    .filter(it -> isBelow(path, it.directory()))
+                                    .max(
+                                            Comparator.comparingInt(
+                                                    it -> real(it.directory()).length()))
+                                    .map(Mount::resource));
+        }
+
+        private String real(String path) {
+            return names(path)
+                    .findFirst()
+                    .orElseThrow()
+                    .replaceAll("/+", "/")
+                    .replaceFirst("/$", "");
+        }
+
+        /// A link in the directory may lead out of it, but a device is found by its name.
+        public boolean isBelow(String path, String directory) {
+            return (real(path) + "/").startsWith(real(directory) + "/");
+        }
+
+        /// Whether a file is on storage that follows the VM or that all hosts see.
+        public boolean isShared(String path) {
+            return resource(path).isPresent() || locate(path).isSharedFileSystem();
+        }
+
+        /// Whether another host would find other content under this name.
+        public boolean isLocal(String path) {
+            return !isShared(path) && (!locate(path).isDevice() || path.matches(KERNEL_NAMES));
+        }
+
+        /// The same for a state file. Beside a disk it is as safe as that disk.
+        public boolean isLocal(HostUse state, Definition domain) {
+            return isLocal(state.source())
+                    && domain.uses().stream()
+                            .filter(it ->
+                                    it.role() == HostUse.Role.DISK
+                                            && it.source().matches("/(?!dev/).+/.+"))
+                            .noneMatch(it -> isBelow(state.source(), directory(it.source())));
+        }
+    }
+
+    public static String directory(String file) {
+        return file.replaceFirst("/[^/]*$", "");
+    }
+}

@@ -1,0 +1,205 @@
+package io.systole.pacemaker.definition;
+
+import static java.util.stream.Collectors.joining;
+
+import io.systole.cib.document.Element;
+import io.systole.cib.status.DefinitionVersion;
+import io.systole.cib.status.OutdatedDisk;
+import io.systole.control.Cluster;
+import io.systole.control.definition.DeviceChange;
+import io.systole.control.edit.ActiveOnHost;
+import io.systole.control.edit.DefinitionNotes;
+import io.systole.control.edit.EditedDefinitions;
+import io.systole.control.edit.ResourceSettings;
+import io.systole.control.facts.GuestReport;
+import io.systole.control.facts.GuestTracker;
+import io.systole.control.migration.CheckResult;
+import io.systole.control.report.TaskStatus;
+import io.systole.model.NodeName;
+import io.systole.pacemaker.tools.RootHelper;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// Makes the definitions follow the guests of this host. A changed image is first noted in the CIB, which takes a moment and keeps the VM
+/// from starting on the old one. Then a managed definition is updated, and the note removed. To be used by any thread.
+public final class GuestFollower {
+    /// Between two calls of [#update].
+    public static final Duration PAUSE = Duration.ofSeconds(1);
+
+    /// A shorter failure may be a restart of libvirt or of the root helper.
+    private static final Duration TOLERATED = Duration.ofSeconds(10);
+
+    /// Puts the change into the history of the configuration.
+    private static final String FOLLOWED = "disks-followed";
+
+    private final NodeName host;
+    private final Cluster cluster;
+    private final NoteWriter writer;
+    private final Predicate<String> areCopiesEqual;
+    private final InstantSource clock;
+    private final TaskStatus status;
+    private final Consumer<String> log;
+    private final GuestTracker tracker = new GuestTracker();
+
+    private @Nullable Element examined;
+    private List<String> running = List.of();
+    private List<String> lastAnswer = List.of();
+    private Optional<Instant> failingSince = Optional.empty();
+    private Instant nextAttempt = Instant.EPOCH;
+    private volatile List<CheckResult> findings = List.of();
+
+    /// @param areCopiesEqual whether all hosts report the same definition of a VM
+    public GuestFollower(
+            NodeName host,
+            Cluster cluster,
+            RootHelper helper,
+            Predicate<String> areCopiesEqual,
+            InstantSource clock,
+            TaskStatus status,
+            Consumer<String> log) {
+        this.host = host;
+        this.cluster = cluster;
+        this.writer = new NoteWriter(host, cluster, helper);
+        this.areCopiesEqual = areCopiesEqual;
+        this.clock = clock;
+        this.status = status;
+        this.log = log;
+    }
+
+    /// Those of the last look.
+    public List<CheckResult> findings() {
+        return findings;
+    }
+
+    /// To be called again and again while the document is up to date.
+    public synchronized void update() {
+        Instant now = clock.instant();
+        if (now.isBefore(nextAttempt) && nextAttempt.isBefore(now.plus(TOLERATED))) return;
+        try {
+            look();
+            failingSince = Optional.empty();
+            status.succeeded();
+        } catch (IOException failure) {
+            examined = null;
+            failingSince = failingSince.or(() -> Optional.of(now));
+            if (now.isBefore(failingSince.get().plus(TOLERATED))) return;
+            nextAttempt = now.plusSeconds(5);
+            status.failed(
+                    "The definitions do not follow this host's guests (%s)."
+                            .formatted(failure.getMessage()),
+                    "Take no snapshots meanwhile. Check `systole doctor` and `systemctl status %s`."
+                            .formatted(RootHelper.SOCKET));
+        }
+    }
+
+    private void look() throws IOException {
+        Element document = cluster.document();
+        boolean isKnown = document == examined;
+        if (!isKnown) running = writer.isOnline(document) ? mayBeLibvirtVms(document) : List.of();
+        List<String> answer =
+                running.isEmpty() ? List.of() : writer.ask("guests", running.stream());
+        if (isKnown && answer.equals(lastAnswer)) return;
+        List<GuestReport> reports = GuestLines.parse(answer);
+        var found =
+                new ArrayList<>(
+                        answer.stream().flatMap(it -> CheckLines.parse(it).stream()).toList());
+        var verdicts = new LinkedHashMap<String, GuestTracker.Verdict>();
+        try {
+            writer.change(it -> judged(it, reports, verdicts));
+        } finally {
+            verdicts.values().forEach(it -> found.addAll(it.findings()));
+            findings = List.copyOf(found);
+        }
+        tracker.remember(reports);
+        var errors = new ArrayList<String>();
+        for (var it : verdicts.entrySet())
+            try {
+                follow(it.getKey(), it.getValue().notes());
+            } catch (IOException failure) {
+                errors.add(it.getKey() + ": " + failure.getMessage());
+            }
+        if (!errors.isEmpty()) throw new IOException(errors.getFirst());
+        // The other hosts' copies may become equal without a change of the document.
+        boolean isSettled =
+                verdicts.values().stream().allMatch(it -> it.notes().outdatedDisks().isEmpty());
+        examined = isSettled ? document : null;
+        lastAnswer = answer;
+    }
+
+    /// Without asking the scheduler. The root helper ignores what is no VM.
+    private List<String> mayBeLibvirtVms(Element document) {
+        Set<String> here = ActiveOnHost.on(document, host);
+        return ResourceSettings.all(document)
+                .filter(it ->
+                        here.contains(it.id())
+                                && it.attribute("type", "VirtualDomain").equals("VirtualDomain"))
+                .map(Element::id)
+                .toList();
+    }
+
+    private Element judged(
+            Element document,
+            List<GuestReport> reports,
+            Map<String, GuestTracker.Verdict> verdicts) {
+        if (reports.isEmpty()) return document;
+        var all = DefinitionNotes.all(document);
+        List<String> edited = EditedDefinitions.awaitingRestart(document);
+        Element changed = document;
+        for (GuestReport report : reports) {
+            String vm = report.vm();
+            DefinitionNotes notes = all.getOrDefault(vm, DefinitionNotes.NONE);
+            var verdict =
+                    tracker.judge(
+                            report, notes, edited.contains(vm), () -> areCopiesEqual.test(vm));
+            verdicts.put(vm, verdict);
+            if (verdict.isEdited()) changed = EditedDefinitions.noted(changed, vm, clock.instant());
+            if (!verdict.notes().equals(notes)) changed = verdict.notes().in(changed, vm);
+            if (notes.version().isEmpty() && notes.outdatedDisks().isEmpty())
+                for (OutdatedDisk disk : verdict.notes().outdatedDisks())
+                    log.accept(
+                            "%1$s will not be started again, because %2$s. To update the definition: systole edit %1$s --from-guest"
+                                    .formatted(vm, disk.describe()));
+        }
+        return changed;
+    }
+
+    private void follow(String vm, DefinitionNotes notes) throws IOException {
+        List<OutdatedDisk> disks = notes.outdatedDisks();
+        if (disks.isEmpty() || notes.version().isEmpty()) return;
+        List<String> answer =
+                writer.ask(
+                        "follow",
+                        Stream.concat(
+                                Stream.of(
+                                        writer.peers(), NoteWriter.word(vm, notes.version().get())),
+                                disks.stream().map(it -> DeviceChange.keyOfDisk(it.target()))));
+        DefinitionVersion version = DefinitionVersion.parse(answer.getFirst()).orElseThrow();
+        List<NodeName> lacking = answer.stream().skip(1).map(NodeName::new).toList();
+        String change =
+                disks.stream()
+                        .map(it -> "%s is %s".formatted(it.target(), it.used()))
+                        .collect(joining(", "));
+        writer.change(document ->
+                ResourceSettings.with(
+                        DefinitionNotes.of(document, vm)
+                                .withVersion(version, lacking)
+                                .withOutdatedDisks(List.of())
+                                .in(document, vm),
+                        vm,
+                        FOLLOWED,
+                        change));
+        log.accept("The definition of %s has followed its guest: %s.".formatted(vm, change));
+    }
+}

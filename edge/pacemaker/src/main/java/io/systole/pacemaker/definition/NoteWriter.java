@@ -1,0 +1,84 @@
+package io.systole.pacemaker.definition;
+
+import static java.util.stream.Collectors.joining;
+
+import io.systole.cib.document.Element;
+import io.systole.cib.status.DefinitionVersion;
+import io.systole.control.Cluster;
+import io.systole.control.edit.CibDocument;
+import io.systole.model.LenientParser;
+import io.systole.model.NodeName;
+import io.systole.pacemaker.tools.ConfigurationToken;
+import io.systole.pacemaker.tools.RootHelper;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
+/// What the tasks of `systoled` that keep definitions current have in common: requests to the root helper, and changes of the CIB. To be
+/// used by one thread at a time.
+final class NoteWriter {
+    /// Other hosts write their notes at the same time.
+    private static final int ATTEMPTS = 10;
+
+    private final NodeName host;
+    private final Cluster cluster;
+    private final RootHelper helper;
+    private final ConfigurationToken token = new ConfigurationToken();
+
+    NoteWriter(NodeName host, Cluster cluster, RootHelper helper) {
+        this.host = host;
+        this.cluster = cluster;
+        this.helper = helper;
+    }
+
+    /// A host that is joining may have an old CIB.
+    boolean isOnline(Element document) {
+        return CibDocument.isOnline(document, host);
+    }
+
+    List<String> ask(String verb, Stream<String> words) throws IOException {
+        String request =
+                Stream.concat(Stream.of(verb, token.of(cluster.document())), words)
+                        .collect(joining(" "));
+        List<String> lines = helper.run(RootHelper.SOCKET, request).lines().toList();
+        return lines.subList(0, lines.size() - 1);
+    }
+
+    static String word(String vm, DefinitionVersion version) {
+        return vm + ":" + version.number() + ":" + version.digest();
+    }
+
+    List<NodeName> others() {
+        return CibDocument.hosts(cluster.document()).keySet().stream()
+                .filter(it -> !it.equals(host))
+                .toList();
+    }
+
+    /// The other hosts that are online, as one word.
+    String peers() {
+        return others().stream()
+                .filter(it -> CibDocument.isOnline(cluster.document(), it))
+                .map(NodeName::value)
+                .collect(joining(",", "", ","));
+    }
+
+    /// @param change returns the same document if nothing is to be changed
+    void change(UnaryOperator<Element> change) throws IOException {
+        for (int attempt = 1; ; attempt++) {
+            Element document = cluster.document();
+            Element changed = change.apply(document);
+            if (changed == document) return;
+            // After a split, the configuration with the most changes replaces the other.
+            if (!LenientParser.isTrue(document.attribute("have-quorum", ""))
+                    && !CibDocument.option(document, "no-quorum-policy")
+                            .equals(Optional.of("ignore")))
+                throw new IOException("the cluster has no quorum");
+            Optional<String> refusal = cluster.change(document, changed);
+            if (refusal.isEmpty()) return;
+            if (attempt == ATTEMPTS || CibDocument.isSame(document, cluster.document()))
+                throw new IOException(refusal.get());
+        }
+    }
+}

@@ -1,0 +1,155 @@
+package io.systole.pacemaker.helper;
+
+import io.systole.cib.status.DefinitionVersion;
+import io.systole.control.definition.Definition;
+import io.systole.control.definition.DefinitionCopy;
+import io.systole.control.definition.DomainEditor;
+import io.systole.control.definition.DomainHosts;
+import io.systole.control.definition.DomainHosts.Call;
+import io.systole.control.definition.DomainHosts.Reply;
+import io.systole.control.definition.DomainHosts.Verb;
+import io.systole.control.definition.PathLocation;
+import io.systole.control.facts.CopyReport;
+import io.systole.control.migration.Hypervisor.Guest;
+import io.systole.control.vm.StorageResources;
+import io.systole.model.NodeName;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+
+/// Exchanges copies of definitions with the other hosts. It writes only what [DefinitionCopy#supersedes] what is there, so a version
+/// that its caller names can at most keep it from writing.
+record CopyExchange(
+        ConfiguredVms cluster,
+        LocalDefinitions definitions,
+        DomainHosts hosts,
+        StorageResources.OnHost storage) {
+    /// How long a new version waits for a host. One that is later fetches it by itself.
+    private static final Duration FOR_A_HOST = Duration.ofSeconds(4);
+
+    private Optional<DefinitionCopy> local(Guest vm) throws IOException {
+        return definitions.of(vm).map(LocalDefinitions.Entry::copy);
+    }
+
+    CopyReport report(Guest vm, DefinitionVersion current) throws IOException {
+        Optional<DefinitionCopy> copy = local(vm);
+        CopyReport.State state = CopyReport.State.of(copy, current);
+        return new CopyReport(
+                vm.resource(),
+                state,
+                state != CopyReport.State.CURRENT && isShared(vm),
+                copy.flatMap(DefinitionCopy::version));
+    }
+
+    private boolean isShared(Guest vm) {
+        return storage.isShared(ConfiguredVms.file(vm));
+    }
+
+    /// Gets these versions, or later ones, from the first host that has them.
+    ///
+    /// @return the errors
+    List<String> fetch(Map<Guest, DefinitionVersion> wanted, List<NodeName> sources)
+            throws IOException {
+        // Where shared storage is not mounted, a file would land in its mount point.
+        var open = new ArrayList<>(wanted.keySet().stream().filter(it -> !isShared(it)).toList());
+        var errors = new LinkedHashSet<String>();
+        for (NodeName source : sources) {
+            var calls = new ArrayList<Call>();
+            for (Guest vm : open)
+                calls.addAll(
+                        List.of(
+                                new Call(Verb.READ_COPY, ConfiguredVms.file(vm)),
+                                new Call(Verb.LOCATE, ConfiguredVms.file(vm))));
+            var replies = hosts.ask(source, calls).iterator();
+            var writes = new LinkedHashMap<Guest, Call>();
+            for (Guest vm : open) {
+                Reply reply = replies.next();
+                boolean isSharedThere = PathLocation.of(replies.next()).isSharedFileSystem();
+                if (reply.isError()) errors.add(source + ": " + reply.text().strip());
+                Optional<DefinitionCopy> own = local(vm);
+                DefinitionCopy.of(reply)
+                        .filter(it ->
+                                !isSharedThere
+                                        && it.isAtLeast(Objects.requireNonNull(wanted.get(vm)))
+                                        && own.map(it::supersedes).orElse(true))
+                        .ifPresent(it -> writes.put(vm, it.write(ConfiguredVms.file(vm), own)));
+            }
+            for (Reply it : hosts.ask(cluster.host, List.copyOf(writes.values())))
+                if (!it.isOk()) errors.add(it.text().strip());
+            open.removeAll(writes.keySet());
+        }
+        return List.copyOf(errors);
+    }
+
+    /// @param lacking the hosts that don't have it
+    record NewVersion(DefinitionVersion version, List<NodeName> lacking) {}
+
+    /// Writes the next version, with the images that the guest uses for these devices, here and on the other hosts.
+    NewVersion follow(
+            Guest vm,
+            DefinitionVersion current,
+            Definition guest,
+            List<String> devices,
+            List<NodeName> others)
+            throws IOException {
+        String file = ConfiguredVms.file(vm);
+        if (local(vm).filter(it -> it.isAtLeast(current)).isEmpty())
+            fetch(Map.of(vm, current), others);
+        LocalDefinitions.Entry base =
+                definitions
+                        .of(vm)
+                        .filter(it -> it.copy().isAtLeast(current))
+                        .orElseThrow(() ->
+                                new IOException(
+                                        file
+                                                + " is not the current version, or was changed by hand"));
+        Definition definition =
+                base.check().definition().orElseThrow(() -> new IOException(file + " is invalid"));
+        String text =
+                DomainEditor.adopting(
+                                definition,
+                                guest,
+                                it -> it.isOfImage() && devices.contains(it.key()))
+                        .text();
+        DefinitionCopy next =
+                text.equals(definition.text())
+                        ? base.copy()
+                        : DefinitionCopy.next(text, base.copy().versions().stream());
+        Reply written =
+                hosts.ask(cluster.host, List.of(next.write(file, Optional.of(base.copy()))))
+                        .getFirst();
+        if (!written.isOk()) throw new IOException(written.text().strip());
+        var lacking = new ArrayList<>(isShared(vm) ? List.of() : cluster.hosts);
+        lacking.remove(cluster.host);
+        var pushes = new LinkedHashMap<NodeName, CompletableFuture<Boolean>>();
+        for (NodeName host : others)
+            if (lacking.contains(host))
+                pushes.put(
+                        host,
+                        CompletableFuture.supplyAsync(
+                                        () -> push(next, file, host), Thread::startVirtualThread)
+                                .completeOnTimeout(
+                                        false, FOR_A_HOST.toMillis(), TimeUnit.MILLISECONDS));
+        lacking.removeIf(it -> pushes.containsKey(it) && pushes.get(it).join());
+        return new NewVersion(next.version().orElseThrow(), lacking);
+    }
+
+    private boolean push(DefinitionCopy next, String file, NodeName host) {
+        return DefinitionCopy.of(
+                        hosts.ask(host, List.of(new Call(Verb.READ_COPY, file))).getFirst())
+                .filter(next::supersedes)
+                .filter(former ->
+                        hosts.ask(host, List.of(next.write(file, Optional.of(former))))
+                                .getFirst()
+                                .isOk())
+                .isPresent();
+    }
+}

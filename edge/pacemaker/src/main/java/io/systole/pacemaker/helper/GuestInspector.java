@@ -1,0 +1,145 @@
+package io.systole.pacemaker.helper;
+
+import io.systole.control.definition.Definition;
+import io.systole.control.definition.DeviceChange;
+import io.systole.control.definition.DomainComparison;
+import io.systole.control.definition.StateCopy;
+import io.systole.control.facts.GuestReport;
+import io.systole.control.migration.CheckResult.Found;
+import io.systole.control.migration.Hypervisor.Guest;
+import io.systole.control.report.VmFinding.Kind;
+import io.systole.pacemaker.definition.CheckLines;
+import io.systole.pacemaker.definition.GuestLines;
+import io.systole.pacemaker.helper.LibvirtGuests.RunningDomain;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+
+/// Compares the running guests with their definitions, and saves their state files. To be used by one thread at a time.
+final class GuestInspector {
+    /// A copy may have been deleted, or a change may have left the time of a file as it was.
+    private static final Duration SAVE_AGAIN = Duration.ofSeconds(30);
+
+    private record Comparison(Definition defined, Definition other, List<DeviceChange> changes) {}
+
+    private record Saved(StateCopy copy, List<Optional<FileStamp>> stamps, Instant at) {}
+
+    private final LocalDefinitions definitions;
+    private final LibvirtGuests guests;
+    private final Path root;
+    private final Map<String, Comparison> comparisons = new HashMap<>();
+    private final Map<String, Saved> saved = new HashMap<>();
+
+    GuestInspector(LocalDefinitions definitions, LibvirtGuests guests, Path root) {
+        this.definitions = definitions;
+        this.guests = guests;
+        this.root = root;
+    }
+
+    /// @return the lines of [GuestLines] and [CheckLines]
+    List<String> inspect(List<Guest> vms) throws IOException {
+        var byUri = new LinkedHashMap<String, Map<String, Guest>>();
+        var copies = new HashMap<Guest, LocalDefinitions.Entry>();
+        for (Guest vm : vms) {
+            if (vm.isXen()) continue;
+            // The checks report a definition that is missing or unreadable.
+            Optional<LocalDefinitions.Entry> copy = readable(vm);
+            Optional<Definition> definition = copy.flatMap(it -> it.check().definition());
+            if (definition.isEmpty()) continue;
+            copies.put(vm, copy.orElseThrow());
+            byUri.computeIfAbsent(
+                            vm.parameters().getOrDefault("hypervisor", "").isEmpty()
+                                    ? definition.get().hypervisor()
+                                    : vm.libvirtUri(),
+                            _ -> new LinkedHashMap<>())
+                    .put(definition.get().name(), vm);
+        }
+        var lines = new ArrayList<String>();
+        for (var hypervisor : byUri.entrySet())
+            for (RunningDomain domain :
+                    guests.look(hypervisor.getKey(), hypervisor.getValue().keySet()).values()) {
+                Guest vm = Objects.requireNonNull(hypervisor.getValue().get(domain.xml().name()));
+                if (!domain.isInTransit())
+                    lines.addAll(inspect(vm, Objects.requireNonNull(copies.get(vm)), domain));
+            }
+        return lines;
+    }
+
+    private Optional<LocalDefinitions.Entry> readable(Guest vm) {
+        try {
+            return definitions.of(vm);
+        } catch (IOException unreadable) {
+            return Optional.empty();
+        }
+    }
+
+    private List<String> inspect(Guest vm, LocalDefinitions.Entry copy, RunningDomain domain)
+            throws IOException {
+        String id = vm.resource();
+        Definition definition = copy.check().definition().orElseThrow();
+        List<DeviceChange> changes = compare(id, definition, domain.xml());
+        var found = new ArrayList<Found>();
+        domain.pause().ifPresent(it -> found.add(new Found(id, Kind.PAUSED, it)));
+        String own =
+                root.resolve("etc/libvirt/qemu").resolve(definition.name() + ".xml").toString();
+        Optional<Definition> persistent =
+                definitions
+                        .read(own, Definition.Kind.LIBVIRT)
+                        .flatMap(it -> it.check().definition());
+        // Where the guest differs from the file too, that is reported, or is an edit.
+        if (persistent.isPresent())
+            for (DeviceChange it : compare(id + " in libvirt", definition, persistent.get()))
+                if (changes.stream().noneMatch(live -> live.key().equals(it.key())))
+                    found.add(new Found(id, Kind.LIBVIRT_CHANGED, it.describe()));
+        if (definition.stateCopy().isPresent())
+            try {
+                save(id, definition, domain.xml());
+            } catch (IOException failure) {
+                found.add(new Found(id, Kind.STATE_NOT_SAVED, HelperService.cause(failure)));
+            }
+        var lines =
+                new ArrayList<>(
+                        GuestLines.format(new GuestReport(id, copy.copy().digest(), changes)));
+        found.forEach(it -> lines.add(CheckLines.format(it)));
+        return lines;
+    }
+
+    private List<DeviceChange> compare(String key, Definition defined, Definition other) {
+        return comparisons
+                .compute(
+                        key,
+                        (_, known) ->
+                                known != null
+                                                && known.defined.equals(defined)
+                                                && known.other.equals(other)
+                                        ? known
+                                        : new Comparison(
+                                                defined,
+                                                other,
+                                                DomainComparison.between(defined, other)))
+                .changes();
+    }
+
+    private void save(String vm, Definition definition, Definition guest) throws IOException {
+        StateCopy copy = definition.stateCopy().orElseThrow();
+        var files = new StateFiles(guest, copy);
+        var now = new Saved(copy, files.stamps(), Instant.now());
+        Saved before = saved.get(vm);
+        if (before != null
+                && before.copy.equals(copy)
+                && before.stamps.equals(now.stamps)
+                && Duration.between(before.at, now.at).abs().compareTo(SAVE_AGAIN) < 0) return;
+        files.save(true);
+        if (!guest.stateCopy().equals(definition.stateCopy()))
+            guests.note(definition.hypervisor(), guest.name(), copy);
+        saved.put(vm, now);
+    }
+}

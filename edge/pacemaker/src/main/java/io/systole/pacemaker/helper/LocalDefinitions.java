@@ -1,0 +1,69 @@
+package io.systole.pacemaker.helper;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.systole.control.definition.Definition;
+import io.systole.control.definition.DefinitionCopy;
+import io.systole.control.facts.DefinitionCheck;
+import io.systole.control.migration.Hypervisor.Guest;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+
+/// This host's copies of the definitions. A file is read again only when it has changed. To be used by any thread.
+final class LocalDefinitions {
+    /// In bytes. A parameter may name a disk image by mistake.
+    private static final int MAX_LENGTH = 1 << 20;
+
+    record Entry(DefinitionCopy copy, DefinitionCheck check) {}
+
+    private record Cached(FileStamp file, Optional<FileStamp> versions, Entry entry) {}
+
+    private final Map<String, Cached> cache = new ConcurrentHashMap<>();
+
+    /// Empty if the file is missing.
+    Optional<Entry> of(Guest vm) throws IOException {
+        return read(
+                ConfiguredVms.file(vm), vm.isXen() ? Definition.Kind.XEN : Definition.Kind.LIBVIRT);
+    }
+
+    Optional<Entry> read(String file, Definition.Kind kind) throws IOException {
+        Path versions = Path.of(DefinitionCopy.versionsFile(file));
+        Optional<FileStamp> stamp = FileStamp.of(Path.of(file));
+        if (stamp.isEmpty()) {
+            cache.remove(file);
+            return Optional.empty();
+        }
+        Optional<FileStamp> versionsStamp = FileStamp.of(versions);
+        Cached known = cache.get(file);
+        if (known != null && known.file.equals(stamp.get()) && known.versions.equals(versionsStamp))
+            return Optional.of(known.entry);
+        if (stamp.get().size() > MAX_LENGTH)
+            throw new IOException(file + " is too large for a definition");
+        // A writer replaces the list first, so this order finds the content in it.
+        byte[] content = Files.readAllBytes(Path.of(file));
+        String list = Files.exists(versions) ? new String(Files.readAllBytes(versions), UTF_8) : "";
+        var copy =
+                new DefinitionCopy(
+                        new String(content, UTF_8),
+                        DefinitionCopy.digest(content),
+                        stamp.get().modified().toInstant(),
+                        DefinitionCopy.parseVersions(list));
+        var entry = new Entry(copy, new DefinitionCheck(kind, copy.text()));
+        cache.put(file, new Cached(stamp.get(), versionsStamp, entry));
+        return Optional.of(entry);
+    }
+
+    /// The name by which the agent knows the guest.
+    static String domain(Guest vm, Entry definition) {
+        String named = vm.isXen() ? vm.parameters().getOrDefault("name", "") : "";
+        return Stream.of(named, definition.check().domain(), vm.resource())
+                .filter(it -> !it.isEmpty())
+                .findFirst()
+                .orElseThrow();
+    }
+}

@@ -1,0 +1,6 @@
+/// The root helper: what `systoled` and libvirt's hook need done as root. It acts only on the VMs of the cluster, and writes only what
+/// it has read from root's libvirt or root's files, never a text of its caller.
+@NullMarked
+package io.systole.pacemaker.helper;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,27 @@
+package io.systole.pacemaker.tools;
+
+import io.systole.cib.document.Element;
+import org.jspecify.annotations.Nullable;
+
+/// A word that changes with the configuration, except with meta-attributes and utilization. By it the root helper knows when to read the
+/// configuration again, which is too costly for each request. To be used by one thread at a time.
+public final class ConfigurationToken {
+    private @Nullable Element configuration;
+    private String token = "";
+
+    public String of(Element document) {
+        Element present = document.child("configuration").orElse(document);
+        if (present != configuration) token = Long.toHexString(hash(present));
+        configuration = present;
+        return token;
+    }
+
+    private static long hash(Element element) {
+        if (element.is("meta_attributes") || element.is("utilization")) return 0;
+        long hash = element.name().hashCode();
+        for (String value : element.attributes().values())
+            hash = hash * 1_000_003 + value.hashCode();
+        for (Element child : element.children()) hash = hash * 1_000_003 + hash(child);
+        return hash;
+    }
+}
