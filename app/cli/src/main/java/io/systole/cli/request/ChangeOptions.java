@@ -44,7 +44,9 @@ public final class ChangeOptions {
 
     /// For commands that stop or start a VM.
     public ChangeOptions withForcedLoss(Options options) {
-        return withForce(options, "Continue even if a VM loses its TPM state or UEFI variables.");
+        return withForce(
+                options,
+                "Continue even if a VM loses its TPM state or UEFI variables, or can't start again.");
     }
 
     private ChangeOptions withForce(Options options, String description) {

@@ -115,11 +115,12 @@ class VersionsTest {
 
     @Test
     void aVmWithAnOutdatedDiskStartsOnlyWhenItsDefinitionIsCorrected() throws IOException {
-        vms.expect("stop db --yes", 0);
         vms.configure(it ->
                 it.replace(
                         "<nvpair id=\"db-live\"",
                         "<nvpair id='o' name='systole-outdated-disks' value='vda /srv/vms/db /srv/vms/app'/><nvpair id=\"db-live\""));
+        vms.expectRefusal("restart db --yes", 12, "A start of db would lose data", "--from-guest");
+        vms.expect("stop db --yes --force", 0);
         vms.expect("start db", 12);
         vms.expect(
                 "why db",

@@ -248,7 +248,7 @@ public record ChangePlan(Snapshot before, Element changed, Schedule schedule, Im
                 .map(it ->
                         request instanceof Request.DrainHosts drain ? withDefects(it, drain) : it)
                 .or(() -> isForced || !request.isChecked() ? Optional.empty() : failedChecks())
-                .or(() -> isForced ? Optional.empty() : new GuestLosses(this).ofState());
+                .or(() -> isForced ? Optional.empty() : new GuestLosses(this).ofData());
     }
 
     public String withDefects(String refusal, Request.DrainHosts drain) {
@@ -261,7 +261,7 @@ public record ChangePlan(Snapshot before, Element changed, Schedule schedule, Im
         return Optional.of(problems().stream().filter(MigrationProblem::blocks).toList())
                 .filter(it -> !it.isEmpty())
                 .map(ChangePlan::refusal)
-                .or(new GuestLosses(this)::ofState)
+                .or(new GuestLosses(this)::ofData)
                 .or(new GuestLosses(this)::ofSnapshots);
     }
 

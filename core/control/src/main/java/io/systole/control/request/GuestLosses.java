@@ -2,16 +2,21 @@ package io.systole.control.request;
 
 import static java.util.stream.Collectors.joining;
 
+import io.systole.control.migration.VmFindings;
 import io.systole.control.report.VmFinding;
 import io.systole.control.report.VmFinding.Kind;
 import io.systole.model.NodeName;
 import io.systole.scheduler.outage.ResourceImpact.Outage;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
 /// What the guests would lose by a plan, according to the hosts' findings.
 record GuestLosses(ChangePlan plan) {
+    private static final String OVERRIDE =
+            "To do without that, stop, start, restart, relocate and drain take --force.";
+
     private Stream<VmFinding> findings() {
         return plan.before().reports().checks().findings().stream();
     }
@@ -50,15 +55,33 @@ record GuestLosses(ChangePlan plan) {
                 .formatted(finding.resource(), finding.describe());
     }
 
-    /// The refusal of a plan that loses state. Consent to an interruption is no consent to that.
-    Optional<String> ofState() {
+    /// The refusal of a plan that loses data. Consent to an interruption is no consent to that.
+    Optional<String> ofData() {
+        return ofState().or(this::ofOutdatedDisks);
+    }
+
+    private Optional<String> ofState() {
         if (findings().noneMatch(this::losesState)) return Optional.empty();
         Set<String> anyway = plan.interruptedOrStartedAnyway();
         return refusal(
                 findings()
                         .filter(it -> losesState(it) && !anyway.contains(it.resource()))
                         .map(it -> loss(it) + " " + it.advice()),
-                "To accept the loss, stop, start, restart, relocate and drain take --force.");
+                OVERRIDE);
+    }
+
+    private Optional<String> ofOutdatedDisks() {
+        List<VmFinding> stopped =
+                VmFindings.of(plan.before()).stream()
+                        .filter(it -> it.kind() == Kind.DISK_OUTDATED && stops(it.resource()))
+                        .toList();
+        if (stopped.isEmpty()) return Optional.empty();
+        Set<String> anyway = plan.interruptedOrStartedAnyway();
+        return refusal(
+                stopped.stream()
+                        .filter(it -> !anyway.contains(it.resource()))
+                        .map(it -> it.sentence() + " " + it.advice()),
+                OVERRIDE);
     }
 
     /// The refusal of migrations that libvirt would refuse.

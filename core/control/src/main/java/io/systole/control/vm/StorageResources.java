@@ -37,11 +37,12 @@ public final class StorageResources {
                 // In a clone only the instances have parameters.
                 String instance =
                         primitive.id() + (top.is("group") || top.is("primitive") ? "" : ":0");
-                cluster.observe()
-                        .agent(primitive.id())
+                primitive
+                        .attribute("type")
+                        .or(() -> cluster.observe().agent(instance).map(it -> it.type()))
                         .ifPresent(agent ->
                                 note(
-                                        agent.type(),
+                                        agent,
                                         () -> cluster.observe().parameters(instance, host),
                                         top.is("group") ? primitive.id() : top.id()));
             }

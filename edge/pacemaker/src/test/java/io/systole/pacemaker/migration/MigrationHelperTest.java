@@ -210,6 +210,27 @@ class MigrationHelperTest {
                 ask("check 0 +web").stream().filter(it -> it.contains("found")).toList());
     }
 
+    @Test
+    void aDiskOnAClonedFileSystemIsNotLocalButNeedsItsConstraints() throws Exception {
+        host.file("proc/self/mounts", "none / ext4 rw 0 0");
+        host.file(
+                "web.xml",
+                "<domain>\n<name>www</name>\n<memory>1</memory><devices><disk><source file='%s'/></disk></devices></domain>"
+                        .formatted(host.file("vms/www.img", "")));
+        assertTrue(ask("check 0 +web").contains("found local-disk " + directory + "/vms/www.img"));
+        String clone =
+                "<clone id='store-clone'><primitive id='store' class='ocf' provider='heartbeat' type='Filesystem'>"
+                        + "<instance_attributes id='s'><nvpair id='d' name='directory' value='%s/vms'/></instance_attributes></primitive></clone>"
+                                .formatted(directory);
+        host.file(
+                "resources",
+                Files.readString(directory.resolve("resources"))
+                        .replace("<resources>", "<resources>" + clone));
+        assertEquals(
+                List.of("found storage-not-ordered store-clone"),
+                ask("check 0 +web").stream().filter(it -> it.contains("found")).toList());
+    }
+
     private List<String> bridge(String name) throws Exception {
         host.file(
                 "web.xml",
