@@ -115,7 +115,7 @@ class AbortedMigrationTest {
     private static void join(Host host, Host dc) {
         String delays = "grep -c 'Delaying join' /var/log/pacemaker/pacemaker.log || true";
         String before = dc.run(delays);
-        host.run("sed '/xl receive/d; /^corosync /d' /etc/at-boot | bash");
+        host.run("sed '/xl receive/d; /ssh-server/d; /^corosync /d' /etc/at-boot | bash");
         until(
                 "the record of the migration is gone, or the join waits",
                 () ->

@@ -18,27 +18,6 @@ import org.junit.jupiter.api.Test;
 /// domain.
 @RealHosts({GUESTS, LIBVIRT})
 class VmLifecycleTest {
-    /// In place of sshd.
-    static final String SERVER =
-            """
-            import socket, subprocess
-            server = socket.create_server(("", 22))
-            while True:
-                with server.accept()[0] as peer:
-                    subprocess.run("sh", stdin=peer, stdout=peer, stderr=peer)
-            """;
-
-    static final String SSH =
-            """
-            #!/usr/bin/python3 -IS
-            import socket, sys
-            assert sys.argv[-1] == "sh"
-            peer = socket.create_connection((sys.argv[-2], 22))
-            peer.sendall(sys.stdin.buffer.read())
-            peer.shutdown(socket.SHUT_WR)
-            sys.stdout.buffer.write(peer.makefile("rb").read())
-            """;
-
     private static final String XML = "/etc/libvirt/cluster/db.xml";
     private static final String IDS = "virsh domid db; xl list mail | awk '{ print $1, $2 }'";
 
@@ -47,12 +26,9 @@ class VmLifecycleTest {
         try (var cluster = ClusterSetup.textbook("xen1", "xen2").start()) {
             Host here = cluster.host("xen1");
             Host there = cluster.host("xen2");
-            here.write("/usr/local/sbin/ssh", SSH);
-            here.run("chmod +x /usr/local/sbin/ssh; start-libvirt");
-            there.write("/run/sshd.py", SERVER);
+            here.run("start-libvirt");
             there.run(
                     """
-                    setsid python3 -IS /run/sshd.py </dev/null >/dev/null 2>&1 &
                     start-libvirt; make-guest db; make-guest mail
                     virsh define /shared/db.xml; virsh start db; virsh autostart db
                     mkdir -p /etc/xen/auto; cp /shared/mail.cfg /etc/xen; ln -s ../mail.cfg /etc/xen/auto
