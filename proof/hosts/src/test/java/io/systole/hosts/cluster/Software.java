@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// What tests need on their hosts: programs, and the Debian packages that provide them.
+/// What tests need on their hosts: programs or files, and the Debian packages that provide them.
 public enum Software {
     /// What every host needs.
     CLUSTER(
@@ -17,6 +17,10 @@ public enum Software {
     LIBVIRT(
             "libvirtd virsh dbus-daemon pkaction",
             "libvirt-daemon libvirt-daemon-driver-qemu libvirt-clients dbus polkitd"),
+    /// Snapshots, emulated TPMs and UEFI variables.
+    GUEST_STATE(
+            "qemu-img swtpm swtpm_setup /usr/share/OVMF/OVMF_VARS_4M.fd",
+            "qemu-utils swtpm swtpm-tools ovmf"),
     IPMI("fence_ipmilan ipmi_sim ipmitool", "fence-agents openipmi ipmitool"),
     SYSTEMD("systemctl systemd-socket-activate", "systemd"),
     CURL("curl", "curl"),
@@ -42,6 +46,7 @@ public enum Software {
     }
 
     private static boolean isInstalled(String program) {
+        if (program.startsWith("/")) return Files.exists(Path.of(Hosts.tree() + program));
         return Stream.of("/usr/sbin", "/usr/bin", "/sbin", "/bin")
                 .anyMatch(directory ->
                         Files.isExecutable(Path.of(Hosts.tree() + directory, program)));

@@ -17,6 +17,11 @@
  *
  * With STEADY it then keeps writing to them in turn, at 0.4 MiB/s.
  *
+ * With WRITER it counts the ticks on the disk, too, and goes on from there after a boot. It tells a tick only when the disk has
+ * acknowledged the write and a flush. So a tick that is told twice is a lost write.
+ *
+ * With VARIABLES each boot leaves a mark in the flash chip of the UEFI variables: a B, at 4096 plus the number of the boot.
+ *
  * `make-guest` compiles it.
  */
 
@@ -31,6 +36,23 @@ static unsigned *const boots = (unsigned *)0x8000; /* the second sector of the d
 static void disk(int what) {
     __asm__ volatile("int $0x13" : "+a"(what) : "b"(boots), "c"(2), "d"(0x80) : "memory", "cc");
 }
+
+#ifdef WRITER
+enum { DISK_COMMAND = 0x1f7, FLUSH_CACHE = 0xe7, DISK_BUSY = 0x80, DISK_ERROR = 0x01 };
+
+static void store(unsigned tick) {
+    unsigned char status;
+    boots[1] = tick;
+    do {
+        unsigned short result = WRITE;
+        __asm__ volatile("int $0x13" : "+a"(result) : "b"(boots), "c"(2), "d"(0x80) : "memory", "cc");
+        __asm__ volatile("outb %b0, %w1" ::"a"(FLUSH_CACHE), "d"(DISK_COMMAND)); /* the BIOS has no call for it */
+        do __asm__ volatile("inb %w1, %0" : "=a"(status) : "d"(DISK_COMMAND));
+        while (status & DISK_BUSY);
+        if (result >> 8) status = DISK_ERROR;
+    } while (status & DISK_ERROR);
+}
+#endif
 
 static void send(char c) {
     unsigned char status;
@@ -82,7 +104,19 @@ void live(void) {
     disk(READ);
     ++*boots;
     disk(WRITE);
+#ifdef VARIABLES
+    /* The chip of 528 KiB lies below the BIOS of 256 KiB, which ends at 4 GiB. */
+    enum { PROGRAM_BYTE = 0x10, READ_ARRAY = 0xff };
+    volatile unsigned char *mark = (unsigned char *)0xfff3c000 + 4096 + *boots;
+    __asm__("" : "+r"(mark)); /* the assembler would cut a constant address to 16 bits */
+    *mark = PROGRAM_BYTE, *mark = 'B', *mark = READ_ARRAY;
+#endif
+#ifdef WRITER
+    for (unsigned tick = boots[1] + 1;; tick++) {
+        store(tick);
+#else
     for (unsigned tick = 1;; tick++) {
+#endif
         tell(tick, '|'), tell(tick, '\n');
         for (unsigned half = 0; half < 2; half++) sleep(2 * (tick - 1) + half);
     }
