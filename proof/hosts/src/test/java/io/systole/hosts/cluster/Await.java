@@ -26,6 +26,16 @@ public final class Await {
         }
     }
 
+    /// Waits for something that need not happen, and returns whether it has. Checks twice a second.
+    public static boolean atMost(Duration limit, BooleanSupplier condition) {
+        Instant end = Instant.now().plus(limit);
+        while (!condition.getAsBoolean()) {
+            if (Instant.now().isAfter(end)) return false;
+            pause(Duration.ofMillis(500));
+        }
+        return true;
+    }
+
     public static void pause(Duration time) {
         try {
             Thread.sleep(time);

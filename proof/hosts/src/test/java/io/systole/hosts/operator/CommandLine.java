@@ -22,4 +22,11 @@ public final class CommandLine {
     public Command type(String arguments) {
         return host.attempt(systole + " " + arguments);
     }
+
+    /// The same for a command that opens an editor.
+    ///
+    /// @param editor a command without double quotes, to which the file is appended
+    public Command typeWithEditor(String editor, String arguments) {
+        return host.attempt("EDITOR=\"%s\" %s %s".formatted(editor, systole, arguments));
+    }
 }
