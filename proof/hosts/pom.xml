@@ -23,7 +23,7 @@
     <tests.executor>worker_thread_pool</tests.executor>
     <!-- The scheduler under test: a folder below the project's, or an absolute one. `stock`: Pacemaker's own, for comparison. -->
     <systole.scheduler.folder>app/schedulerd/${build.folder}/scheduler</systole.scheduler.folder>
-    <!-- TormentTest: without a time it plays one round, with a fixed seed; otherwise a missing seed means a new one each time. -->
+    <!-- The chaos tests: without a time each plays one round, with a fixed seed; otherwise a missing seed means a new one each time. -->
     <minutes/>
     <seed/>
   </properties>
@@ -114,7 +114,7 @@
     <profile>
       <id>torment</id>
       <properties>
-        <test>TormentTest</test>
+        <test>*TormentTest</test>
         <minutes>60</minutes>
       </properties>
     </profile>
