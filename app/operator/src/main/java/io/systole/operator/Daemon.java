@@ -3,6 +3,7 @@ package io.systole.operator;
 import io.systole.control.history.CibUpdate;
 import io.systole.control.history.LossDelay;
 import io.systole.control.migration.CheckResult;
+import io.systole.control.report.TaskFailure;
 import io.systole.control.report.TaskStatus;
 import io.systole.control.view.Snapshot;
 import io.systole.http.ServedCluster;
@@ -247,7 +248,9 @@ final class Daemon {
                         LocalHypervisor.HELPER,
                         vm -> reports.areCopiesEqual(vm, cluster.document()),
                         clock,
-                        tasks.task("guests", "The definitions follow this host's guests again."),
+                        tasks.task(
+                                TaskFailure.GUESTS,
+                                "The definitions follow this host's guests again."),
                         log);
         var repairer =
                 new CopyRepairer(
@@ -261,7 +264,7 @@ final class Daemon {
                 "guests",
                 () ->
                         repeat(
-                                tasks.task("guests", "The guests are watched again."),
+                                tasks.task(TaskFailure.GUESTS, "The guests are watched again."),
                                 "The definitions do not follow this host's guests",
                                 GuestFollower.PAUSE,
                                 () -> {

@@ -58,10 +58,10 @@ class RebootPackageTest {
                 var _ = Systemd.atNextBootOf(cluster.host("xen2"))) {
             Host other = cluster.host("xen1");
             Host host = cluster.host("xen2");
-            other.write("/run/sshd.py", VmLifecycleTest.SERVER);
-            other.run("setsid python3 -IS /run/sshd.py </dev/null >/dev/null 2>&1 & start-libvirt");
+
+            other.run(" start-libvirt");
             other.run("crm_attribute --type crm_config --name scheduling-policy --delete");
-            host.write("/usr/local/sbin/ssh", VmLifecycleTest.SSH);
+
             host.run("start-libvirt; " + UNITS);
             cluster.shutDown(host);
             // `add` takes the way to migrate from this VM.

@@ -70,7 +70,8 @@ public final class HistoryCommand extends ClusterCommand {
                 history.decisions().isEmpty()
                         && history.hosts().isEmpty()
                         && history.alarms().isEmpty()
-                        && history.failedChecks().isEmpty();
+                        && history.failedChecks().isEmpty()
+                        && history.followedDisks().isEmpty();
         if (isEmpty) name.given().ifPresent(it -> requireKnown(it, past.document()));
         var text = new HistoryText(zone);
         out().print(

@@ -47,7 +47,8 @@ final class HistoryShowCommand extends ClusterCommand {
                         () ->
                                 HistoryText.data(
                                         new ExplainedHistory(
-                                                decisions, hosts, List.of(), List.of(), List.of())),
+                                                decisions, hosts, List.of(), List.of(), List.of(),
+                                                List.of())),
                         () ->
                                 text.renderHosts(hosts)
                                         + decisions.stream()

@@ -66,6 +66,7 @@ record JournalHistory(
                 history.hosts(),
                 history.alarms(),
                 history.failedChecks(),
+                history.followedDisks(),
                 history.gaps());
     }
 

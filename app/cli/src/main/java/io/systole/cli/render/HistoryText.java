@@ -6,6 +6,7 @@ import io.systole.control.history.ExplainedDecision;
 import io.systole.control.history.ExplainedDecision.ExplainedMovement;
 import io.systole.control.history.ExplainedHistory;
 import io.systole.control.history.FalseAlarm;
+import io.systole.control.history.FollowedDisks;
 import io.systole.control.history.HostEvent;
 import io.systole.control.history.Movement;
 import io.systole.control.history.Movement.Result;
@@ -56,6 +57,13 @@ public record HistoryText(ZoneId zone) {
                             check.at(),
                             check.resource() + " became unhealthy",
                             check.because()));
+        for (FollowedDisks it : history.followedDisks())
+            rows.add(
+                    new Row(
+                            "-",
+                            it.at(),
+                            "the definition of %s followed its guest".formatted(it.resource()),
+                            it.change()));
         for (HostEvent event : history.hosts())
             rows.add(new Row(event.number().orElse("-"), event.at(), sentence(event), ""));
         for (ExplainedDecision decision : history.decisions())
@@ -195,6 +203,7 @@ public record HistoryText(ZoneId zone) {
         json.put("hosts", history.hosts());
         json.put("alarms", history.alarms());
         json.put("failedChecks", history.failedChecks());
+        json.put("followedDisks", history.followedDisks());
         json.put("gaps", history.gaps());
         return json;
     }

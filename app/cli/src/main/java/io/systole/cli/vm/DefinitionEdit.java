@@ -8,6 +8,7 @@ import io.systole.control.definition.DomainEditor;
 import io.systole.control.definition.DomainHosts.Verb;
 import io.systole.control.edit.ActiveOnHost;
 import io.systole.control.edit.DefinitionNotes.PendingEdit;
+import io.systole.control.history.FollowedDisks;
 import io.systole.control.request.EditVm;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -56,14 +57,7 @@ final class DefinitionEdit {
                 former.or(() -> guest)
                         .map(it -> DomainComparison.between(it, definition))
                         .orElse(List.of());
-        for (DeviceChange it :
-                guest.map(live -> DomainComparison.between(definition, live)).orElse(List.of()))
-            if (it.kind() == DeviceChange.Kind.OVERLAY
-                    && !isForced
-                    && changes.stream().anyMatch(edit -> edit.key().equals(it.key())))
-                throw ConfiguredVm.refusal(
-                        "The new definition names %s, but since a snapshot %s writes to %s, and its next start would lose that data. Begin with the current definition (systole edit %2$s), or add --force."
-                                .formatted(it.defined(), vm.id(), it.used()));
+        if (!isForced) refuseOutdatedImages(definition, guest, changes);
         var remarks =
                 changes.stream()
                         .filter(DeviceChange::isOfImage)
@@ -72,6 +66,34 @@ final class DefinitionEdit {
                                         .formatted(vm.id(), it.describe()))
                         .toList();
         return new Change(definition, changes, true, remarks);
+    }
+
+    /// A file may date from before a snapshot or a pivot.
+    private void refuseOutdatedImages(
+            Definition definition, Optional<Definition> guest, List<DeviceChange> edits) {
+        Stream<DeviceChange> backingFiles =
+                guest.stream()
+                        .flatMap(it -> DomainComparison.between(definition, it).stream())
+                        .filter(it ->
+                                it.kind() == DeviceChange.Kind.OVERLAY
+                                        && edits.stream()
+                                                .anyMatch(edit -> edit.key().equals(it.key())));
+        Stream<DeviceChange> formerImages =
+                former.stream()
+                        .flatMap(it -> DomainComparison.between(definition, it).stream())
+                        .filter(it ->
+                                it.isOfImage()
+                                        && FollowedDisks.isLatest(
+                                                hosts.cluster.document(),
+                                                vm.id(),
+                                                it.asOutdatedDisk()));
+        Stream.concat(backingFiles, formerImages)
+                .findFirst()
+                .ifPresent(it -> {
+                    throw ConfiguredVm.refusal(
+                            "The new definition names %s, but since a snapshot or a pivot %s writes to %s, and its next start would lose that data. Begin with the current definition (systole edit %2$s), or add --force."
+                                    .formatted(it.defined(), vm.id(), it.used()));
+                });
     }
 
     /// To what the guest has, and what was changed in libvirt's own definition. An edit that waits for the next start is kept.

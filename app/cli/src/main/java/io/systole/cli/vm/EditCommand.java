@@ -168,18 +168,22 @@ final class EditCommand extends ClusterCommand {
                                 .flatMap(it -> Takeover.sources(it, stateDirectory())));
         var update = new DefinitionUpdate(hosts, copies, storage, stateDirectory());
         var differing = new ArrayList<String>();
+        var needs = new LinkedHashMap<String, List<String>>();
         definitions.forEach((vm, definition) -> {
             String origin = Objects.requireNonNull(chosen.get(vm)).host().value();
-            if (update.plan(
+            var result =
+                    update.plan(
                             vm,
                             definition,
                             Optional.of(definition),
                             origin,
-                            force.isGiven() && !names.given().isEmpty())
-                    .isChanged()) differing.add(vm.id());
+                            force.isGiven() && !names.given().isEmpty());
+            if (result.isChanged()) differing.add(vm.id());
+            if (result.isChanged() && stateDirectory.given().isPresent())
+                needs.put(vm.id(), result.storage());
         });
         remarks.addAll(0, update.remarks());
-        return run(hosts, new SyncDefinitions(differing, remarks), update);
+        return run(hosts, new SyncDefinitions(differing, needs, remarks), update);
     }
 
     private int edit(Hosts hosts, ConfiguredVm vm) throws InterruptedException {

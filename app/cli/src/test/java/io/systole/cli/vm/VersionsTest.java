@@ -97,7 +97,18 @@ class VersionsTest {
         vms.expectRefusal(
                 editTo(FIRST.replace(">3<", ">4<")),
                 12,
-                "since a snapshot db writes to /srv/vms/app");
+                "since a snapshot or a pivot db writes to /srv/vms/app");
+    }
+
+    @Test
+    void aFileFromBeforeAPivotIsRefusedForAStoppedVmToo() throws IOException {
+        vms.expect("stop db --yes", 0);
+        vms.configure(it ->
+                it.replace(
+                        "<nvpair id=\"db-live\"",
+                        "<nvpair id='o' name='disks-followed' value='vda is /srv/vms/db instead of /srv/vms/app'/><nvpair id=\"db-live\""));
+        vms.expectRefusal(editTo(SECOND), 12, "db writes to /srv/vms/db");
+        vms.expect(editTo(SECOND) + " --force", 0);
     }
 
     @Test

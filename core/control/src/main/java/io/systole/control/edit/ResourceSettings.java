@@ -55,7 +55,7 @@ public final class ResourceSettings {
         return find(document, resource).flatMap(it -> value(it, name));
     }
 
-    static Optional<String> value(Element resource, String name) {
+    public static Optional<String> value(Element resource, String name) {
         return blocks(resource)
                 .flatMap(block -> block.children("nvpair"))
                 .filter(pair -> pair.attribute("name", "").equals(name))

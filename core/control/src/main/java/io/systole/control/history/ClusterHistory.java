@@ -15,6 +15,7 @@ public record ClusterHistory(
         List<HostEvent> hosts,
         List<FalseAlarm> alarms,
         List<FailedCheck> failedChecks,
+        List<FollowedDisks> followedDisks,
         List<Gap> gaps) {
     public record Gap(Instant from, Instant until) {}
 
@@ -23,6 +24,7 @@ public record ClusterHistory(
         hosts = List.copyOf(hosts);
         alarms = List.copyOf(alarms);
         failedChecks = List.copyOf(failedChecks);
+        followedDisks = List.copyOf(followedDisks);
         gaps = List.copyOf(gaps);
     }
 

@@ -14,12 +14,14 @@ public record ExplainedHistory(
         List<HostEvent> hosts,
         List<FalseAlarm> alarms,
         List<FailedCheck> failedChecks,
+        List<FollowedDisks> followedDisks,
         List<Gap> gaps) {
     public ExplainedHistory {
         decisions = List.copyOf(decisions);
         hosts = List.copyOf(hosts);
         alarms = List.copyOf(alarms);
         failedChecks = List.copyOf(failedChecks);
+        followedDisks = List.copyOf(followedDisks);
         gaps = List.copyOf(gaps);
     }
 }

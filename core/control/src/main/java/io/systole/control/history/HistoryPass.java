@@ -25,6 +25,7 @@ public final class HistoryPass implements Consumer<Entry> {
     private final List<HostEvent> hosts = new ArrayList<>();
     private final List<FalseAlarm> alarms = new ArrayList<>();
     private final List<FailedCheck> failedChecks = new ArrayList<>();
+    private final List<FollowedDisks> followedDisks = new ArrayList<>();
     private final List<ClusterHistory.Gap> gaps = new ArrayList<>();
 
     /// The latest live migration of each resource. Another transition may end what one has begun.
@@ -62,6 +63,8 @@ public final class HistoryPass implements Consumer<Entry> {
         var news = changes.in(document, entry.at());
         alarms.addAll(news.alarms());
         failedChecks.addAll(news.checks().failed());
+        followedDisks.addAll(
+                FollowedDisks.between(before.update().document(), document, entry.at()));
         news.hosts().forEach(event -> follow(backdated(event)));
         for (PastOperation operation : news.operations()) follow(operation, before, entry);
     }
@@ -72,6 +75,7 @@ public final class HistoryPass implements Consumer<Entry> {
                 hosts,
                 alarms,
                 failedChecks,
+                followedDisks,
                 gaps);
     }
 

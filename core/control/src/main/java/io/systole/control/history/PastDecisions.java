@@ -56,7 +56,12 @@ public interface PastDecisions {
                 history.failedChecks().stream()
                         .filter(it -> names.isEmpty() || names.stream().anyMatch(it::concerns))
                         .toList();
-        return new ExplainedHistory(history.decisions(), hosts, alarms, checks, history.gaps());
+        var disks =
+                history.followedDisks().stream()
+                        .filter(it -> names.isEmpty() || names.contains(it.resource()))
+                        .toList();
+        return new ExplainedHistory(
+                history.decisions(), hosts, alarms, checks, disks, history.gaps());
     }
 
     /// The events of hosts that have this number, or that have led to these decisions: each from the loss of a host to its return.

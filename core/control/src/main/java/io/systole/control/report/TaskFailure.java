@@ -10,6 +10,9 @@ import java.util.Optional;
 /// @param problem what does not work, and the cause, as a sentence
 /// @param advice  the next step, as a sentence
 public record TaskFailure(Optional<NodeName> host, String task, String problem, String advice) {
+    /// The task that compares guests with their definitions.
+    public static final String GUESTS = "guests";
+
     public static TaskFailure ofReports(String cause, String advice) {
         return new TaskFailure(
                 Optional.empty(),

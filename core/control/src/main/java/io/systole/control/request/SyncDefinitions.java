@@ -3,21 +3,36 @@ package io.systole.control.request;
 import io.systole.cib.document.Element;
 import io.systole.control.edit.CibDocument;
 import io.systole.control.view.ClusterView;
+import io.systole.control.view.Snapshot;
+import io.systole.control.vm.VmResources;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /// Records that the definitions of VMs are copied to the hosts that lack them or have others.
 ///
 /// @param resources the VMs whose copies differ
+/// @param storage   by VM, the resources that provide the copy of its state
 /// @param remarks   what happens to the files, as sentences
-public record SyncDefinitions(List<String> resources, List<String> remarks) implements VmRequest {
+public record SyncDefinitions(
+        List<String> resources, Map<String, List<String>> storage, List<String> remarks)
+        implements VmRequest {
     @Override
     public Element in(Element document, Instant now) {
         return resources.isEmpty()
                 ? document
                 : CibDocument.withOption(
                         document, "systole-synced", Long.toString(now.getEpochSecond()));
+    }
+
+    @Override
+    public Element in(Snapshot cluster) {
+        var writer = new VmResources(cluster);
+        Element changed = in(cluster.document(), cluster.now());
+        for (var it : storage.entrySet())
+            changed = writer.withStorage(changed, it.getKey(), it.getValue());
+        return changed;
     }
 
     @Override

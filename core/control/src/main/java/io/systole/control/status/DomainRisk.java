@@ -1,9 +1,15 @@
 package io.systole.control.status;
 
 import io.systole.cib.status.FailedCheck;
+import io.systole.control.migration.Preflight;
 import io.systole.control.report.DomainTrouble;
+import io.systole.control.report.MissedCheck;
+import io.systole.control.report.TaskFailure;
 import io.systole.control.report.VmFinding;
 import io.systole.control.status.Protection.Level;
+import io.systole.control.view.Snapshot;
+import io.systole.model.NameList;
+import io.systole.model.NodeName;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -39,6 +45,32 @@ public final class DomainRisk {
                 .filter(it -> it.kind().isDanger())
                 .findFirst()
                 .map(it -> Protection.of(Level.AT_RISK, it.describe(), it.advice()));
+    }
+
+    /// What is not known without the hosts' `systoled`, as a clause.
+    static Optional<String> unwatched(Snapshot cluster) {
+        var reports = cluster.reports();
+        List<NodeName> hosts =
+                Stream.concat(
+                                reports.checks().missed().stream()
+                                        .filter(it ->
+                                                it.reason() == MissedCheck.Reason.NO_REPORT
+                                                        || it.reason() == MissedCheck.Reason.ENDED)
+                                        .flatMap(it -> it.host().stream()),
+                                reports.failures().stream()
+                                        .filter(it -> it.task().equals(TaskFailure.GUESTS))
+                                        .flatMap(it -> it.host().stream()))
+                        .distinct()
+                        .filter(host ->
+                                Preflight.local(Preflight.defined(cluster, host), cluster, host)
+                                        .stream()
+                                        .anyMatch(it -> !it.isXen()))
+                        .toList();
+        return hosts.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        "whether the guests on %s still have the disks that their definitions name, because systoled does not watch them"
+                                .formatted(NameList.and(hosts)));
     }
 
     /// Whether nothing else puts the cluster at risk.

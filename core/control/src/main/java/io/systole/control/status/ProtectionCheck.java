@@ -275,6 +275,7 @@ final class ProtectionCheck {
                             + (view.isSettled()
                                     ? ", because only the fullest hosts were simulated (`systole audit` simulates all)"
                                     : " meanwhile"));
+        DomainRisk.unwatched(snapshot).ifPresent(unknown::add);
         List<String> unseen = resources(it -> it.state() == State.UNKNOWN);
         if (!unseen.isEmpty()) unknown.add("whether " + subject(unseen, "runs", "run"));
         String reason =

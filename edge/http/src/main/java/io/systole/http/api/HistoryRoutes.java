@@ -9,6 +9,7 @@ import io.systole.control.history.ClusterHistory;
 import io.systole.control.history.ClusterHistory.Gap;
 import io.systole.control.history.ExplainedDecision;
 import io.systole.control.history.FalseAlarm;
+import io.systole.control.history.FollowedDisks;
 import io.systole.control.history.HostEvent;
 import io.systole.control.history.PastDecision;
 import io.systole.control.history.PastDocuments;
@@ -55,6 +56,7 @@ record HistoryRoutes(ClusterFeed feed, PastDocuments past, Questions questions) 
             List<HostEvent> hosts,
             List<FalseAlarm> alarms,
             List<FailedCheck> failedChecks,
+            List<FollowedDisks> followedDisks,
             List<Gap> gaps) {}
 
     /// @param configuration what had changed since the decision before, line by line
@@ -157,6 +159,7 @@ record HistoryRoutes(ClusterFeed feed, PastDocuments past, Questions questions) 
                 history.hosts(),
                 history.alarms(),
                 history.failedChecks(),
+                history.followedDisks(),
                 history.gaps());
     }
 
@@ -192,7 +195,9 @@ record HistoryRoutes(ClusterFeed feed, PastDocuments past, Questions questions) 
 
     /// Looks back further and further, until enough is found.
     private ClusterHistory search(Instant until, Predicate<ClusterHistory> isEnough) {
-        var history = new ClusterHistory(List.of(), List.of(), List.of(), List.of(), List.of());
+        var history =
+                new ClusterHistory(
+                        List.of(), List.of(), List.of(), List.of(), List.of(), List.of());
         for (Duration reach : REACHES) {
             history = read(until.minus(reach), until);
             if (isEnough.test(history) || at(until.minus(reach)).isEmpty()) break;

@@ -7,6 +7,7 @@ import io.systole.control.history.ExplainedDecision;
 import io.systole.control.history.ExplainedDecision.ExplainedMovement;
 import io.systole.control.history.ExplainedHistory;
 import io.systole.control.history.FalseAlarm;
+import io.systole.control.history.FollowedDisks;
 import io.systole.control.history.HostEvent;
 import io.systole.control.history.Movement;
 import io.systole.control.history.Movement.Manner;
@@ -58,6 +59,7 @@ record RemoteHistory(RemoteCluster cluster, RemoteServer server, Disclosure disc
         Set<HostEvent> hosts = new LinkedHashSet<>();
         Set<FalseAlarm> alarms = new LinkedHashSet<>();
         Set<FailedCheck> checks = new LinkedHashSet<>();
+        Set<FollowedDisks> disks = new LinkedHashSet<>();
         Set<Gap> gaps = new LinkedHashSet<>();
         Instant before = now().plusSeconds(1);
         while (true) {
@@ -68,6 +70,7 @@ record RemoteHistory(RemoteCluster cluster, RemoteServer server, Disclosure disc
             hosts.addAll(page.hosts());
             alarms.addAll(page.alarms());
             checks.addAll(page.failedChecks());
+            disks.addAll(page.followedDisks());
             for (Listed decision : page.decisions()) {
                 before = decision.at();
                 if (before.isBefore(from)) break;
@@ -95,6 +98,10 @@ record RemoteHistory(RemoteCluster cluster, RemoteServer server, Disclosure disc
                 checks.stream()
                         .filter(it -> !it.at().isBefore(from))
                         .sorted(Comparator.comparing(FailedCheck::at))
+                        .toList(),
+                disks.stream()
+                        .filter(it -> !it.at().isBefore(from))
+                        .sorted(Comparator.comparing(FollowedDisks::at))
                         .toList(),
                 gaps.stream().filter(gap -> gap.until().isAfter(from)).toList());
     }
@@ -128,6 +135,7 @@ record RemoteHistory(RemoteCluster cluster, RemoteServer server, Disclosure disc
             List<HostEvent> hosts,
             List<FalseAlarm> alarms,
             List<FailedCheck> failedChecks,
+            List<FollowedDisks> followedDisks,
             List<Gap> gaps) {}
 
     private record Listed(String number, Instant at, List<Move> moves) {}

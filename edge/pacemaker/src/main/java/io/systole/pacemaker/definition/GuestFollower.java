@@ -1,7 +1,5 @@
 package io.systole.pacemaker.definition;
 
-import static java.util.stream.Collectors.joining;
-
 import io.systole.cib.document.Element;
 import io.systole.cib.status.DefinitionVersion;
 import io.systole.cib.status.OutdatedDisk;
@@ -13,6 +11,7 @@ import io.systole.control.edit.EditedDefinitions;
 import io.systole.control.edit.ResourceSettings;
 import io.systole.control.facts.GuestReport;
 import io.systole.control.facts.GuestTracker;
+import io.systole.control.history.FollowedDisks;
 import io.systole.control.migration.CheckResult;
 import io.systole.control.report.TaskStatus;
 import io.systole.model.NodeName;
@@ -40,9 +39,6 @@ public final class GuestFollower {
 
     /// A shorter failure may be a restart of libvirt or of the root helper.
     private static final Duration TOLERATED = Duration.ofSeconds(10);
-
-    /// Puts the change into the history of the configuration.
-    private static final String FOLLOWED = "disks-followed";
 
     private final NodeName host;
     private final Cluster cluster;
@@ -116,14 +112,16 @@ public final class GuestFollower {
                 new ArrayList<>(
                         answer.stream().flatMap(it -> CheckLines.parse(it).stream()).toList());
         var verdicts = new LinkedHashMap<String, GuestTracker.Verdict>();
+        var errors = new ArrayList<String>();
         try {
             writer.change(it -> judged(it, reports, verdicts));
-        } finally {
-            verdicts.values().forEach(it -> found.addAll(it.findings()));
-            findings = List.copyOf(found);
+            tracker.remember(reports);
+        } catch (IOException refused) {
+            // The files must follow all the more.
+            errors.add("the CIB can't be changed: " + refused.getMessage());
         }
-        tracker.remember(reports);
-        var errors = new ArrayList<String>();
+        verdicts.values().forEach(it -> found.addAll(it.findings()));
+        findings = List.copyOf(found);
         for (var it : verdicts.entrySet())
             try {
                 follow(it.getKey(), it.getValue().notes());
@@ -187,10 +185,7 @@ public final class GuestFollower {
                                 disks.stream().map(it -> DeviceChange.keyOfDisk(it.target()))));
         DefinitionVersion version = DefinitionVersion.parse(answer.getFirst()).orElseThrow();
         List<NodeName> lacking = answer.stream().skip(1).map(NodeName::new).toList();
-        String change =
-                disks.stream()
-                        .map(it -> "%s is %s".formatted(it.target(), it.used()))
-                        .collect(joining(", "));
+        String change = FollowedDisks.describe(disks);
         writer.change(document ->
                 ResourceSettings.with(
                         DefinitionNotes.of(document, vm)
@@ -198,7 +193,7 @@ public final class GuestFollower {
                                 .withOutdatedDisks(List.of())
                                 .in(document, vm),
                         vm,
-                        FOLLOWED,
+                        FollowedDisks.ATTRIBUTE,
                         change));
         log.accept("The definition of %s has followed its guest: %s.".formatted(vm, change));
     }

@@ -87,7 +87,15 @@ final class GuestInspector {
         Definition definition = copy.check().definition().orElseThrow();
         List<DeviceChange> changes = compare(id, definition, domain.xml());
         var found = new ArrayList<Found>();
-        domain.pause().ifPresent(it -> found.add(new Found(id, Kind.PAUSED, it)));
+        domain.pause()
+                .ifPresent(it ->
+                        found.add(
+                                new Found(
+                                        id,
+                                        Kind.PAUSED,
+                                        id.equals(definition.name())
+                                                ? it
+                                                : it + "; its domain is " + definition.name())));
         String own =
                 root.resolve("etc/libvirt/qemu").resolve(definition.name() + ".xml").toString();
         Optional<Definition> persistent =

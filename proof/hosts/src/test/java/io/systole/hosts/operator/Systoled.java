@@ -64,10 +64,6 @@ public final class Systoled implements AutoCloseable {
     }
 
     /// The root helper with its scripts and libvirt's hook, where the package has them.
-    public static void installHelper(Host host) {
-        installHelper(host, HostJava.on(host));
-    }
-
     private static void installHelper(Host host, HostJava java) {
         host.run("mkdir -p /usr/lib/systole /etc/libvirt/hooks/qemu.d");
         for (String name : List.of("migration-helper", "libvirt-hook"))

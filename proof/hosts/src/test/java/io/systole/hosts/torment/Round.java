@@ -4,6 +4,7 @@ import static io.systole.hosts.cluster.Await.pause;
 
 import io.systole.hosts.cluster.Cluster;
 import io.systole.hosts.machine.Host;
+import io.systole.hosts.operator.Systoled;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;

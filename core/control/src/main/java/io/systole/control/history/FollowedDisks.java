@@ -1,0 +1,51 @@
+package io.systole.control.history;
+
+import static java.util.stream.Collectors.joining;
+
+import io.systole.cib.document.Element;
+import io.systole.cib.status.OutdatedDisk;
+import io.systole.control.edit.CibDocument;
+import io.systole.control.edit.ResourceSettings;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/// A definition has followed its guest to other images, as after a snapshot.
+///
+/// @param change such as "vda is /srv/db.snap instead of /srv/db.img"
+public record FollowedDisks(Instant at, String resource, String change) {
+    /// The meta-attribute with the latest change.
+    public static final String ATTRIBUTE = "disks-followed";
+
+    public static String describe(List<OutdatedDisk> disks) {
+        return disks.stream()
+                .map(it -> "%s is %s instead of %s".formatted(it.target(), it.used(), it.defined()))
+                .collect(joining(", "));
+    }
+
+    /// Whether this was the latest change of that disk.
+    public static boolean isLatest(Element document, String vm, OutdatedDisk disk) {
+        return ResourceSettings.value(document, vm, ATTRIBUTE)
+                .filter(it -> (it + ", ").contains(describe(List.of(disk)) + ", "))
+                .isPresent();
+    }
+
+    static List<FollowedDisks> between(Element before, Element after, Instant at) {
+        if (CibDocument.isSame(before, after)) return List.of();
+        Map<String, String> earlier = noted(before);
+        return noted(after).entrySet().stream()
+                .filter(it -> !it.getValue().equals(earlier.get(it.getKey())))
+                .map(it -> new FollowedDisks(at, it.getKey(), it.getValue()))
+                .toList();
+    }
+
+    private static Map<String, String> noted(Element document) {
+        var noted = new LinkedHashMap<String, String>();
+        ResourceSettings.all(document)
+                .forEach(vm ->
+                        ResourceSettings.value(vm, ATTRIBUTE)
+                                .ifPresent(it -> noted.put(vm.id(), it)));
+        return noted;
+    }
+}
