@@ -26,15 +26,6 @@ final class Agents {
     private static final int LONGEST_MIGRATION = 40_000;
     private static final Duration GRACE = Duration.ofSeconds(5);
 
-    private static final String DEFINITION =
-            """
-            <domain type='kvm'>
-              <name>%s</name>
-              <memory unit='GiB'>1</memory>
-              <devices><disk type='file'><source file='%s'/><target dev='vda'/></disk></devices>
-            </domain>
-            """;
-
     private static final HostFiles WITHOUT_DISKS =
             new HostFiles() {
                 @Override
@@ -143,9 +134,7 @@ final class Agents {
         if (!missing.contains(place) && !missingDisks.contains(place)) return List.of();
         var vm = new Hypervisor.Guest(resource, Map.of("config", "/etc/vms/" + resource));
         if (missing.contains(place)) return List.of(DefinitionCheck.missing(vm));
-        var check =
-                new DefinitionCheck(
-                        Definition.Kind.LIBVIRT, DEFINITION.formatted(resource, disk(resource)));
+        var check = new DefinitionCheck(Definition.Kind.LIBVIRT, definition(resource));
         return check.run(vm, WITHOUT_DISKS);
     }
 
@@ -318,5 +307,16 @@ final class Agents {
         }
         undo(call);
         return ExitCode.ERROR;
+    }
+
+    private static String definition(String resource) {
+        return """
+        <domain type='kvm'>
+          <name>%s</name>
+          <memory unit='GiB'>1</memory>
+          <devices><disk type='file'><source file='%s'/><target dev='vda'/></disk></devices>
+        </domain>
+        """
+                .formatted(resource, disk(resource));
     }
 }

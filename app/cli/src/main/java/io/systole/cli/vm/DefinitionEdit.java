@@ -9,6 +9,7 @@ import io.systole.control.definition.DomainHosts.Verb;
 import io.systole.control.edit.ActiveOnHost;
 import io.systole.control.edit.DefinitionNotes.PendingEdit;
 import io.systole.control.history.FollowedDisks;
+import io.systole.control.report.VmFinding;
 import io.systole.control.request.EditVm;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -106,7 +107,13 @@ final class DefinitionEdit {
                                 ConfiguredVm.refusal(
                                         "--from-guest needs a guest that runs under libvirt. To change the definition yourself: systole edit "
                                                 + vm.id()));
-        Definition own = vm.dump(hosts, Verb.DUMP, definition.name()).orElse(guest);
+        boolean isOwnChanged =
+                hosts.cluster.snapshot().reports().checks().findings().stream()
+                        .anyMatch(it ->
+                                it.resource().equals(vm.id())
+                                        && it.kind() == VmFinding.Kind.LIBVIRT_CHANGED);
+        Definition own =
+                isOwnChanged ? vm.dump(hosts, Verb.DUMP, definition.name()).orElse(guest) : guest;
         Predicate<DeviceChange> isNoEdit =
                 change ->
                         vm.notes().pendingEdits().stream()

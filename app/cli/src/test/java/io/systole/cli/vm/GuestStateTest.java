@@ -43,7 +43,7 @@ class GuestStateTest {
                     !isTouched || vms.hosts.savedStates.contains("kvm2:db"),
                     "the state is saved first");
             vms.expect("add db", 0, "db runs on kvm2.");
-            String written = vms.hosts.files.get("kvm1:" + DB);
+            String written = vms.hosts.files.getOrDefault("kvm1:" + DB, "");
             assertTrue(
                     written.contains("directory='/srv/vms/systole-state' nvram='yes'")
                             && written.contains("persistent_state='yes'"),

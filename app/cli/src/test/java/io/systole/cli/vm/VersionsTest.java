@@ -4,16 +4,19 @@ import static io.systole.cli.vm.VmCluster.DB;
 import static io.systole.cli.vm.VmCluster.HOSTS;
 import static io.systole.cli.vm.VmCluster.xml;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.cib.document.Element;
 import io.systole.control.edit.DefinitionNotes;
+import io.systole.control.report.VmFinding;
 import io.systole.control.workflow.EarlierConfiguration;
 import io.systole.model.NodeName;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -112,6 +115,21 @@ class VersionsTest {
     }
 
     @Test
+    void libvirtsOwnDefinitionCountsOnlyIfItWasChanged() {
+        vms.hosts.guests.put("kvm2:db", FIRST);
+        vms.hosts.domains.put("kvm2:db", FIRST.replace(">3<", ">4<"));
+        vms.expect("edit db --from-guest --plan", 10);
+        assertFalse(vms.output.contains("CPUs"), vms.output);
+        vms.report(VmFinding.Kind.LIBVIRT_CHANGED, "4 CPUs instead of 3 CPUs");
+        vms.expect(
+                "edit db --from-guest",
+                0,
+                "now has 4 CPUs instead of 3 CPUs",
+                "still runs with the former definition");
+        assertEquals(Set.of("kvm2:db"), vms.hosts.undefined);
+    }
+
+    @Test
     void aLiveChangeIsKeptTogetherWithAnEditThatWaits() throws IOException {
         vms.expect(editTo(FIRST.replace(">3<", ">4<")), 0);
         vms.hosts.guests.put(
@@ -120,7 +138,7 @@ class VersionsTest {
                         "</devices>",
                         "<disk><source file='/srv/vms/app'/><target dev='vdb'/></disk></devices>"));
         vms.expect("edit db --from-guest", 0, "now has the disk vdb (/srv/vms/app)");
-        String kept = vms.hosts.files.get("kvm1:" + DB);
+        String kept = vms.hosts.files.getOrDefault("kvm1:" + DB, "");
         assertTrue(kept.contains("vdb") && kept.contains("<vcpu>4<"), kept);
     }
 

@@ -34,8 +34,8 @@ public final class DomainComparison {
             add(
                     Kind.HARDWARE,
                     "cpus",
-                    cpus + " CPUs",
-                    DomainXml.cpus(used) + " CPUs",
+                    cpus(cpus),
+                    cpus(DomainXml.cpus(used)),
                     defined.child("vcpu"),
                     used.child("vcpu"));
     }
@@ -163,6 +163,10 @@ public final class DomainComparison {
                     memory(now),
                     defined.child("memory"),
                     used.child("memory"));
+    }
+
+    private static String cpus(String count) {
+        return count + (count.equals("1") ? " CPU" : " CPUs");
     }
 
     private static long size(Element domain, String name, long usual) {

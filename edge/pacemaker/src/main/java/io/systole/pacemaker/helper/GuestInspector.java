@@ -101,6 +101,8 @@ final class GuestInspector {
         Optional<Definition> persistent =
                 definitions
                         .read(own, Definition.Kind.LIBVIRT)
+                        // An older one is what the agent could not remove.
+                        .filter(it -> it.copy().modified().isAfter(copy.copy().modified()))
                         .flatMap(it -> it.check().definition());
         // Where the guest differs from the file too, that is reported, or is an edit.
         if (persistent.isPresent())

@@ -2,6 +2,7 @@ package io.systole.pacemaker.helper;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.control.definition.DefinitionCopy;
@@ -14,6 +15,8 @@ import io.systole.pacemaker.tools.Programs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -27,13 +30,6 @@ import org.junit.jupiter.api.io.TempDir;
 class CopyExchangeTest {
     private static final NodeName HERE = new NodeName("kvm1");
     private static final NodeName THERE = new NodeName("kvm2");
-    private static final String CONFIGURATION =
-            """
-            <configuration><nodes><node id='1' uname='kvm1'/><node id='2' uname='kvm2'/><node id='3' uname='kvm3'/></nodes><resources>
-              <primitive id='db' class='ocf' provider='heartbeat' type='VirtualDomain'>
-                <instance_attributes id='p'><nvpair id='c' name='config' value='%s'/></instance_attributes></primitive>
-            </resources></configuration>
-            """;
 
     private final DefinitionCopy first = DefinitionCopy.next(xml("/first"), Stream.empty());
     private final DefinitionCopy second =
@@ -68,6 +64,16 @@ class CopyExchangeTest {
                 .formatted(disk);
     }
 
+    private String configuration() {
+        return """
+        <configuration><nodes><node id='1' uname='kvm1'/><node id='2' uname='kvm2'/><node id='3' uname='kvm3'/></nodes><resources>
+          <primitive id='db' class='ocf' provider='heartbeat' type='VirtualDomain'>
+            <instance_attributes id='p'><nvpair id='c' name='config' value='%s'/></instance_attributes></primitive>
+        </resources></configuration>
+        """
+                .formatted(file(HERE));
+    }
+
     private Path file(NodeName host) {
         return root.resolve(host + "/db.xml");
     }
@@ -87,7 +93,7 @@ class CopyExchangeTest {
                                     case "cibadmin" ->
                                             command.contains("--no-children")
                                                     ? "<cib validate-with='pacemaker-3.9'/>"
-                                                    : CONFIGURATION.formatted(file(HERE));
+                                                    : configuration();
                                     case "virsh" ->
                                             "running (booted)\n\n"
                                                     + xml("/overlay")
@@ -146,6 +152,21 @@ class CopyExchangeTest {
         assertTrue(ask("fetch", 1, first.digest()).startsWith("db NEWER"));
         ask("fetch", 99, first.digest());
         assertHas(HERE, second.text());
+    }
+
+    @Test
+    void libvirtsOwnDefinitionIsReportedOnlyIfItIsNewer() throws IOException {
+        give(HERE, first);
+        Path own =
+                Files.writeString(
+                        Files.createDirectories(root.resolve("etc/libvirt/qemu")).resolve("db.xml"),
+                        first.text().replace("<devices>", "<vcpu>2</vcpu><devices>"));
+        Files.setLastModifiedTime(own, FileTime.from(Instant.now().plusSeconds(5)));
+        assertTrue(
+                helper.ask("guests 0 db")
+                        .contains("db found libvirt-changed 2 CPUs instead of 1 CPU"));
+        Files.setLastModifiedTime(own, FileTime.fromMillis(0));
+        assertFalse(helper.ask("guests 0 db").contains("libvirt-changed"));
     }
 
     @Test
