@@ -142,6 +142,10 @@ keep_own() { # DOMAIN
     [ -e "$own/$1.xml" ] && { [ -e "$own/$1.xml.before-systole" ] || cp -p -- "$own/$1.xml" "$own/$1.xml.before-systole"; }
 }
 
+has_line() { # NAME; virsh pads its lists
+    sed 's/ *$//' | grep -qxF -- "$1"
+}
+
 REDEFINE() {
     keep_own "$1" || return 0
     cat >"$work/domain.xml" && libvirt define "$work/domain.xml"
@@ -150,8 +154,11 @@ REDEFINE() {
 # libvirt would forget the snapshots and checkpoints of a transient domain when that stops.
 UNDEFINE() {
     keep_own "$1" || return 0
+    defined=$(libvirt list --name --all --persistent) || return 1
+    # After a pivot libvirt writes the file of a domain that was undefined while it ran, and would load it at its next start.
+    if ! printf '%s\n' "$defined" | has_line "$1"; then rm -f -- "$own/$1.xml" && return; fi
     [ -z "$(libvirt snapshot-list --name --domain "$1" 2>/dev/null)$(libvirt checkpoint-list --name --domain "$1" 2>/dev/null)" ] || return 0
-    libvirt list --name --all --with-managed-save | grep -qxF -- "$1" && return 0
+    libvirt list --name --all --with-managed-save | has_line "$1" && return 0
     case $uri in qemu*) libvirt undefine --keep-nvram --domain "$1" ;; *) libvirt undefine --domain "$1" ;; esac || [ ! -e "$own/$1.xml" ]
 }
 

@@ -109,6 +109,18 @@ class SshHostsTest {
     }
 
     @Test
+    void aFileThatLibvirtHasLeftOfATransientDomainIsSetAside() throws IOException {
+        Path left = Files.writeString(directory.resolve("db.xml"), "left");
+        program("virsh", "case \"$*\" in *undefine*) exit 1 ;; esac");
+        assertTrue(
+                ask("PATH=$0:$PATH LIBVIRT_CONFIG_DIR=$0 sh", new Call(Verb.UNDEFINE, "db"))
+                        .getFirst()
+                        .isOk());
+        assertFalse(Files.exists(left));
+        assertEquals("left", Files.readString(directory.resolve("db.xml.before-systole")));
+    }
+
+    @Test
     void theErrorOfSshIsReported() {
         assertEquals(
                 List.of(new Reply(Outcome.UNREACHABLE, "Permission denied")),

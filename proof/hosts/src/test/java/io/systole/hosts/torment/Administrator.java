@@ -162,12 +162,15 @@ final class Administrator implements AutoCloseable {
         return domains.hosts().get(number % domains.hosts().size());
     }
 
+    /// A command may meet a snapshot or a repair, and refuse or ask to be repeated. Any other failure is a finding.
     private static void tell(String typed, Command command) {
         tell(
                 command.succeeded()
                         ? typed
                         : "%s: ends with %d: %s"
                                 .formatted(typed, command.exitCode(), command.output()));
+        if (command.exitCode() == 1 && !command.output().contains("meanwhile"))
+            throw new AssertionError(typed + " has failed: " + command.output());
     }
 
     static void tell(String sentence) {
