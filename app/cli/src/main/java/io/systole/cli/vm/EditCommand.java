@@ -83,9 +83,14 @@ final class EditCommand extends ClusterCommand {
                                 guests.stream().map(Guest::resource).toList()));
         List<ConfiguredVm> vms = ConfiguredVm.among(hosts, guests, names.given());
         hosts.survey(new Call(Verb.LOCATE, "/"));
-        if (sync.isGiven()) return sync(hosts, vms, copies(hosts, vms));
+        if (sync.isGiven() && (vms.size() != 1 || from.given().isEmpty()))
+            return sync(hosts, vms, copies(hosts, vms));
         ConfiguredVm vm = vms.getFirst();
-        if (VmResources.isOverwritten(hosts.cluster.snapshot(), vm.guest()))
+        if (sync.isGiven()) return spread(hosts, vm, copies(hosts, vms));
+        boolean isOverwritten = VmResources.isOverwritten(hosts.cluster.snapshot(), vm.guest());
+        // Its agent has saved the guest's XML on this host.
+        if (isOverwritten && fromGuest.isGiven()) return sync(hosts, vms, copies(hosts, vms));
+        if (isOverwritten)
             throw new Failure(
                     ExitCodes.BLOCKED,
                     "The agent of %s overwrites its definition (save_config_on_stop or sync_config_on_stop). Remove that parameter, or change the guest with virsh."
@@ -184,6 +189,22 @@ final class EditCommand extends ClusterCommand {
         });
         remarks.addAll(0, update.remarks());
         return run(hosts, new SyncDefinitions(differing, needs, remarks), update);
+    }
+
+    /// For a running guest, another host's edit by hand is an edit like any other: its disks must not follow the guest back.
+    private int spread(Hosts hosts, ConfiguredVm vm, DefinitionCopies copies)
+            throws InterruptedException {
+        var chosen = current(hosts, vm, copies);
+        Optional<DefinitionCopy> own =
+                vm.host()
+                        .map(copies.of(vm.file())::get)
+                        .filter(it -> !it.digest().equals(chosen.copy().digest()));
+        if (own.isEmpty() || chosen.copy().version().isPresent())
+            return sync(hosts, List.of(vm), copies);
+        var edit = new DefinitionEdit(hosts, vm, own, force.isGiven());
+        Definition definition =
+                Definitions.parse(vm.kind(), chosen.copy().text(), chosen.host() + ":" + vm.file());
+        return run(hosts, edit, edit.to(definition), copies, chosen.host().value());
     }
 
     private int edit(Hosts hosts, ConfiguredVm vm) throws InterruptedException {

@@ -79,6 +79,7 @@ class VersionsTest {
         vms.expectRefusal("edit --sync", 12, "the one on kvm1 may be newer or edited by hand");
         vms.expectRefusal(editTo(FIRST.replace(">3<", ">4<")), 12, "kvm1");
         vms.expect("edit db --sync --from kvm1", 0);
+        assertEquals("disk:vda", vms.notes().pendingEdits().getFirst().device());
         assertEverywhere(SECOND);
     }
 

@@ -48,6 +48,13 @@ public final class DomainComparison {
                 .pairs.stream().map(Pair::change).toList();
     }
 
+    /// The images of a libvirt definition, in each of the words in which a change may name them.
+    public static List<String> images(Definition definition) {
+        return DomainXml.below(new XmlText(definition.text()).root(), "devices", "disk")
+                .flatMap(it -> new DomainDisk(it).labels().stream())
+                .toList();
+    }
+
     /// Whether the definition names the outdated image for that disk.
     public static boolean isOutdated(Definition definition, OutdatedDisk disk) {
         return definition.kind() == Definition.Kind.LIBVIRT

@@ -37,7 +37,7 @@ public final class GuestTracker {
             boolean awaitsRestart,
             BooleanSupplier areCopiesEqual) {
         List<String> differing = report.changes().stream().map(DeviceChange::key).toList();
-        List<PendingEdit> byHand = editsByHand(report, notes);
+        List<PendingEdit> byHand = editsByHand(report);
         List<PendingEdit> pending =
                 Stream.concat(
                                 notes.pendingEdits().stream()
@@ -79,6 +79,10 @@ public final class GuestTracker {
                                                                     DeviceChange.keyOfDisk(
                                                                             disk.target()))
                                                     && it.isWritten(report.digest())))
+                    // The guest has returned to it, as after a commit.
+                    .filter(disk ->
+                            notes.version().isPresent()
+                                    || !report.images().contains(disk.defined()))
                     .forEach(outdated::add);
         return new Verdict(
                 notes.withOutdatedDisks(outdated).withPendingEdits(pending.stream()),
@@ -95,11 +99,10 @@ public final class GuestTracker {
 
     /// Differences that have appeared together with a new file. A guest that has changed in the same second would be mistaken for an
     /// edit, except after a snapshot.
-    private List<PendingEdit> editsByHand(GuestReport report, DefinitionNotes notes) {
+    private List<PendingEdit> editsByHand(GuestReport report) {
         GuestReport before = earlier.get(report.vm());
-        if (before == null
-                || before.digest().equals(report.digest())
-                || notes.version().isPresent()) return List.of();
+        if (before == null || before.digest().equals(report.digest()) || !report.isByHand())
+            return List.of();
         return report.changes().stream()
                 .filter(it ->
                         it.kind() != DeviceChange.Kind.OVERLAY

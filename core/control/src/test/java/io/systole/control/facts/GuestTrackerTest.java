@@ -24,7 +24,13 @@ class GuestTrackerTest {
     private boolean areCopiesEqual = true;
 
     private List<OutdatedDisk> look(String digest, DeviceChange... changes) {
-        var report = new GuestReport("db", digest, List.of(changes));
+        var report =
+                new GuestReport(
+                        "db",
+                        digest,
+                        notes.version().isEmpty(),
+                        List.of(digest.equals(FIRST) ? "/a" : "/b"),
+                        List.of(changes));
         var verdict = tracker.judge(report, notes, awaitsRestart, () -> areCopiesEqual);
         tracker.remember(List.of(report));
         notes = verdict.notes();
@@ -46,6 +52,20 @@ class GuestTrackerTest {
         assertEquals(OUTDATED, look(SECOND));
         areCopiesEqual = true;
         assertEquals(List.of(), look(SECOND));
+    }
+
+    @Test
+    void aGuestThatReturnsToItsImageMayStartAgainWhateverElseDiffersBetweenTheCopies() {
+        areCopiesEqual = false;
+        look(FIRST, PIVOT);
+        assertEquals(List.of(), look(FIRST));
+    }
+
+    @Test
+    void aVersionThatComesFromAnotherHostIsNoEdit() {
+        notes = notes.withVersion(new DefinitionVersion(1, FIRST), List.of());
+        look(FIRST);
+        assertEquals(OUTDATED, look(SECOND, PIVOT));
     }
 
     @Test

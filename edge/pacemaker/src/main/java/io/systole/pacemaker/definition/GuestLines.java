@@ -1,6 +1,7 @@
 package io.systole.pacemaker.definition;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.stream.Collectors.joining;
 
 import io.systole.control.definition.DeviceChange;
 import io.systole.control.facts.GuestReport;
@@ -8,14 +9,20 @@ import java.net.URLDecoder;
 import java.net.URLEncoder;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
-/// [GuestReport]s in an answer of the root helper: a line `VM guest DIGEST`, followed by a line `VM change KIND KEY DEFINED USED` for each
+/// [GuestReport]s in an answer of the root helper: a line `VM guest DIGEST BY-HAND IMAGE..`, followed by a line `VM change KIND KEY DEFINED USED` for each
 /// change.
 public final class GuestLines {
     private GuestLines() {}
 
     public static List<String> format(GuestReport report) {
-        var lines = new ArrayList<>(List.of(report.vm() + " guest " + report.digest()));
+        var lines = new ArrayList<String>();
+        lines.add(
+                "%s guest %s %s".formatted(report.vm(), report.digest(), report.isByHand())
+                        + report.images().stream()
+                                .map(it -> " " + URLEncoder.encode(it, UTF_8))
+                                .collect(joining()));
         for (DeviceChange it : report.changes())
             lines.add(
                     String.join(
@@ -42,8 +49,17 @@ public final class GuestLines {
                                 words[3],
                                 URLDecoder.decode(words[4], UTF_8),
                                 URLDecoder.decode(words[5], UTF_8)));
-            if (words.length == 3 && words[1].equals("guest")) {
-                reports.addFirst(new GuestReport(words[0], words[2], List.copyOf(changes)));
+            if (words.length >= 4 && words[1].equals("guest")) {
+                reports.addFirst(
+                        new GuestReport(
+                                words[0],
+                                words[2],
+                                Boolean.parseBoolean(words[3]),
+                                Stream.of(words)
+                                        .skip(4)
+                                        .map(it -> URLDecoder.decode(it, UTF_8))
+                                        .toList(),
+                                List.copyOf(changes)));
                 changes.clear();
             }
         }

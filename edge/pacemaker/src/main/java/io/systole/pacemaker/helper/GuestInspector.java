@@ -28,7 +28,11 @@ final class GuestInspector {
     /// A copy may have been deleted, or a change may have left the time of a file as it was.
     private static final Duration SAVE_AGAIN = Duration.ofSeconds(30);
 
-    private record Comparison(Definition defined, Definition other, List<DeviceChange> changes) {}
+    private record Comparison(
+            Definition defined,
+            Definition other,
+            List<String> images,
+            List<DeviceChange> changes) {}
 
     private record Saved(StateCopy copy, List<Optional<FileStamp>> stamps, Instant at) {}
 
@@ -85,7 +89,8 @@ final class GuestInspector {
             throws IOException {
         String id = vm.resource();
         Definition definition = copy.check().definition().orElseThrow();
-        List<DeviceChange> changes = compare(id, definition, domain.xml());
+        Comparison comparison = compare(id, definition, domain.xml());
+        List<DeviceChange> changes = comparison.changes();
         var found = new ArrayList<Found>();
         domain.pause()
                 .ifPresent(it ->
@@ -106,7 +111,8 @@ final class GuestInspector {
                         .flatMap(it -> it.check().definition());
         // Where the guest differs from the file too, that is reported, or is an edit.
         if (persistent.isPresent())
-            for (DeviceChange it : compare(id + " in libvirt", definition, persistent.get()))
+            for (DeviceChange it :
+                    compare(id + " in libvirt", definition, persistent.get()).changes())
                 if (changes.stream().noneMatch(live -> live.key().equals(it.key())))
                     found.add(new Found(id, Kind.LIBVIRT_CHANGED, it.describe()));
         if (definition.stateCopy().isPresent())
@@ -117,25 +123,28 @@ final class GuestInspector {
             }
         var lines =
                 new ArrayList<>(
-                        GuestLines.format(new GuestReport(id, copy.copy().digest(), changes)));
+                        GuestLines.format(
+                                new GuestReport(
+                                        id,
+                                        copy.copy().digest(),
+                                        copy.copy().version().isEmpty(),
+                                        comparison.images(),
+                                        changes)));
         found.forEach(it -> lines.add(CheckLines.format(it)));
         return lines;
     }
 
-    private List<DeviceChange> compare(String key, Definition defined, Definition other) {
-        return comparisons
-                .compute(
-                        key,
-                        (_, known) ->
-                                known != null
-                                                && known.defined.equals(defined)
-                                                && known.other.equals(other)
-                                        ? known
-                                        : new Comparison(
-                                                defined,
-                                                other,
-                                                DomainComparison.between(defined, other)))
-                .changes();
+    private Comparison compare(String key, Definition defined, Definition other) {
+        return comparisons.compute(
+                key,
+                (_, known) ->
+                        known != null && known.defined.equals(defined) && known.other.equals(other)
+                                ? known
+                                : new Comparison(
+                                        defined,
+                                        other,
+                                        DomainComparison.images(defined),
+                                        DomainComparison.between(defined, other)));
     }
 
     private void save(String vm, Definition definition, Definition guest) throws IOException {
