@@ -2,6 +2,7 @@ package io.systole.cli.vm;
 
 import static io.systole.cli.vm.AddCommand.usage;
 
+import io.systole.cli.command.Failure;
 import io.systole.cli.request.RequestExecution;
 import io.systole.cli.vm.Domains.Found;
 import io.systole.control.definition.Definition;
@@ -164,9 +165,15 @@ final class Addition {
             Storage storage,
             Takeover takeover,
             DefinitionCopies copies) {
-        var needs =
-                new LinkedHashSet<>(
-                        storage.resources(vm.id(), vm.uses(), vm.home(), choices.isForced()));
+        var needs = new LinkedHashSet<String>();
+        try {
+            needs.addAll(storage.resources(vm.id(), vm.uses(), vm.home(), choices.isForced()));
+        } catch (Failure refusal) {
+            // So that one change of the definition is enough.
+            var lines = new ArrayList<>(Definitions.warnings(vm.id(), vm.found().definition()));
+            lines.add(refusal.getMessage());
+            throw new Failure(refusal.exitCode(), String.join("\n", lines));
+        }
         var prepared =
                 takeover.prepare(
                         new Takeover.Domain(

@@ -28,7 +28,8 @@ final class Definitions {
         try (InputStream in = Files.newInputStream(file)) {
             byte[] bytes = in.readNBytes(MAX_LENGTH);
             if (bytes.length == MAX_LENGTH) throw invalid(file + " is too large for a definition.");
-            return new String(bytes, UTF_8);
+            // Some editors begin a file with a byte order mark.
+            return new String(bytes, UTF_8).replaceFirst("^\uFEFF", "");
         } catch (NoSuchFileException missing) {
             throw new Failure(Failure.NO_INPUT, "There is no file %s.".formatted(file));
         } catch (IOException unreadable) {

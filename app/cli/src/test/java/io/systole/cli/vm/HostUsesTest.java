@@ -69,7 +69,7 @@ class HostUsesTest {
     @Test
     void aDrbdDeviceNeedsThePromotedRole() throws IOException {
         vms.expect(withDisk("/dev/drbd7") + " --plan", 10, "new is not tied to its promoted role");
-        vms.expect(withDisk("/dev/drbd/by-res/r0/0"), 0);
+        vms.expect(withDisk("/dev/drbd/by-res/r0/0"), 0, "only where r0-clone is promoted");
         assertConfigured("first-action=\"promote\" then-action=\"start\"");
         assertConfigured("with-rsc-role=\"Promoted\"");
     }
@@ -80,7 +80,10 @@ class HostUsesTest {
                 with(
                         "<filesystem><driver type='virtiofs'/><source dir='/home/share'/></filesystem>");
         vms.expectRefusal(
-                adding(share, "/home/share"), 12, "its shared directory /home/share is local");
+                adding(share, "/home/share"),
+                12,
+                "its shared directory /home/share is local",
+                "virtiofs");
         vms.expect(adding(share) + " --force", 0, "(virtiofs), which may prevent live migration");
     }
 
@@ -122,6 +125,17 @@ class HostUsesTest {
                 10,
                 "new starts after store-clone");
         assertFalse(vms.output.contains("UEFI"), vms.output);
+    }
+
+    @Test
+    void aFileFromWindowsIsReadAndGetsItsNote() throws IOException {
+        vms.expect(
+                adding(
+                        "\uFEFF"
+                                + with("<tpm><backend type='emulator'/></tpm>")
+                                        .replace("\n", "\r\n")),
+                0,
+                "/nfs/systole-state");
     }
 
     @Test

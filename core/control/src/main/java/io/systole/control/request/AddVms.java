@@ -111,6 +111,10 @@ public record AddVms(
                 notes.add(
                         "%s starts after %s, on the same host."
                                 .formatted(vm.id(), NameList.and(vm.storage())));
+            vm.storage().stream()
+                    .filter(writer::isPromotable)
+                    .forEach(it ->
+                            notes.add("%s runs only where %s is promoted.".formatted(vm.id(), it)));
         }
         notes.addAll(remarks);
         return notes;

@@ -237,10 +237,7 @@ public final class VmResources {
         var constraints = new ArrayList<Element>();
         for (String needed : storage) {
             // A DRBD device can be written only where it is promoted.
-            boolean isPromoted =
-                    !Collections.disjoint(
-                            cluster.observe().configured().promotable(),
-                            ResourceSettings.primitives(document, needed));
+            boolean isPromoted = isPromotable(needed);
             Element order =
                     Element.of(
                             "rsc_order",
@@ -281,6 +278,12 @@ public final class VmResources {
                         it.withChildren(
                                 Stream.concat(it.children().stream(), constraints.stream())
                                         .toList()));
+    }
+
+    public boolean isPromotable(String resource) {
+        return !Collections.disjoint(
+                cluster.observe().configured().promotable(),
+                ResourceSettings.primitives(cluster.document(), resource));
     }
 
     /// Schemas before 3.7 know only the former name.
