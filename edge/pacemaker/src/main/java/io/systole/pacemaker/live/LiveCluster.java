@@ -146,10 +146,19 @@ public final class LiveCluster implements Cluster, AutoCloseable {
             if (!CibDocument.isSame(basis, now))
                 return Optional.of("the configuration has changed meanwhile");
             if (CibDocument.isSame(now, changed)) return Optional.empty();
-            CibVersion version = CibVersion.of(now);
+            CibVersion own = CibVersion.of(now);
+            CibVersion version = tools.versionForPatch(now);
+            if (version.next().compareTo(own.next()) < 0)
+                return Optional.of(
+                        "this host has a later CIB (%s) than the DC (%s); if that stays so, restart Pacemaker here"
+                                .formatted(own, version));
+            if (version.next().compareTo(own.next()) > 0) {
+                latest.await(it -> CibVersion.of(it).compareTo(own.next()) >= 0, ARRIVAL);
+                continue;
+            }
             try {
                 tools.change(
-                        configurationOnly(now, now),
+                        version.in(configurationOnly(now, now)),
                         version.next().in(configurationOnly(now, changed)),
                         user);
                 latest.await(it -> CibVersion.of(it).compareTo(version.next()) >= 0, ARRIVAL);
@@ -159,7 +168,7 @@ public final class LiveCluster implements Cluster, AutoCloseable {
                     return Optional.of(
                             Secrets.of(now, changed)
                                     .maskedIn(String.valueOf(problem.getMessage())));
-                latest.await(it -> !CibVersion.of(it).equals(version), ARRIVAL);
+                latest.await(it -> !CibVersion.of(it).equals(own), ARRIVAL);
             }
         }
         return Optional.of("the cluster is too busy, try again");

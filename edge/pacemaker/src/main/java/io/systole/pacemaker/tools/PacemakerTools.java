@@ -4,9 +4,11 @@ import io.systole.cib.document.Element;
 import io.systole.cib.patch.CibVersion;
 import io.systole.cib.xml.CibWriter;
 import io.systole.cib.xml.XmlTreeReader;
+import io.systole.control.edit.CibDocument;
 import io.systole.control.report.FenceAction;
 import io.systole.control.report.PastFencing;
 import io.systole.control.view.FenceDevices;
+import io.systole.model.NodeName;
 import io.systole.model.PacemakerVersion;
 import io.systole.pacemaker.tools.Programs.Result;
 import io.systole.pacemaker.tools.ToolException.Reason;
@@ -82,6 +84,34 @@ public final class PacemakerTools {
     public CibVersion version() throws ToolException {
         return CibVersion.of(
                 xml("cibadmin", "--query", "--local", "--xpath", "/cib", "--no-children"));
+    }
+
+    /// The version to which a patch of this document must refer: that of the DC.
+    ///
+    /// Each host checks a patch against its own copy, and one that has just joined may have counted more updates than the DC. A patch
+    /// that only such hosts accept gives them a higher epoch, and from then on they refuse the DC's copy.
+    ///
+    /// @return that of the document if there is no DC, or it does not answer
+    public CibVersion versionForPatch(Element document) {
+        Optional<NodeName> dc =
+                CibDocument.coordinator(document).filter(it -> CibDocument.isMember(document, it));
+        try {
+            return CibVersion.of(
+                    dc.isEmpty()
+                            ? document
+                            : xml(
+                                    "cibadmin",
+                                    "--query",
+                                    "--node",
+                                    dc.get().value(),
+                                    "--timeout",
+                                    "5",
+                                    "--xpath",
+                                    "/cib",
+                                    "--no-children"));
+        } catch (ToolException lost) {
+            return CibVersion.of(document);
+        }
     }
 
     /// The name that this host has in the cluster.
