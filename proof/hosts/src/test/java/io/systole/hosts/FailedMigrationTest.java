@@ -115,7 +115,8 @@ class FailedMigrationTest {
     void aGuestThatDiesBetweenTwoAttemptsIsFoundByItsNextMonitor() throws IOException {
         play((cluster, from, to) -> {
             var watch = cluster.watch();
-            cluster.eachTime("migrate_to", "vm2", "exit 1");
+            // Once only: a second failure would hand its backoff on to the next test.
+            cluster.nextTime("migrate_to", "vm2", "exit 1");
             cluster.move("vm2", to);
             until("the migration fails", () -> !watch.operations("migrate_to", "vm2").isEmpty());
             cluster.untilIdle();
