@@ -9,7 +9,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.function.Predicate;
 
-/// Finds the risks in the definition of a VM that is in the cluster, whoever has created it.
+/// Finds the risks in the definition of any configured VM, including one that Systole did not add.
 public record DefinitionRisks(String vm, Definition definition, StorageResources.OnHost storage) {
     /// For a VM that runs on this host.
     ///

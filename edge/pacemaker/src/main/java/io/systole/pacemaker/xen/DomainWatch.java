@@ -22,7 +22,8 @@ import java.util.Random;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/// Tells all hosts what failed migrations have left on this one and which guests are paused, and removes what may be removed. To be used by one thread.
+/// Publishes the domains that failed migrations left on this host and the paused guests, and removes the leftovers that are safe to
+/// remove. Not thread-safe.
 public final class DomainWatch {
     private final Xl xl;
     private final PacemakerTools tools;

@@ -14,7 +14,7 @@ import java.util.Map;
 
 /// Reads the serial port of a guest that counts its ticks on its disk, and finds the writes that it has lost.
 ///
-/// Such a guest tells a tick after the flush, and goes on from the disk's number after a boot. So it tells no number twice unless
+/// Such a guest reports a tick after the flush, and resumes from the disk's number after a boot. So it reports no number twice unless
 /// its disk has gone back. This holds in whatever order the hosts' files are read.
 public final class WriteJudge {
     private final Path shared;

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Starts `systoled` after each boot of a host, as systemd does for an enabled service.
 final class DaemonStarter implements AutoCloseable {
-    /// @param disk tells one boot of the host from another
+    /// @param disk identifies the boot of the host
     private record Started(Path disk, Systoled daemon) {}
 
     private final Host host;

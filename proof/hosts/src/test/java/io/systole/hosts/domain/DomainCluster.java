@@ -26,7 +26,7 @@ public final class DomainCluster implements AutoCloseable {
     /// Where `add` keeps definitions.
     public static final String DEFINITIONS = "/etc/libvirt/cluster";
 
-    /// How long a test lets Systole work in the background. It goes on afterwards in any case, so that the guests give the verdict.
+    /// How long a test lets Systole work in the background. The test then continues either way, so that the guests decide the result.
     public static final Duration PATIENCE = Duration.ofMinutes(1);
 
     /// The guests ignore a request to shut down, and libvirt can't know that `/vms` is the same everywhere.
