@@ -63,8 +63,8 @@ public final class PlanCheck {
     private void keeps(Copy user, Requirement need, List<Copy> used) {
         if (!user.isUp(need.whenPromoted()) || !mayGoOn(user)) return;
         for (Copy copy : used) {
-            if (!copy.isUp(need.promoted()) || (need.promoted() && isFailedPromotion(copy)))
-                continue;
+            if (!copy.isUp(need.promoted())
+                    || hasNeverServed(copy, need.promoted() ? Task.PROMOTE : Task.START)) continue;
             copy.down(need.promoted())
                     .filter(step -> isMissed(copy, step, user, need, used))
                     .filter(_ -> !mustStop(copy))
@@ -78,15 +78,17 @@ public final class PlanCheck {
         }
     }
 
-    /// It counts as promoted so that it gets demoted, but it has never served anyone in that role.
-    private boolean isFailedPromotion(Copy copy) {
+    /// After a failed start or promotion it counts as up only so that it gets stopped or demoted.
+    private boolean hasNeverServed(Copy copy, Task comingUp) {
         return situation.histories(copy.resource).stream()
                 .filter(it -> it.node() == copy.node)
                 .flatMap(it -> it.entries().reversed().stream())
                 .filter(it -> !it.task().equals(Task.NOTIFY))
                 .findFirst()
                 .filter(it ->
-                        it.task().equals(Task.PROMOTE) && situation.of(copy.resource).failed())
+                        it.task().equals(comingUp)
+                                && it.hasFailed()
+                                && situation.of(copy.resource).failed())
                 .isPresent();
     }
 
@@ -157,10 +159,17 @@ public final class PlanCheck {
                 .anyMatch(target ->
                         beside(target, used).stream()
                                 .anyMatch(it ->
-                                        it.down(need.promoted()).isEmpty()
+                                        staysUp(it, need)
                                                 && order.precedes(
                                                         it.up(need.promoted()),
                                                         target.arrival().orElseThrow())));
+    }
+
+    /// Once it is up, after a restart if there is one.
+    private boolean staysUp(Copy copy, Requirement need) {
+        Optional<Step> down = copy.down(need.promoted());
+        return down.isEmpty()
+                || copy.up(need.promoted()).filter(up -> order.precedes(down, up)).isPresent();
     }
 
     private void startsWhenReady(Copy user, Requirement need, List<Copy> used) {

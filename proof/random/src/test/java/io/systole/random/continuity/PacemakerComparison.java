@@ -87,7 +87,7 @@ record PacemakerComparison(
                     facts.competesForRoom(resource)
                             ? losesMore && stock.isPossible()
                             : loss.harm().isStop() && !stock.usesUnfitHost();
-            if (isWorse)
+            if (isWorse && !stock.takesFromUnmanaged())
                 breaches.accept(new Breach(Promise.NEVER_WORSE, resource.id(), describe(loss)));
         }
     }

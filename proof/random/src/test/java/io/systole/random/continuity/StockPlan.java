@@ -1,7 +1,9 @@
 package io.systole.random.continuity;
 
+import io.systole.model.Role;
 import io.systole.model.Task;
 import io.systole.scheduler.Schedule;
+import io.systole.scheduler.constraint.Colocation;
 import io.systole.scheduler.inventory.Group;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
@@ -53,6 +55,27 @@ final class StockPlan {
                 && schedule.breaches().isEmpty()
                 && !checks.endsBadly()
                 && facts.primitives().stream().noneMatch(this::isMishandled);
+    }
+
+    /// Whether it stops or demotes what a blocked or unmanaged resource must run with, on a host that stays. `continuity` never does.
+    boolean takesFromUnmanaged() {
+        for (Primitive user : facts.primitives()) {
+            if (facts.of(user).managed() && !facts.of(user).blocked()) continue;
+            for (Node node : facts.of(user).active())
+                for (Colocation rule : facts.constraints().thisWith(user))
+                    if (rule.score().isInfinity()
+                            && !facts.situation().of(node).shuttingDown()
+                            && takesAway(rule, node)) return true;
+        }
+        return false;
+    }
+
+    private boolean takesAway(Colocation rule, Node node) {
+        Task down = rule.primaryRole() == Role.PROMOTED ? Task.DEMOTE : Task.STOP;
+        return rule.primary().primitives().stream()
+                .filter(it -> facts.isHealthy(it) && facts.of(it).active().contains(node))
+                .anyMatch(
+                        it -> stepsOf(it, down).anyMatch(step -> PlannedChanges.isOn(step, node)));
     }
 
     /// Pacemaker does not know that a migration to such a host would fail.
