@@ -8,11 +8,13 @@ import io.systole.scheduler.inventory.Group;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.migrationhistory.MigrationState;
+import io.systole.scheduler.placement.Assignment;
 import io.systole.scheduler.placement.Hold;
 import io.systole.scheduler.placement.Hold.Strength;
 import io.systole.scheduler.placement.HoldReason;
 import io.systole.scheduler.situation.Activity;
 import io.systole.scheduler.situation.Situation;
+import java.util.Optional;
 import java.util.Set;
 
 /// What the rules of this package ask of a running resource: whether and where it can be held, and what it is colocated with.
@@ -69,6 +71,13 @@ record RunningResources(Situation situation, Constraints constraints) {
     /// Its own migration decides where it must be.
     boolean settlesMigration(Primitive resource) {
         return situation.of(resource).migrations().decidesNode();
+    }
+
+    /// It is placed on the node on which it runs, and could be pinned there.
+    boolean staysOn(Primitive resource, Node node, Assignment assignment) {
+        return canBeHeld(resource)
+                && !settlesMigration(resource)
+                && assignment.node(resource).equals(Optional.of(node));
     }
 
     Hold hold(Primitive resource, HoldReason reason) {

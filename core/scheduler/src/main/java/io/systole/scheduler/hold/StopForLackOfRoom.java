@@ -4,11 +4,13 @@ import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.outage.Interruption;
 import io.systole.scheduler.outage.Justification;
+import io.systole.scheduler.placement.DirectedMove;
 import io.systole.scheduler.placement.Hold;
 import io.systole.scheduler.placement.Hold.Strength;
 import io.systole.scheduler.placement.HoldReason;
 import io.systole.scheduler.placement.Utilization;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -26,7 +28,28 @@ record StopForLackOfRoom(PlanReview review, AvailableNodes nodes) implements Hol
                         && review.running().canBeHeld(resource);
         if (!applies) return Optional.empty();
         return reason(resource, from)
-                .map(it -> Prevention.by(new Hold(resource, from, Strength.KEEP_NODE, it)));
+                .map(it ->
+                        Prevention.by(new Hold(resource, from, Strength.KEEP_NODE, it))
+                                .withPins(
+                                        it == HoldReason.Plain.ROOM_TAKEN
+                                                ? neighbours(resource, from)
+                                                : List.of()));
+    }
+
+    /// If a hold there has only passed the loss on, all that stay are pinned. One at a time, they would use up the rounds.
+    private List<DirectedMove> neighbours(Primitive resource, Node node) {
+        boolean isRepeated =
+                review.holds().inPlace().stream()
+                        .anyMatch(it ->
+                                it.node() == node && it.reason() == HoldReason.Plain.ROOM_TAKEN);
+        if (!isRepeated) return List.of();
+        var purpose = new DirectedMove.Spares(resource, true);
+        return review.situation().runningOn(node).stream()
+                .filter(it ->
+                        !it.utilization().isEmpty()
+                                && review.running().staysOn(it, node, review.assignment()))
+                .map(it -> new DirectedMove(it, node, purpose))
+                .toList();
     }
 
     /// A drain is no emergency. A service that it stops would be down in the next transition, and could displace a lower priority.
