@@ -5,6 +5,8 @@ package io.systole.model;
 public enum Behavior {
     /// After a failed migration, probes find out where the VM runs; then it tries another target.
     PROBE_AFTER_FAILED_MIGRATION,
+    /// If migrations keep failing, the target that has waited longest is next.
+    TRY_TARGETS_IN_TURN,
     /// The two halves of a migration are matched by their age, also for anonymous clone instances.
     MATCH_MIGRATION_HALVES,
     /// No VM migrates to a host that reports a missing definition, disk or bridge. For a start such a host comes last.
@@ -21,8 +23,12 @@ public enum Behavior {
     MIGRATE_IN_PARALLEL,
     /// Migrations start in the order of their priority.
     MIGRATE_BY_PRIORITY,
-    /// Voluntary migrations wait for the start of what is down.
+    /// Voluntary migrations are left for later while something is fenced or recovered.
     RECOVER_BEFORE_MIGRATING,
+    /// A dependant that still runs when its dependency boots is stopped first, and started afterwards.
+    RESTART_AFTER_BOOT,
+    /// A start does not wait for the service in its VM; only the dependants do.
+    AWAIT_SERVICE_IN_BACKGROUND,
     /// A promotable instance on a drained host stops after the migrations away from it.
     STOP_PROMOTABLE_LAST,
     /// A failed or unanswered monitor is repeated before it counts (`monitor-retries`).

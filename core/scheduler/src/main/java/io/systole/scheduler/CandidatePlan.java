@@ -8,6 +8,7 @@ import io.systole.scheduler.outage.ImpactAnalysis;
 import io.systole.scheduler.outage.PlanCost;
 import io.systole.scheduler.outage.PlanFaults;
 import io.systole.scheduler.placement.Holds;
+import io.systole.scheduler.recovery.UrgentActions;
 import java.util.LinkedHashSet;
 import org.jspecify.annotations.Nullable;
 
@@ -16,6 +17,7 @@ final class CandidatePlan {
     private final ImpactAnalysis analysis;
     private @Nullable ImpactAnalysis possible;
     private @Nullable PlanCost cost;
+    private @Nullable UrgentActions urgent;
 
     CandidatePlan(ImpactAnalysis analysis) {
         this.analysis = analysis;
@@ -47,6 +49,11 @@ final class CandidatePlan {
                         analysis.plan(),
                         analysis::isRedefined));
         return left.isEmpty() ? analysis : analysis.without(left);
+    }
+
+    UrgentActions urgent() {
+        if (urgent == null) urgent = new UrgentActions(analysis, possible().plan());
+        return urgent;
     }
 
     PlanCost cost() {

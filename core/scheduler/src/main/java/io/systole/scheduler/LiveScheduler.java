@@ -31,7 +31,7 @@ public final class LiveScheduler {
         Schedule schedule = Scheduler.scheduleLive(cib, now, policy);
         CheckedGraph checked =
                 policy.has(Behavior.CHECK_PLAN)
-                        ? schedule.checkedGraph().endingSoonAfterQuestions(schedule.situation())
+                        ? schedule.checkedGraph()
                         : new CheckedGraph(schedule.graph(), List.of(), List.of());
         TransitionGraph graph =
                 policy.has(Behavior.CHECK_PLAN)

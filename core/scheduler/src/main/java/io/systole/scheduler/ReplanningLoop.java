@@ -1,16 +1,22 @@
 package io.systole.scheduler;
 
+import io.systole.model.Behavior;
+import io.systole.model.Policy;
 import io.systole.scheduler.constraint.Constraints;
 import io.systole.scheduler.hold.HoldPlanner;
 import io.systole.scheduler.hold.PacemakerPlacement;
 import io.systole.scheduler.hold.RoomCandidates;
+import io.systole.scheduler.hold.TargetRotation;
 import io.systole.scheduler.outage.ImpactAnalysis;
 import io.systole.scheduler.placement.Assignment;
 import io.systole.scheduler.placement.DirectedMove;
+import io.systole.scheduler.placement.Hold;
 import io.systole.scheduler.placement.Holds;
+import io.systole.scheduler.recovery.PostponedMigrations;
 import io.systole.scheduler.situation.Situation;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -22,10 +28,13 @@ import java.util.function.Supplier;
 /// The first candidate begins with the standing holds. While the best one has a loss that may be avoidable, others follow: in which no
 /// service loses its room; in which VMs migrate to make room; with the moves that were skipped as mere preferences; those of
 /// [PacemakerPlacement]; and one that gives no room to what can't start.
+///
+/// At last the best plan is changed where that costs no more: by [TargetRotation] and by [PostponedMigrations].
 final class ReplanningLoop {
     static final int MAX_ROUNDS = 12;
     private static final int MAX_SINGLE_MOVES = 16;
 
+    private final Policy policy;
     private final HoldPlanner holdPlanner;
     private final Function<Holds, CandidatePlan> planning;
     private final Supplier<Assignment> pacemakersPlacement;
@@ -43,12 +52,22 @@ final class ReplanningLoop {
             Function<Holds, CandidatePlan> planning,
             Supplier<Assignment> pacemakersPlacement) {
         this.holdPlanner = new HoldPlanner(situation, constraints);
+        this.policy = situation.inventory().policy();
         this.planning = planning;
         this.pacemakersPlacement = pacemakersPlacement;
     }
 
     Result cheapest() {
-        CandidatePlan first = planning.apply(holdPlanner.standingHolds());
+        Holds standing = holdPlanner.standingHolds();
+        Result best = cheapest(standing);
+        if (policy.has(Behavior.TRY_TARGETS_IN_TURN)) best = withTargetsInTurn(best);
+        return policy.has(Behavior.RECOVER_BEFORE_MIGRATING)
+                ? withRecoveriesFirst(best, standing)
+                : best;
+    }
+
+    private Result cheapest(Holds pins) {
+        CandidatePlan first = planning.apply(pins);
         var room = new RoomCandidates(holdPlanner);
         Result best = settle(first);
         best = orCheaper(best, room::withRoomKept);
@@ -56,6 +75,43 @@ final class ReplanningLoop {
         best = withSkippedMoves(best);
         best = withPacemakersPlacement(best, first);
         return orCheaper(best, room::withUnusedRoomFreed);
+    }
+
+    /// Each round leads to targets that have waited longer, so it ends.
+    private Result withTargetsInTurn(Result best) {
+        List<Holds.Ban> bans = TargetRotation.bans(best.plan().possible());
+        while (!bans.isEmpty()) {
+            Holds holds = best.plan().holds().with(List.of(), bans);
+            if (holds.equals(best.plan().holds())) break;
+            Result other = settle(holds);
+            List<Holds.Ban> useful = TargetRotation.usefulIn(other.plan().possible(), bans);
+            if (useful.size() < bans.size()) bans = useful;
+            else if (other.plan().cost().isNoHigherThan(best.plan().cost(), false))
+                return withTargetsInTurn(other);
+            else break;
+        }
+        return best;
+    }
+
+    /// A plan without the voluntary migrations, if that brings a VM back, or loses nothing and speeds up urgent work.
+    private Result withRecoveriesFirst(Result best, Holds standing) {
+        CandidatePlan plan = best.plan();
+        if (plan.possible().migrating().isEmpty()) return best;
+        var migrations = new PostponedMigrations(plan.possible(), plan.urgent());
+        Optional<Result> roomy =
+                migrations
+                        .forRoom(plan.cost().avoidableLosses())
+                        .map(holds -> cheapest(standing.with(holds, List.of())))
+                        .filter(it -> it.plan().cost().isLowerThan(plan.cost()));
+        if (roomy.isPresent()) return roomy.get();
+        for (List<Hold> holds : migrations.forUrgentWork()) {
+            Result calm = rounds(planning.apply(plan.holds().with(holds, List.of())));
+            if (calm.plan().cost().isNoHigherThan(plan.cost(), migrations.delaysShutdown())
+                    && (migrations.delaysShutdown() || calm.plan().urgent().includes(plan.urgent()))
+                    && plan.possible().migrating().containsAll(calm.plan().possible().migrating()))
+                return calm;
+        }
+        return best;
     }
 
     private Result withPacemakersPlacement(Result own, CandidatePlan first) {

@@ -1,8 +1,10 @@
 package io.systole.scheduler;
 
 import io.systole.cib.Cib;
+import io.systole.model.Behavior;
 import io.systole.model.NodeName;
 import io.systole.model.Policy;
+import io.systole.model.Task;
 import io.systole.scheduler.check.Breach;
 import io.systole.scheduler.check.CheckedGraph;
 import io.systole.scheduler.check.PlanCheck;
@@ -11,18 +13,27 @@ import io.systole.scheduler.explain.Explanation;
 import io.systole.scheduler.graph.GraphPictureWriter;
 import io.systole.scheduler.graph.GraphWriter;
 import io.systole.scheduler.inventory.Primitive;
+import io.systole.scheduler.migrationhistory.ServiceWait;
+import io.systole.scheduler.migrationhistory.UrgentWork;
+import io.systole.scheduler.need.Needs;
+import io.systole.scheduler.need.PostponedBoots;
 import io.systole.scheduler.outage.HeldResource;
 import io.systole.scheduler.outage.ImpactAnalysis;
 import io.systole.scheduler.outage.ImpactReport;
 import io.systole.scheduler.placement.Assignment;
 import io.systole.scheduler.placement.Hold;
 import io.systole.scheduler.plan.ActionPlan;
+import io.systole.scheduler.plan.PlanPaths;
+import io.systole.scheduler.plan.PlannedAction;
+import io.systole.scheduler.recovery.AwaitedServices;
 import io.systole.scheduler.situation.Situation;
 import io.systole.transition.GraphPicture;
 import io.systole.transition.TransitionGraph;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// A plan as a transition graph, with its reasons and its impact.
@@ -45,26 +56,47 @@ public final class Schedule {
     private final Input input;
     private final Situation situation;
     private final Constraints constraints;
+    private final CandidatePlan candidate;
     private final ImpactAnalysis analysis;
+    private final Set<PlannedAction> postponedBoots;
     private final ActionPlan plan;
     private final boolean isCutShort;
     private final Explanation explanation;
     private @Nullable TransitionGraph graph;
+    private @Nullable AwaitedServices services;
 
-    /// @param plan that of the analysis, with the orders that only save time
+    /// @param plan that of the candidate, with the optional orders
     Schedule(
             Input input,
-            ImpactAnalysis analysis,
+            CandidatePlan candidate,
             ActionPlan plan,
             boolean isCutShort,
             Explanation explanation) {
         this.input = input;
+        this.candidate = candidate;
+        this.analysis = candidate.possible();
         this.situation = analysis.situation();
         this.constraints = analysis.constraints().all();
-        this.analysis = analysis;
-        this.plan = plan;
+
+        this.postponedBoots = postponedBoots();
+        this.plan = plan.without(postponedBoots);
         this.isCutShort = isCutShort;
         this.explanation = explanation;
+    }
+
+    /// With all that waits for them. They come in the next transition, so the explanation still has them.
+    private Set<PlannedAction> postponedBoots() {
+        ActionPlan whole = analysis.plan();
+        var starts =
+                whole.chosen().stream().filter(it -> it.is(Task.START) && !it.isPseudo()).toList();
+        if (starts.isEmpty() || !input.policy().has(Behavior.RESTART_AFTER_BOOT)) return Set.of();
+        var postponed =
+                PostponedBoots.of(situation, new Needs(constraints), whole::probes, whole::stops);
+        var boots =
+                starts.stream()
+                        .filter(it -> it.primitive().filter(postponed::contains).isPresent())
+                        .toList();
+        return boots.isEmpty() ? Set.of() : new PlanPaths(whole).from(boots);
     }
 
     /// The steps and their order. Written on first use, because some callers only want to know what would change.
@@ -87,13 +119,53 @@ public final class Schedule {
                 : Optional.empty();
     }
 
-    /// The graph without the steps that may do harm.
+    /// The graph without the steps that wait for a service, and without those that may do harm.
     CheckedGraph checkedGraph() {
-        var checked = CheckedGraph.of(situation, constraints, graph());
+        Set<PlannedAction> waiting = services().actions();
+        var due =
+                waiting.isEmpty()
+                        ? graph()
+                        : GraphWriter.write(plan.without(waiting), situation, assignment());
+        var checked = CheckedGraph.of(situation, constraints, due);
         if (checked.prevented().isEmpty()) return checked;
-        // An optional order must not take a migration out together with the step that it waits for.
-        var plain = GraphWriter.write(analysis.plan(), situation, assignment());
+        // An optional order must not take a step out together with the one that it waits for.
+        var plain =
+                GraphWriter.write(
+                        analysis.plan().without(postponedBoots).without(waiting),
+                        situation,
+                        assignment());
         return CheckedGraph.of(situation, constraints, plain);
+    }
+
+    private AwaitedServices services() {
+        if (services == null) services = new AwaitedServices(plan, situation);
+        return services;
+    }
+
+    /// Whether a VM has been started whose service does not answer yet.
+    public boolean awaitsService() {
+        return situation.inventory().all().stream()
+                .anyMatch(it -> situation.of(it).health().serviceWait().isPresent());
+    }
+
+    /// The resources whose start or migration waits for the service in a VM that has been started, each with that wait.
+    public Map<String, ServiceWait> serviceWaits() {
+        return services().waits();
+    }
+
+    /// @param followsMigration the plan has it wait for a migration
+    public record DueWork(UrgentWork work, boolean followsMigration) {}
+
+    /// The urgent work that does not wait for a service.
+    public List<DueWork> urgentWork() {
+        var works = candidate.urgent().works();
+        if (works.isEmpty()) return List.of();
+        Set<PlannedAction> late = candidate.urgent().afterMigrations();
+        return works.entrySet().stream()
+                .filter(it -> !services().actions().contains(it.getKey()))
+                .map(it -> new DueWork(it.getValue(), late.contains(it.getKey())))
+                .distinct()
+                .toList();
     }
 
     /// The graph as a diagram, with the actions that were left out of it.

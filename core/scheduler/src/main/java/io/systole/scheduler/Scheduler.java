@@ -27,10 +27,10 @@ import io.systole.scheduler.operation.RemovedFailCounts;
 import io.systole.scheduler.operation.UnplacedResources;
 import io.systole.scheduler.ordering.ActionSelection;
 import io.systole.scheduler.ordering.ConstraintOrders;
+import io.systole.scheduler.ordering.DisplacedAfterFencing;
 import io.systole.scheduler.ordering.MigrationPriority;
 import io.systole.scheduler.ordering.PlanSettler;
 import io.systole.scheduler.ordering.PromotableStopsLast;
-import io.systole.scheduler.ordering.RecoveriesFirst;
 import io.systole.scheduler.ordering.SummaryNodes;
 import io.systole.scheduler.outage.ImpactAnalysis;
 import io.systole.scheduler.placement.Assignment;
@@ -41,6 +41,7 @@ import io.systole.scheduler.planning.Planning;
 import io.systole.scheduler.preference.Preferences;
 import io.systole.scheduler.probe.Discovery;
 import io.systole.scheduler.probe.Probes;
+import io.systole.scheduler.recovery.AwaitedServices;
 import io.systole.scheduler.recurring.SecondOpinions;
 import io.systole.scheduler.remote.RemoteNodeOrders;
 import io.systole.scheduler.situation.Situation;
@@ -118,7 +119,7 @@ public final class Scheduler {
         ImpactAnalysis analysis = result.plan().possible();
         return new Schedule(
                 input,
-                analysis,
+                result.plan(),
                 withOptionalOrders(analysis),
                 result.isCutShort(),
                 new Explanation(drift, analysis, rounds, result.plan().analysis()::stuckActions));
@@ -158,6 +159,8 @@ public final class Scheduler {
         var chosen = ActionSelection.choose(planning);
         MigrationTimeout.setOnCleanUps(chosen, inventory.policy());
         ChangeChecks.mark(chosen, planning.situation(), planning.drift());
+        if (inventory.policy().has(Behavior.AWAIT_SERVICE_IN_BACKGROUND))
+            AwaitedServices.markStarts(chosen);
         if (inventory.policy().has(Behavior.MIGRATE_BY_PRIORITY))
             chosen = MigrationPriority.sort(chosen, constraints);
         ActionPlan plan = planning.draft().freeze(chosen);
@@ -184,11 +187,11 @@ public final class Scheduler {
         FencingPlanner.plan(planning);
     }
 
-    /// Adds orders that only save time. They come last, so that they change neither the actions nor the impact.
+    /// Adds orders that only save time or a needless stop. They come last, so that they change neither the actions nor the impact.
     private ActionPlan withOptionalOrders(ImpactAnalysis analysis) {
         ActionPlan plan = analysis.plan();
-        if (input.policy().has(Behavior.RECOVER_BEFORE_MIGRATING))
-            plan = RecoveriesFirst.order(plan, situation);
+        if (input.policy().has(Behavior.HOLD_WITHOUT_CONSENT))
+            plan = DisplacedAfterFencing.order(plan, analysis::isDisplaced);
         // A lost ticket may be the cause of a demotion, which then must not wait.
         if (input.policy().has(Behavior.STOP_PROMOTABLE_LAST)
                 && constraints.ticketEffects().isEmpty())

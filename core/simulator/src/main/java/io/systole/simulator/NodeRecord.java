@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.regex.Pattern;
@@ -220,6 +221,10 @@ public final class NodeRecord {
         var pair = attributes().find("nvpair", "name", name);
         if (pair.isPresent()) pair.get().set("value", value);
         else attributes().add(Element.pair(Edit.id(attributesId + "-" + name), name, value));
+    }
+
+    public void removeAttribute(String name) {
+        attributes().children().removeIf(pair -> pair.attribute("name").equals(Optional.of(name)));
     }
 
     private MutableElement attributes() {

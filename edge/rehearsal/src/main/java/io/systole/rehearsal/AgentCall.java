@@ -6,6 +6,7 @@ import io.systole.model.LenientParser;
 import io.systole.model.NodeName;
 import io.systole.model.Task;
 import io.systole.model.TaskName;
+import io.systole.scheduler.migrationhistory.ServiceWait;
 import io.systole.transition.Step;
 import java.time.Duration;
 import java.util.Optional;
@@ -20,6 +21,7 @@ import java.util.stream.Stream;
 /// @param options  the `migrate_options` of a VM
 /// @param partner  the target of `migrate_to`, the source of `migrate_from`
 /// @param hasScript whether the agent runs the packaged script for checks. That of Xen doesn't in `migrate_from`
+/// @param waitsInBackground whether that script may end a start before the service answers
 public record AgentCall(
         String resource,
         String guest,
@@ -30,7 +32,8 @@ public record AgentCall(
         Optional<NodeName> partner,
         String options,
         Duration timeout,
-        boolean hasScript) {
+        boolean hasScript,
+        boolean waitsInBackground) {
     private static final int DEFAULT_TIMEOUT = 20_000;
 
     static AgentCall of(Step step) {
@@ -53,7 +56,8 @@ public record AgentCall(
                                 .orElse(DEFAULT_TIMEOUT)),
                 ServiceCheck.scripts(step.attributes()).contains(ServiceCheck.SCRIPT)
                         && !(agent.type().equals("Xen")
-                                && step.operation().equals(Task.MIGRATE_FROM)));
+                                && step.operation().equals(Task.MIGRATE_FROM)),
+                step.meta(ServiceWait.META.replace('-', '_')).isPresent());
     }
 
     /// `VirtualDomain` takes no units in these.

@@ -87,6 +87,7 @@ final class Agents {
                         switch (call.action()) {
                             case Task.MIGRATE_TO ->
                                     missingDisk(call).isPresent()
+                                                    || !running.isThere(call.resource(), host)
                                             ? 300
                                             : migrationMillis(call.resource());
                             case Task.START -> 3_000;
@@ -102,6 +103,10 @@ final class Agents {
         if (remoteNodes.contains(new NodeName(resource))) return 300;
         return new SplittableRandom(seed * 31 + resource.hashCode())
                 .nextInt(SHORTEST_MIGRATION, LONGEST_MIGRATION);
+    }
+
+    boolean isThere(String resource, NodeName host) {
+        return running.isThere(resource, host);
     }
 
     private boolean isPaused(String resource, NodeName host) {

@@ -143,8 +143,16 @@ public final class RehearsedCluster implements Cluster {
         document.watch(newListener);
     }
 
-    /// From now on migrations are checked and supervised, as by `systoled`.
+    /// From now on the hosts do all that `systoled` does about VMs.
     public void startDaemons() {
+        watch(_ -> load.notice());
+        superviseMigrations();
+        facts.start(Duration.ofSeconds(1));
+        services.keepNotes();
+    }
+
+    /// From now on migrations are checked and supervised.
+    public void superviseMigrations() {
         var started =
                 new SimulatedDaemons(
                         hosts(),
@@ -153,17 +161,17 @@ public final class RehearsedCluster implements Cluster {
                         this::document,
                         (host, value) -> report(host, MigrationReport.ATTRIBUTE, value));
         daemons = Optional.of(started);
-        watch(_ -> {
-            load.notice();
-            started.wake();
-        });
+        watch(_ -> started.wake());
         started.wake();
-        facts.start(Duration.ofSeconds(1));
-        services.keepNotes();
     }
 
     void report(NodeName host, String attribute, String value) {
         document.change(host, it -> it.setAttribute(attribute, value));
+        controller.changed();
+    }
+
+    void withdraw(NodeName host, String attribute) {
+        document.change(host, it -> it.removeAttribute(attribute));
         controller.changed();
     }
 
@@ -219,6 +227,7 @@ public final class RehearsedCluster implements Cluster {
         return controller.isIdle()
                 && !orphans.exist()
                 && !facts.isBusy()
+                && !services.isAnyAwaited()
                 && hosts.values().stream().noneMatch(Host::hasNews)
                 && hosts.values().stream().allMatch(membership::isKnown);
     }

@@ -36,6 +36,15 @@ public final class ResourceFaults {
     public Crash crash(String resource, NodeName host) {
         running.crash(resource, host, cluster.now());
         orphans.notice();
+        Host source = cluster.host(host);
+        // Otherwise it would seem to be copied for minutes.
+        var migration =
+                source.departure(resource)
+                        .filter(it -> source.fault(it).orElse(null) instanceof Fault.Slow);
+        if (migration.isPresent()) {
+            source.abort(migration.get());
+            return new Crash(host, true);
+        }
         boolean isWatched = cluster.host(host).watches(resource);
         if (isWatched) noticeSoon(host, resource, Optional.empty());
         return new Crash(host, isWatched);

@@ -39,7 +39,12 @@ record SimulatedHypervisor(
 
     @Override
     public Job job(Guest guest) {
-        return copying(guest).<Job>map(this::job).orElseGet(Idle::new);
+        return copying(guest)
+                .<Job>map(this::job)
+                .orElseGet(() ->
+                        agents.isThere(guest.resource(), host.name())
+                                ? new Idle()
+                                : new Unknown("the domain is not running", true));
     }
 
     private Copying job(Host.Call call) {

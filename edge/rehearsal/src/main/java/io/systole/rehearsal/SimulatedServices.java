@@ -9,8 +9,12 @@ import io.systole.control.workflow.ServiceCheck;
 import io.systole.model.NodeName;
 import io.systole.model.Policy;
 import io.systole.model.Task;
+import io.systole.scheduler.migrationhistory.ServiceWait;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -22,6 +26,9 @@ public final class SimulatedServices {
 
     /// For how long a check is repeated after a migration.
     private static final Duration REPETITION = Duration.ofSeconds(15);
+
+    /// What the script reserves for noting a failure.
+    private static final Duration NOTING = Duration.ofSeconds(5);
 
     private static final String REFUSED = "Connection refused";
 
@@ -37,6 +44,9 @@ public final class SimulatedServices {
 
     /// Their monitors repeat the check while they are reported as unhealthy.
     private final Set<String> checked = new HashSet<>();
+
+    /// The checks that the script repeats in the background.
+    private final Map<String, ServiceWait> awaited = new HashMap<>();
 
     private final SimulatedTime time;
     private boolean isNoting;
@@ -66,6 +76,15 @@ public final class SimulatedServices {
 
     public boolean isUp(String vm) {
         return !dead.contains(vm) && !broken.contains(vm);
+    }
+
+    /// Whether the VM has a check and has been started, and neither has its service answered since nor has the time for that passed.
+    public boolean isAwaited(String vm) {
+        return awaited.containsKey(vm) && cluster.running().runs(vm, awaited.get(vm).host());
+    }
+
+    boolean isAnyAwaited() {
+        return !awaited.isEmpty();
     }
 
     /// From now on what only a history shows is noted within a second, as by `systoled`.
@@ -98,7 +117,7 @@ public final class SimulatedServices {
     /// How long the script makes the agent wait.
     Duration delay(AgentCall call) {
         Optional<ServiceCheck> check = check(call);
-        if (check.isEmpty()) return Duration.ZERO;
+        if (check.isEmpty() || call.waitsInBackground()) return Duration.ZERO;
         Duration wanted = Duration.ZERO;
         if (call.is(Task.START))
             wanted = broken.contains(call.resource()) ? check.get().timeout() : BOOT;
@@ -128,10 +147,48 @@ public final class SimulatedServices {
             return false;
         }
         if (check(call).isEmpty() || (call.is(Task.MONITOR) && !call.recurs())) return true;
-        if (call.is(Task.START)) check(vm, host, Occasion.START);
+        if (call.waitsInBackground()) await(vm, host, check(call).orElseThrow().timeout());
+        else if (call.is(Task.START)) check(vm, host, Occasion.START);
+        else if (isAwaited(vm) && !arrived.contains(vm)) return true;
         else if (arrived.contains(vm)) check(vm, host, Occasion.MIGRATION);
         else if (!checked.contains(vm) || isUp(vm)) check(vm, host, Occasion.OTHER);
         return !call.recurs() || isUp(vm) || !asksForRestart(vm);
+    }
+
+    private void await(String vm, NodeName host, Duration timeout) {
+        var wait = new ServiceWait(vm, host, cluster.now().plus(timeout).plus(NOTING));
+        awaited.put(vm, wait);
+        arrived.remove(vm);
+        change(FailedChecks.without(cluster.document(), vm));
+        cluster.report(
+                host, ServiceWait.attribute(vm), Long.toString(wait.until().getEpochSecond()));
+        repeat(wait, cluster.now().plus(BOOT));
+    }
+
+    private void repeat(ServiceWait wait, Instant booted) {
+        String vm = wait.resource();
+        time.after(
+                Duration.ofSeconds(1),
+                () -> {
+                    boolean isLatest = wait.equals(awaited.get(vm));
+                    boolean runs =
+                            isLatest
+                                    && isAwaited(vm)
+                                    && ServiceCheck.of(cluster.document(), vm).isPresent();
+                    boolean isOver =
+                            (isUp(vm) && !cluster.now().isBefore(booted))
+                                    || !cluster.now().plus(NOTING).isBefore(wait.until());
+                    if (runs && !isOver) {
+                        repeat(wait, booted);
+                        return;
+                    }
+                    if (runs) check(vm, wait.host(), Occasion.START);
+                    awaited.remove(vm, wait);
+                    boolean isReplaced =
+                            awaited.containsKey(vm) && awaited.get(vm).host().equals(wait.host());
+                    if (!isReplaced && cluster.host(wait.host()).isUp())
+                        cluster.withdraw(wait.host(), ServiceWait.attribute(vm));
+                });
     }
 
     private boolean asksForRestart(String vm) {

@@ -196,11 +196,41 @@ class SupervisedMigrationTest {
     }
 
     @Test
-    void aMigrationFromAHostThatShutsDownIsNeverAborted() {
+    void aMigrationFromAHostThatShutsDownDoesNotGiveWay() {
         migrate();
         cluster.membership().shutDown(N1);
         cluster.resourceFaults().crash("small");
         assertArrivesIn(1);
+    }
+
+    @Test
+    void aShutdownEndsAMigrationThatWouldOutlastIt() {
+        firstAttempts.add(new Fault.Slow(Duration.ofMinutes(19)));
+        migrate();
+        cluster.membership().shutDown(N1);
+        pass(15 * 60 + 15);
+        assertFalse(cluster.host(N1).isUp());
+        assertTrue(cluster.running().host("big").isPresent(), "big runs again");
+    }
+
+    @Test
+    void theShutdownOfAnotherHostDoesNotWaitForAMigration() {
+        migrate();
+        cluster.membership().shutDown(N3);
+        pass(30);
+        assertFalse(cluster.host(N3).isUp());
+        assertReported("it was aborted for the shutdown of n3");
+        assertArrivesIn(2);
+    }
+
+    @Test
+    void growingTimeoutsDoNotPostponeTheDeadlineOfAShutdown() {
+        cluster = cluster(DOCUMENT.replace("20min", "4min").replace("2min", "10s"), true);
+        for (int i = 0; i < 3; i++) firstAttempts.add(new Fault.Hangs());
+        cluster.membership().shutDown(N1);
+        pass(10 * 60 + 45);
+        assertFalse(cluster.host(N1).isUp());
+        assertTrue(cluster.running().host("big").isPresent(), "big runs again");
     }
 
     @Test

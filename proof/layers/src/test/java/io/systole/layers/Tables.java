@@ -47,7 +47,7 @@ final class Tables {
                     constraint   | inventory situation
                     check        | inventory migrationhistory situation constraint
                     placement    | inventory migrationhistory situation
-                    need         | inventory situation constraint placement
+                    need         | inventory migrationhistory situation constraint placement
                     preference   | inventory migrationhistory situation constraint placement
                     capacity     | inventory situation placement
                     colocation   | inventory constraint placement
@@ -65,8 +65,9 @@ final class Tables {
                     ordering     | inventory migrationhistory situation constraint need placement plan planning notification
                     graph        | inventory migrationhistory situation placement plan
                     outage       | inventory migrationhistory situation constraint need drift placement plan
+                    recovery     | inventory migrationhistory situation placement plan ordering outage
                     hold         | inventory migrationhistory situation constraint need drift placement plan outage
-                    explain      | inventory migrationhistory alarm situation drift observe constraint placement plan outage
+                    explain      | inventory migrationhistory alarm situation drift observe constraint placement plan outage recovery
                     .            | *
                     """);
 

@@ -23,6 +23,7 @@ class BehaviorTest {
     private static String scenarioOf(Behavior behavior) {
         return switch (behavior) {
             case PROBE_AFTER_FAILED_MIGRATION -> "a-vm-is-probed-after-a-failed-migration";
+            case TRY_TARGETS_IN_TURN -> "the-target-that-has-waited-longest-is-next";
             case MATCH_MIGRATION_HALVES -> "a-half-done-migration-of-a-clone-instance-is-finished";
             case AVOID_UNFIT_HOSTS -> "no-vm-migrates-to-a-host-without-its-definition";
             case RESPECT_STRAY_GUESTS -> "a-vm-that-a-hypervisor-reports-is-not-started-again";
@@ -32,6 +33,8 @@ class BehaviorTest {
             case MIGRATE_IN_PARALLEL -> "a-chain-migrates-together";
             case MIGRATE_BY_PRIORITY -> "the-largest-vm-migrates-first";
             case RECOVER_BEFORE_MIGRATING -> "a-recovery-comes-before-a-migration";
+            case RESTART_AFTER_BOOT -> "a-dependant-restarts-when-its-dependency-boots";
+            case AWAIT_SERVICE_IN_BACKGROUND -> "a-start-does-not-wait-for-its-service";
             case STOP_PROMOTABLE_LAST -> "a-promotable-instance-stops-after-the-migrations";
             case RETRY_FAILED_MONITOR -> "a-failed-monitor-is-repeated";
             case READ_HIDDEN_FAILURES -> "a-monitor-failure-counts-after-an-earlier-probe";

@@ -30,7 +30,7 @@ public final class CheckCommand extends ClusterCommand {
                     ServiceCheck.FORMS + ". Without it, the VM's check runs now.");
     private final Value<String> timeout =
             options.named("--timeout")
-                    .text("TIME", "How long a start waits for the service (default: 2m).");
+                    .text("TIME", "How long dependants wait for the service (default: 2m).");
     private final Flag remove = options.named("--remove").flag("Remove the check.");
     private final ChangeOptions change = new ChangeOptions(options, false);
 
@@ -140,7 +140,7 @@ public final class CheckCommand extends ClusterCommand {
         if (time.toSeconds() < 1 || time.compareTo(Duration.ofHours(1)) > 0)
             throw new Failure(
                     Failure.USAGE,
-                    "--timeout must be from 1s to 1h: the cluster decides nothing else while a start waits.");
+                    "--timeout must be from 1s to 1h: dependants stay down while they wait.");
         return time;
     }
 }

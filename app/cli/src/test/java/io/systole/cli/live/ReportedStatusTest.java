@@ -22,6 +22,7 @@ import io.systole.model.NodeName;
 import io.systole.model.Policy;
 import io.systole.model.Task;
 import io.systole.scheduler.LiveScheduler;
+import io.systole.simulator.TransitionForecast;
 import io.systole.transition.Step;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -76,8 +77,12 @@ class ReportedStatusTest {
     }
 
     private static void assertStarts(UnaryOperator<String> edit) throws IOException {
-        var plan = view("unseen-after-election", edit).snapshot().schedule().graph();
-        assertTrue(plan.steps().stream().anyMatch(it -> it.key().equals("pg_start_0")));
+        var forecast =
+                new TransitionForecast(view("unseen-after-election", edit).snapshot().schedule());
+        assertTrue(
+                forecast.plans()
+                        .flatMap(it -> it.graph().steps().stream())
+                        .anyMatch(it -> it.key().equals("pg_start_0")));
     }
 
     private static ClusterStatus status(ClusterView view) {

@@ -8,6 +8,7 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /// What `systoled` knows about an operation of a live migration, and the agent doesn't report. A host keeps its reports in one
@@ -23,7 +24,18 @@ public sealed interface MigrationReport {
     record Aborted(String key, String reason) implements MigrationReport {}
 
     /// Why `migrate_to` has failed.
-    record Failed(String key, String error) implements MigrationReport {}
+    record Failed(String key, String error) implements MigrationReport {
+        private static final String GONE = "the guest no longer runs on its source";
+
+        /// For a guest that the hypervisor of the source does not find afterwards.
+        public static Failed withoutGuest(String key, Optional<String> error) {
+            return new Failed(key, error.map(it -> it + "; " + GONE).orElse(GONE));
+        }
+
+        public boolean isGuestGone() {
+            return error.endsWith(GONE);
+        }
+    }
 
     /// How long the guest stood still before `migrate_from`.
     record Paused(String key, Duration pause) implements MigrationReport {}

@@ -8,6 +8,7 @@ import io.systole.control.edit.Migration;
 import io.systole.control.view.Snapshot;
 import io.systole.model.NodeName;
 import io.systole.scheduler.migrationhistory.HiddenOperation;
+import io.systole.scheduler.migrationhistory.UrgentWork;
 import io.systole.scheduler.observe.RunningMigration;
 import io.systole.scheduler.observe.RunningMigration.Obstacle;
 import java.util.List;
@@ -16,28 +17,20 @@ import java.util.Optional;
 /// Decides whether a change in the cluster aborts a running migration. Pacemaker's controller plans nothing while an operation
 /// runs, so a long migration would delay each fencing and recovery.
 public final class Abort {
-    /// After so many aborts only a fencing is urgent enough. A resource that fails again and again must not keep a drain from
-    /// finishing.
+    /// How often one resource may abort the migration of a VM. One that fails again and again must not keep a drain from finishing.
     private static final int MAX_ABORTS = 2;
 
     private Abort() {}
 
-    /// Only what has happened since the migration began counts. Work that was due before is part of the same plan.
-    ///
-    /// @param before the cluster just before the migration began
-    /// @param aborts how often the migration of this VM has been aborted for urgent work
-    static Optional<AbortReason> reason(
-            RunningMigration migration, Snapshot before, Snapshot now, int aborts) {
-        if (isCancelled(migration, now) && !isCancelled(migration, before))
-            return Optional.of(new AbortReason.Cancelled());
-        List<UrgentWork> due =
-                UrgentWork.in(now).stream()
-                        .filter(it -> it instanceof UrgentWork.Fencing || aborts < MAX_ABORTS)
-                        .toList();
-        if (due.isEmpty()) return Optional.empty();
-        List<UrgentWork> planned = UrgentWork.in(before);
-        return due.stream()
-                .filter(it -> !planned.contains(it))
+    /// @param earlier the work for which the migration of this VM has been aborted lately
+    static Optional<AbortReason> reason(List<UrgentWork> blocked, List<UrgentWork> earlier) {
+        return blocked.stream()
+                .filter(work ->
+                        work instanceof UrgentWork.Fencing
+                                || earlier.stream()
+                                                .filter(it -> it.subject().equals(work.subject()))
+                                                .count()
+                                        < MAX_ABORTS)
                 .findFirst()
                 .map(AbortReason.Delays::new);
     }

@@ -1,6 +1,7 @@
 package io.systole.control.migration;
 
 import io.systole.cib.status.MigrationReport;
+import io.systole.scheduler.migrationhistory.UrgentWork;
 import java.time.Duration;
 import java.util.Locale;
 

@@ -4,10 +4,12 @@ import io.systole.cib.status.RecordedMigration;
 import io.systole.control.report.MigrationProgress;
 import io.systole.control.view.Snapshot;
 import io.systole.model.LenientParser;
+import io.systole.scheduler.migrationhistory.UrgentWork;
 import io.systole.scheduler.observe.RunningMigration;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -24,10 +26,14 @@ final class Departure {
     /// libvirt doesn't answer during the final pause, and doesn't know the guest once it has left.
     private static final Duration USUAL_SILENCE = Duration.ofSeconds(15);
 
+    /// The controller may take that long to begin the next step of a transition.
+    private static final Duration USUAL_GAP = Duration.ofSeconds(5);
+
     private final String key;
     private final boolean wasPlannedByContinuity;
     private final RunningMigration migration;
     private final Snapshot before;
+    private final BlockedWork blocked;
     private final Hypervisor.Guest guest;
     private final Steering steering;
     private final Hypervisor hypervisor;
@@ -36,6 +42,17 @@ final class Departure {
     private final Set<String> logged = new HashSet<>();
 
     private boolean mayAbort;
+
+    /// Also true if only a deadline of its host forbids other aborts.
+    private boolean mayEndAtTimeout;
+
+    /// A shutdown of its host may shorten it.
+    private Duration timeout;
+
+    /// Calls for an abort only if nothing changes for some time.
+    private Optional<AbortReason> stall = Optional.empty();
+
+    private Instant changedAt;
     private Optional<AbortReason> demand = Optional.empty();
     private Optional<Instant> demandedAt = Optional.empty();
     private Optional<AbortReason> aborted = Optional.empty();
@@ -55,6 +72,9 @@ final class Departure {
         this.wasPlannedByContinuity = operation.isPlannedByContinuity();
         this.migration = migration;
         this.before = before;
+        this.blocked = new BlockedWork(before);
+        this.timeout = migration.timeout();
+        this.changedAt = migration.since();
         this.guest = guest;
         this.steering = new Steering(migration.maxPause());
         this.hypervisor = hypervisor;
@@ -66,8 +86,11 @@ final class Departure {
         return migration.resource();
     }
 
-    boolean hasYielded() {
-        return aborted.orElse(null) instanceof AbortReason.Delays;
+    /// The work for which it has been aborted.
+    Optional<UrgentWork> yieldedTo() {
+        return aborted.orElse(null) instanceof AbortReason.Delays(var work)
+                ? Optional.of(work)
+                : Optional.empty();
     }
 
     /// Whenever a host joins, the DC rewrites its own history, which erases the record of a running operation. It still waits for
@@ -77,14 +100,28 @@ final class Departure {
                 && Abort.mayBeHiddenOn(migration.source(), resource(), now.document());
     }
 
-    /// @param aborts how often earlier attempts have yielded
-    void changed(Snapshot now, int aborts) {
-        mayAbort =
+    /// @param earlier the work for which earlier attempts have been aborted
+    void changed(Snapshot now, List<UrgentWork> earlier) {
+        var running = now.observe().runningMigration(resource());
+        var obstacle = now.observe().abortObstacle(resource(), migration.source());
+        mayEndAtTimeout =
                 Abort.hasSameDc(before, now)
                         && wasPlannedByContinuity
-                        && (isHidden(now) || now.observe().runningMigration(resource()).isPresent())
-                        && now.observe().abortObstacle(resource(), migration.source()).isEmpty();
-        demand = mayAbort ? Abort.reason(migration, before, now, aborts) : Optional.empty();
+                        && (isHidden(now) || running.isPresent())
+                        && obstacle.filter(it -> it != RunningMigration.Obstacle.SOURCE_LEAVES)
+                                .isEmpty();
+        mayAbort = mayEndAtTimeout && obstacle.isEmpty();
+        running.map(RunningMigration::timeout)
+                .filter(it -> obstacle.isPresent() && it.compareTo(timeout) < 0)
+                .ifPresent(it -> timeout = it);
+        if (!mayAbort) return;
+        blocked.update(now);
+        demand =
+                Abort.isCancelled(migration, now) && !Abort.isCancelled(migration, before)
+                        ? Optional.of(new AbortReason.Cancelled())
+                        : Abort.reason(blocked.unplanned(), earlier);
+        stall = Abort.reason(blocked.stalled(), earlier);
+        changedAt = now.now();
     }
 
     /// @return the progress, if the hypervisor reports it
@@ -92,13 +129,17 @@ final class Departure {
         Optional<Hypervisor.Copying> job = job(now);
         if (aborted.isEmpty()) {
             job.flatMap(it -> steering.update(it, now)).ifPresent(this::allow);
-            if (mayAbort)
-                demand.filter(it -> it instanceof AbortReason.Cancelled || !isInGrace(job, now))
-                        .or(() -> job.filter(it -> steering.isHopeless(it, now)).map(this::tooBusy))
-                        .or(() -> outOfTime(job, now))
-                        .ifPresent(this::abort);
+            if (mayAbort) reasonToAbort(job, now).ifPresent(this::abort);
+            else if (mayEndAtTimeout) outOfTime(job, now).ifPresent(this::abort);
         }
         return job.map(Hypervisor.Copying::progress);
+    }
+
+    private Optional<AbortReason> reasonToAbort(Optional<Hypervisor.Copying> job, Instant now) {
+        return demand.or(() -> stall.filter(_ -> !now.isBefore(changedAt.plus(USUAL_GAP))))
+                .filter(it -> it instanceof AbortReason.Cancelled || !isInGrace(job, now))
+                .or(() -> job.filter(it -> steering.isHopeless(it, now)).map(this::tooBusy))
+                .or(() -> outOfTime(job, now));
     }
 
     private Optional<Hypervisor.Copying> job(Instant now) {
@@ -113,7 +154,7 @@ final class Departure {
                 answeredAt = now;
                 yield Optional.empty();
             }
-            case Hypervisor.Unknown(var cause) -> {
+            case Hypervisor.Unknown(var cause, _) -> {
                 if (now.isAfter(answeredAt.plus(USUAL_SILENCE))) problem = Optional.of(cause);
                 yield Optional.empty();
             }
@@ -149,13 +190,11 @@ final class Departure {
     }
 
     private Optional<AbortReason> outOfTime(Optional<Hypervisor.Copying> job, Instant now) {
-        Duration left = Duration.between(now, migration.since().plus(migration.timeout()));
+        Duration left = Duration.between(now, migration.since().plus(timeout));
         boolean isLate =
                 left.compareTo(BEFORE_TIMEOUT) <= 0
                         && job.filter(it -> steering.endsWithin(it, left.minus(GRACE))).isEmpty();
-        return isLate
-                ? Optional.of(new AbortReason.OutOfTime(migration.timeout()))
-                : Optional.empty();
+        return isLate ? Optional.of(new AbortReason.OutOfTime(timeout)) : Optional.empty();
     }
 
     /// The report comes first, so that the scheduler has it with the result. A refusal is tried again: the agent may not have

@@ -52,7 +52,13 @@ public interface Hypervisor {
     record Idle() implements Job {}
 
     /// The hypervisor could not be asked. That is normal for some seconds at the end of a migration.
-    record Unknown(String cause) implements Job {}
+    ///
+    /// @param isGuestGone it has answered that the guest does not run here
+    record Unknown(String cause, boolean isGuestGone) implements Job {
+        public Unknown(String cause) {
+            this(cause, false);
+        }
+    }
 
     /// The answer to a command.
     sealed interface Reply {}

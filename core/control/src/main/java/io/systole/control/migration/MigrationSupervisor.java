@@ -8,6 +8,7 @@ import io.systole.control.edit.CibDocument;
 import io.systole.control.report.MigrationProgress;
 import io.systole.control.view.Snapshot;
 import io.systole.model.NodeName;
+import io.systole.scheduler.migrationhistory.UrgentWork;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -27,7 +28,7 @@ public final class MigrationSupervisor {
     /// How long an abort counts towards the limit in [Abort].
     private static final Duration MEMORY = Duration.ofHours(1);
 
-    private record Yield(String resource, Instant at) {}
+    private record Yield(String resource, UrgentWork work, Instant at) {}
 
     private final NodeName host;
     private final Hypervisor hypervisor;
@@ -109,8 +110,9 @@ public final class MigrationSupervisor {
         pending.forEach(it -> running.add(it.transitionKey()));
         departures.forEach((key, it) -> {
             if (!ended.contains(key) && it.isHidden(now)) running.add(key);
-            if (!running.contains(key) && it.hasYielded())
-                yields.add(new Yield(it.resource(), now.now()));
+            if (!running.contains(key))
+                it.yieldedTo()
+                        .ifPresent(work -> yields.add(new Yield(it.resource(), work, now.now())));
         });
         departures.keySet().retainAll(running);
         yields.removeIf(it -> it.at().plus(MEMORY).isBefore(now.now()));
@@ -132,10 +134,10 @@ public final class MigrationSupervisor {
         for (Departure it : departures.values())
             it.changed(
                     now,
-                    (int)
-                            yields.stream()
-                                    .filter(each -> each.resource().equals(it.resource()))
-                                    .count());
+                    yields.stream()
+                            .filter(each -> each.resource().equals(it.resource()))
+                            .map(Yield::work)
+                            .toList());
     }
 
     private void report(RecordedMigration operation, Snapshot now) {
@@ -148,11 +150,17 @@ public final class MigrationSupervisor {
                     .ifPresent(it -> reports.defer(new MigrationReport.Paused(key, it)));
         boolean wasAborted =
                 Optional.ofNullable(departures.get(key)).filter(Departure::wasAborted).isPresent();
-        if (operation.isDenied() && !wasAborted)
-            hypervisor
-                    .lastError(guest(operation, now))
-                    .map(Secrets.of(now.document())::maskedIn)
-                    .ifPresent(it -> reports.publish(new MigrationReport.Failed(key, it)));
+        if (!operation.isDenied() || wasAborted) return;
+        Optional<String> error =
+                hypervisor
+                        .lastError(guest(operation, now))
+                        .map(Secrets.of(now.document())::maskedIn);
+        // Only other migrations could delay the probes that find this out.
+        if (isAnyMigrating
+                && hypervisor.job(guest(operation, now)) instanceof Hypervisor.Unknown it
+                && it.isGuestGone())
+            reports.publish(MigrationReport.Failed.withoutGuest(key, error));
+        else error.ifPresent(it -> reports.publish(new MigrationReport.Failed(key, it)));
     }
 
     private Hypervisor.Guest guest(RecordedMigration operation, Snapshot now) {

@@ -61,7 +61,7 @@ public record CheckService(String resource, Optional<ServiceCheck> check)
                     "What depends on %s no longer waits for its service.".formatted(resource));
         var notes = new ArrayList<String>();
         notes.add(
-                "A start of %s lasts until the check %s passes, for at most %d s. It is repeated after each migration."
+                "After a start of %s its dependants wait until the check %s passes, for at most %d s. It is repeated after each migration."
                         .formatted(
                                 resource, check.get().spec(), check.get().timeout().toSeconds()));
         List<NodeName> remote = RemoteNodes.in(plan.changed());

@@ -2,9 +2,10 @@ package io.systole.control.status;
 
 import io.systole.control.edit.CibDocument;
 import io.systole.control.migration.Abort;
-import io.systole.control.migration.UrgentWork;
 import io.systole.control.view.Snapshot;
 import io.systole.model.NodeName;
+import io.systole.scheduler.Schedule;
+import io.systole.scheduler.migrationhistory.UrgentWork;
 import io.systole.scheduler.observe.RunningMigration;
 import java.util.Comparator;
 import java.util.List;
@@ -21,8 +22,9 @@ final class DelayedRecovery {
                         .filter(it -> CibDocument.isOnline(cluster.document(), it.source()))
                         .toList();
         if (running.isEmpty()) return Optional.empty();
-        return UrgentWork.in(cluster).stream()
-                .filter(it -> !hasBegun(it, cluster))
+        return cluster.schedule().urgentWork().stream()
+                .map(Schedule.DueWork::work)
+                .filter(it -> isDelayed(it, cluster))
                 .min(Comparator.comparing(it -> !(it instanceof UrgentWork.Fencing)))
                 .map(work ->
                         Protection.of(
@@ -36,12 +38,14 @@ final class DelayedRecovery {
                                 remedy(running.getFirst(), cluster)));
     }
 
-    /// Then it is part of the same transition.
-    private static boolean hasBegun(UrgentWork work, Snapshot cluster) {
+    /// What has begun is part of the same transition.
+    private static boolean isDelayed(UrgentWork work, Snapshot cluster) {
         return switch (work) {
-            case UrgentWork.Fencing(var host) -> cluster.fencing(new NodeName(host)).isPresent();
-            case UrgentWork.Recovery(var resource) -> isBusy(resource, cluster);
-            case UrgentWork.RepeatedMonitor(var resource) -> isBusy(resource, cluster);
+            case UrgentWork.Fencing(var host) -> cluster.fencing(new NodeName(host)).isEmpty();
+            // Nothing is known to be down.
+            case UrgentWork.Shutdown _, UrgentWork.Probes _ -> false;
+            case UrgentWork.Recovery(var resource) -> !isBusy(resource, cluster);
+            case UrgentWork.RepeatedMonitor(var resource) -> !isBusy(resource, cluster);
         };
     }
 

@@ -22,6 +22,7 @@ import io.systole.model.NodeName;
 import io.systole.model.Task;
 import io.systole.scheduler.migrationhistory.BlockedMigration;
 import io.systole.scheduler.migrationhistory.MigrationState;
+import io.systole.scheduler.migrationhistory.ServiceWait;
 import io.systole.scheduler.observe.AlarmState;
 import io.systole.scheduler.observe.Observation;
 import io.systole.scheduler.observe.PrimitiveState;
@@ -47,6 +48,7 @@ final class PlacedResources {
     private final Map<String, List<PrimitiveState>> observed = new HashMap<>();
     private final Map<String, AlarmState.Open> alarms = new HashMap<>();
     private final Map<String, FailedCheck> failedChecks = new HashMap<>();
+    private final Map<String, ServiceWait> serviceWaits;
     private final ClusterView view;
     private final Map<String, NodeName> homes = new HashMap<>();
     private final PastOperations past;
@@ -66,6 +68,10 @@ final class PlacedResources {
         var cib = snapshot.cib();
         this.progress = progress;
         this.lost = lost;
+        this.serviceWaits =
+                observation.primitives().stream().anyMatch(it -> it.serviceWait().isPresent())
+                        ? snapshot.schedule().serviceWaits()
+                        : Map.of();
         this.machines = new HashSet<>(observation.configured().machines());
         this.configuration = cib.configuration();
         this.past = new PastOperations(new OperationHistories(cib.status()));
@@ -176,6 +182,7 @@ final class PlacedResources {
             case Task.STOP -> past.isStopping(status.id(), hosts) ? State.STOPPING : State.RUNNING;
             default -> {
                 if (status.migration().isInDoubt()) yield State.MIGRATING;
+                if (status.serviceWait().isPresent()) yield State.STARTING;
                 if (!hosts.isEmpty())
                     yield status.missedAfterChange() ? State.UNKNOWN : State.RUNNING;
                 if (status.disabled()) yield State.DISABLED;
@@ -200,6 +207,12 @@ final class PlacedResources {
         if (status.migration().isInDoubt() && status.pending().isEmpty())
             return Optional.of("the hosts are being probed for it");
         if (alarms.containsKey(status.id())) return Optional.of(alarms.get(status.id()).describe());
+        if (status.serviceWait().isPresent())
+            return status.serviceWait()
+                    .map(it ->
+                            "waits for its service, until %s at the latest".formatted(it.until()));
+        if (state == State.DOWN && serviceWaits.containsKey(status.id()))
+            return Optional.of("waits for " + serviceWaits.get(status.id()).describe());
         if (!status.managed()) return Optional.of("unmanaged: the cluster may not act on it");
         boolean shallLeave = status.nodes().stream().anyMatch(host -> Drain.isOn(document, host));
         var failures = status.failedMigrations();

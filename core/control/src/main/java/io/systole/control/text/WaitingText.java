@@ -5,6 +5,7 @@ import io.systole.control.view.HostState;
 import io.systole.control.view.Snapshot;
 import io.systole.model.NodeName;
 import io.systole.scheduler.migrationhistory.Doubt;
+import io.systole.scheduler.migrationhistory.ServiceWait;
 import io.systole.scheduler.observe.Observation;
 import io.systole.scheduler.observe.PrimitiveState;
 import java.util.Optional;
@@ -45,6 +46,14 @@ public final class WaitingText {
                                         .stream())
                         .limit(MOST_NAMED)
                         .collect(Collectors.joining(", "));
+        String services =
+                observed.primitives().stream()
+                        .flatMap(it -> it.serviceWait().stream())
+                        .limit(MOST_NAMED)
+                        .map(ServiceWait::describe)
+                        .collect(Collectors.joining("; "));
+        if (operations.isEmpty() && !services.isEmpty())
+            return Optional.of("Waiting for " + services + ".");
         // The probes of a migration that may still be copying are no news.
         if (operations.isEmpty()
                 && observed.primitives().stream()

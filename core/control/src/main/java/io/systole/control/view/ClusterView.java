@@ -30,7 +30,7 @@ import java.util.function.Function;
 ///
 /// A resource or a host may be settled while others are not, so that one long migration does not hold up all requests.
 ///
-/// @param isSettled no operation is pending, and the scheduler has nothing to do
+/// @param isSettled no operation is pending, no service is awaited, and the scheduler has nothing to do
 /// @param nextTry   when the scheduler will retry something by itself
 /// @param outdated  when time alone may change the answers
 /// @param stays     resources that should leave their node, but are held there
@@ -79,14 +79,13 @@ public record ClusterView(
                 decision.graph()
                         .header("recheck-by")
                         .map(text -> Instant.ofEpochSecond(LenientParser.integer(text).orElse(0)));
+        boolean isBusy = decision.graph().hasWork() || decision.schedule().awaitsService();
         return new ClusterView(
                 snapshot,
-                !decision.graph().hasWork(),
+                !isBusy,
                 decision.schedule().nextRetry(),
                 recheck,
-                decision.graph().hasWork()
-                        ? staysWithoutAdvice(decision.schedule())
-                        : stays.apply(decision.schedule()),
+                isBusy ? staysWithoutAdvice(decision.schedule()) : stays.apply(decision.schedule()),
                 decision.schedule().skippedMoves(),
                 outlook);
     }

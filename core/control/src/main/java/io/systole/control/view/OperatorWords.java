@@ -64,6 +64,7 @@ public record OperatorWords(Element document, List<PastFencing> fencings) {
                                                 && why.outcome().healthy())
                                         || it.reason() instanceof Reason.FewFailures
                                         || it.reason() instanceof Reason.WaitsForOperation
+                                        || it.reason() instanceof Reason.WaitsForService
                                         || it.reason() instanceof Reason.WaitsForFencing))
                         .toList());
     }

@@ -66,6 +66,8 @@ final class RemainingWork {
         for (PrimitiveState state : cluster.observe().primitives())
             if (state.pending().isPresent() && state.migration().route().isPresent())
                 migrating.add(state.id());
+        for (PrimitiveState state : cluster.observe().primitives())
+            state.serviceWait().ifPresent(it -> add(state.id(), Task.MONITOR, it.host().value()));
     }
 
     private void add(Step step) {

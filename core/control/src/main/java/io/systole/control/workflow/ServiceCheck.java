@@ -23,7 +23,7 @@ import java.util.regex.Pattern;
 
 /// What it means that the service in a VM is up. The agents run the packaged script, which reads it from the VM's meta-attributes.
 ///
-/// @param timeout for how long a start waits for the service
+/// @param timeout for how long the service is awaited after a start
 public record ServiceCheck(String spec, Duration timeout) {
 
     public static final String SCRIPT = "/usr/lib/systole/check-guest";

@@ -1,9 +1,7 @@
 package io.systole.scheduler.check;
 
-import io.systole.model.Task;
 import io.systole.scheduler.constraint.Constraints;
 import io.systole.scheduler.situation.Situation;
-import io.systole.transition.Step;
 import io.systole.transition.TransitionGraph;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,20 +15,6 @@ public record CheckedGraph(TransitionGraph graph, List<Breach> prevented, List<B
     public CheckedGraph {
         prevented = List.copyOf(prevented);
         accepted = List.copyOf(accepted);
-    }
-
-    /// No live migration begins while a host is asked again: the answer is read only when the transition is over, and a
-    /// recovery would wait that long. Those that come before a fencing or a recovery do begin.
-    public CheckedGraph endingSoonAfterQuestions(Situation situation) {
-        boolean asks = graph.steps().stream().anyMatch(Step::asksAgain);
-        if (!asks || graph.steps().stream().anyMatch(Step::isFencing)) return this;
-        var removal = new StepRemoval(situation, graph);
-        var migrations =
-                graph.steps().stream()
-                        .filter(it ->
-                                it.operation().equals(Task.MIGRATE_TO) && removal.isVoluntary(it))
-                        .toList();
-        return new CheckedGraph(removal.without(migrations), prevented, accepted);
     }
 
     /// Checks again after each removal: a resource that no longer leaves keeps what it needs.

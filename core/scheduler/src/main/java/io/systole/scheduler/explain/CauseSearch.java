@@ -107,6 +107,19 @@ final class CauseSearch {
     /// What has to end before its change begins.
     List<Cause> delays(Primitive primitive) {
         Outcome outcome = decided.outcome(primitive);
+        var service =
+                situation
+                        .of(primitive)
+                        .health()
+                        .serviceWait()
+                        .or(() ->
+                                Optional.ofNullable(
+                                        decided.serviceWaits().get(primitive.baseId())));
+        if (service.isPresent())
+            return List.of(
+                    new Reason.WaitsForService(
+                                    outcome.name(), service.get().resource(), service.get().until())
+                            .end());
         boolean isAskedFor =
                 situation.alarms().stream()
                         .anyMatch(it -> it.isOpen() && it.resource() == primitive);
@@ -199,6 +212,7 @@ final class CauseSearch {
             return OwnCauses.setting(related, "on-drain");
         if (hold instanceof Hold it
                 && (it.reason() == HoldReason.Plain.CANCELLED
+                        || it.reason() instanceof HoldReason.GivesWay
                         || it.reason() instanceof HoldReason.NoFitHost)) return List.of();
         boolean spares = hold instanceof Hold it && it.reason() instanceof HoldReason.Spares;
         if (related != hold.resource() && !spares) return outcomeCauses(related);

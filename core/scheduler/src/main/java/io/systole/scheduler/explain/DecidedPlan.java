@@ -11,11 +11,13 @@ import io.systole.scheduler.inventory.Inventory;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.inventory.Resource;
+import io.systole.scheduler.migrationhistory.ServiceWait;
 import io.systole.scheduler.outage.ImpactAnalysis;
 import io.systole.scheduler.placement.Assignment;
 import io.systole.scheduler.placement.Pin;
 import io.systole.scheduler.plan.ActionPlan;
 import io.systole.scheduler.plan.PlannedAction;
+import io.systole.scheduler.recovery.AwaitedServices;
 import io.systole.scheduler.situation.Situation;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -26,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /// One plan with all that led to it, as the search for causes reads it.
 final class DecidedPlan {
@@ -46,6 +49,7 @@ final class DecidedPlan {
     private final Map<ImpactAnalysis, DecidedPlan> earlier = new HashMap<>();
     private final Map<String, String> masked = new HashMap<>();
     private final Outcome.Status status;
+    private @Nullable Map<String, ServiceWait> serviceWaits;
 
     /// @param rounds all plans that were made for this decision, the first one first
     DecidedPlan(
@@ -72,6 +76,12 @@ final class DecidedPlan {
                     && pending.isPresent()
                     && !activity.monitorPending()) busy.add(it);
         }
+    }
+
+    /// By the resource whose start or migration waits.
+    Map<String, ServiceWait> serviceWaits() {
+        if (serviceWaits == null) serviceWaits = new AwaitedServices(plan, situation).waits();
+        return serviceWaits;
     }
 
     /// The last plan without this hold, which shows what it prevents. None for a hold that depends on no plan.

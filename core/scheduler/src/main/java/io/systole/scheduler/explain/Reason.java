@@ -97,6 +97,9 @@ public sealed interface Reason {
     record WaitsForOperation(String resource, String partner, TaskName operation, NodeName node)
             implements Reason {}
 
+    /// @param partner the VM that has been started, which may be the resource itself
+    record WaitsForService(String resource, String partner, Instant until) implements Reason {}
+
     record WaitsForFencing(String resource, NodeName node) implements Reason {}
 
     // ---- The resource itself, on whatever node.

@@ -66,6 +66,14 @@ final class ReasonText {
                             + " waits for "
                             + (partner.equals(name) ? "itself" : partner)
                             + bracket(bond);
+            case Reason.WaitsForService(var name, var partner, var until) ->
+                    "%s waits for %s, until %s at the latest"
+                            .formatted(
+                                    name,
+                                    name.equals(partner)
+                                            ? "its service"
+                                            : "the service of " + partner,
+                                    until);
             case Reason.WaitsForOperation(var name, var partner, var task, var node) ->
                     "%s waits for the %s of %s on %s: Pacemaker starts a new transition only when all running operations have ended"
                             .formatted(

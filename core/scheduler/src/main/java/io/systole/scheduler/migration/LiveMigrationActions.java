@@ -3,7 +3,6 @@ package io.systole.scheduler.migration;
 import static io.systole.scheduler.plan.ActionOrder.side;
 
 import io.systole.model.Behavior;
-import io.systole.model.Policy;
 import io.systole.model.Task;
 import io.systole.model.TaskName;
 import io.systole.scheduler.inventory.Primitive;
@@ -13,7 +12,7 @@ import io.systole.scheduler.plan.MoveKind;
 import io.systole.scheduler.plan.Necessity;
 import io.systole.scheduler.plan.OrderFlag;
 import io.systole.scheduler.plan.PlanDraft;
-import io.systole.scheduler.situation.Activity;
+import io.systole.scheduler.situation.Situation;
 
 /// Plans a live migration: `migrate_to` on the source, `migrate_from` on the target, the stop that cleans up the
 /// source, and a pseudo-start for actions that wait until the resource is up on the target.
@@ -23,29 +22,19 @@ public final class LiveMigrationActions {
     private final PlanDraft draft;
     private final Primitive resource;
     private final MoveKind.Live move;
-    private final Activity activity;
-    private final Policy policy;
+    private final Situation situation;
 
     private LiveMigrationActions(
-            PlanDraft draft,
-            Primitive resource,
-            MoveKind.Live move,
-            Activity activity,
-            Policy policy) {
+            PlanDraft draft, Primitive resource, MoveKind.Live move, Situation situation) {
         this.draft = draft;
         this.resource = resource;
         this.move = move;
-        this.activity = activity;
-        this.policy = policy;
+        this.situation = situation;
     }
 
     public static void plan(
-            PlanDraft draft,
-            Primitive resource,
-            MoveKind.Live move,
-            Activity activity,
-            Policy policy) {
-        new LiveMigrationActions(draft, resource, move, activity, policy).plan();
+            PlanDraft draft, Primitive resource, MoveKind.Live move, Situation situation) {
+        new LiveMigrationActions(draft, resource, move, situation).plan();
     }
 
     private void plan() {
@@ -93,12 +82,11 @@ public final class LiveMigrationActions {
         action.setMigratable(true);
         action.setMeta("migrate_source", move.from().name().value());
         action.setMeta("migrate_target", move.to().name().value());
-        MigrationTimeout.setOn(
-                action, policy, resource, activity.migrations().failuresInARow(move.to()));
-        if (policy.has(Behavior.PROBE_AFTER_FAILED_MIGRATION))
+        MigrationTimeout.setOn(action, situation, resource, move);
+        if (situation.inventory().policy().has(Behavior.PROBE_AFTER_FAILED_MIGRATION))
             action.setMeta(
                     MigrationMeta.FAILURES,
-                    Integer.toString(activity.migrations().failures(move.to()) + 1));
+                    Integer.toString(situation.of(resource).migrations().failures(move.to()) + 1));
         return action;
     }
 }

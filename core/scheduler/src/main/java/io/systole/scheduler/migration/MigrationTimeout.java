@@ -6,8 +6,9 @@ import io.systole.model.Policy;
 import io.systole.model.Task;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.inventory.Resource;
-import io.systole.scheduler.migrationhistory.TransferTimeout;
 import io.systole.scheduler.plan.Action;
+import io.systole.scheduler.plan.MoveKind;
+import io.systole.scheduler.situation.Situation;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -22,10 +23,11 @@ public final class MigrationTimeout {
 
     private MigrationTimeout() {}
 
-    /// @param failures how many live migrations have failed in a row, to any target
-    static void setOn(Action action, Policy policy, Primitive resource, int failures) {
+    static void setOn(Action action, Situation situation, Primitive resource, MoveKind.Live move) {
         Duration configured = Duration.ofMillis(configured(action));
-        Duration limit = TransferTimeout.of(policy, resource, configured, failures);
+        Duration limit =
+                situation.migrationTimeout(
+                        resource, move.from(), move.to(), configured, situation.now());
         if (!limit.equals(configured)) set(action, limit.toMillis());
     }
 

@@ -7,10 +7,12 @@ import java.util.Optional;
 ///
 /// @param failure     present until a check passes, the VM is started again, or an operator dismisses it
 /// @param isNoteStale the meta-attribute does not say that yet. Until it does, the histories must stay
-public record Health(Optional<FailedCheck> failure, boolean isNoteStale) {
+/// @param serviceWait present while the first check after its start has no result
+public record Health(
+        Optional<FailedCheck> failure, boolean isNoteStale, Optional<ServiceWait> serviceWait) {
 
     /// The meta-attribute with the check that the packaged script runs. The script then keeps the note by itself.
     public static final String CHECK = "service-check";
 
-    public static final Health HEALTHY = new Health(Optional.empty(), false);
+    public static final Health HEALTHY = new Health(Optional.empty(), false, Optional.empty());
 }

@@ -1,6 +1,11 @@
 package io.systole.scheduler.need;
 
+import io.systole.scheduler.inventory.Bundle;
+import io.systole.scheduler.inventory.Clone;
+import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.inventory.Resource;
+import io.systole.scheduler.situation.Situation;
+import java.util.List;
 
 /// A resource that another one needs while it runs. Of a clone it needs the instance on its node.
 ///
@@ -12,6 +17,17 @@ public record Need(
     public enum Kind {
         ORDERING,
         COLOCATION
+    }
+
+    /// Whether a boot of the needed resource restarts the other one.
+    public boolean restartsAfterBoot() {
+        return kind == Kind.ORDERING && !promoted && !whenPromoted && !(resource instanceof Bundle);
+    }
+
+    /// The parts that have to boot before it is up. A clone is up while any instance runs.
+    public List<Primitive> down(Situation situation) {
+        if (resource instanceof Clone && situation.of(resource).isActive()) return List.of();
+        return resource.primitives().stream().filter(it -> !situation.of(it).isActive()).toList();
     }
 
     public boolean includes(Resource part) {

@@ -14,7 +14,7 @@ import io.systole.scheduler.migrationhistory.BlockedMigration;
 import io.systole.scheduler.migrationhistory.Doubt;
 import io.systole.scheduler.migrationhistory.MigrationOptions;
 import io.systole.scheduler.migrationhistory.MigrationState;
-import io.systole.scheduler.migrationhistory.TransferTimeout;
+import io.systole.scheduler.migrationhistory.ServiceWait;
 import io.systole.scheduler.situation.Activity;
 import io.systole.scheduler.situation.Doubts;
 import io.systole.scheduler.situation.FailedOperation;
@@ -35,6 +35,7 @@ import java.util.Optional;
 /// @param migratable  its configuration allows live migration
 /// @param migration   how far its latest live migration has come
 /// @param migrationLimit the timeout of its pending `migrate_to`
+/// @param serviceWait present while it has been started, and its service does not answer yet
 /// @param doubt       what an operator must know if it is unclear where or whether it runs
 /// @param probed      each host that is online has reported whether it runs there
 /// @param keptAfterChange it kept running when its parameters changed, and has not been started since
@@ -50,6 +51,7 @@ public record PrimitiveState(
         MigrationState migration,
         List<NodeName> leftovers,
         Optional<Duration> migrationLimit,
+        Optional<ServiceWait> serviceWait,
         Optional<Doubt> doubt,
         Optional<BlockedMigration> blockedMigration,
         boolean probed,
@@ -119,6 +121,7 @@ public record PrimitiveState(
                 activity.migration(),
                 ResourceObserver.names(activity.migrations().leftovers()),
                 limit(primitive, situation),
+                activity.health().serviceWait(),
                 Doubts.of(situation, primitive),
                 Doubts.blockedMigration(situation, primitive),
                 !online.isEmpty() && activity.knownOn().containsAll(online),
@@ -141,10 +144,7 @@ public record PrimitiveState(
                         Interval.ONCE,
                         Optional.of(it.source()));
         return Optional.of(
-                TransferTimeout.of(
-                        inventory.policy(),
-                        primitive,
-                        options.timeout(),
-                        activity.migrations().failuresInARow(it.target())));
+                situation.migrationTimeout(
+                        primitive, it.source(), it.target(), options.timeout(), it.since()));
     }
 }

@@ -80,8 +80,7 @@ final class PrimitiveOperations {
         stopLeftoversFirst();
         RecurringMonitors.plan(planning, resource);
         if (move instanceof MoveKind.Live live)
-            LiveMigrationActions.plan(
-                    draft, resource, live, activity, planning.situation().inventory().policy());
+            LiveMigrationActions.plan(draft, resource, live, planning.situation());
         ArrivalChecks.plan(draft, resource, move, activity, planning.situation().inventory());
     }
 

@@ -103,9 +103,8 @@ record ArrivalOrders(
                         OrderFlag.YIELDS);
     }
 
-    /// A VM that runs without the first resource keeps running if that stays down, and is not restarted when it comes
-    /// up. Nor is a resource restarted because an instance starts on its node, or is blocked there, while other instances
-    /// stay up.
+    /// A VM that runs without the first resource keeps running while that stays down; [RestartsAfterBoot] restarts it when that comes
+    /// up. No resource is restarted because an instance starts on its node, or is blocked there, while other instances stay up.
     private boolean isDispensable(Event supplier, Primitive server, Primitive user, Node to) {
         if (!canGoOn(user)) return false;
         boolean ofClone = supplier.resource() instanceof Clone;

@@ -22,12 +22,13 @@ public final class PlanSettler {
         var draft = planning.draft();
         var assignment = planning.assignment();
         Policy policy = situation.inventory().policy();
+        var needs = new Needs(planning.constraints());
         var relations = new OrderRelations(draft, assignment);
         var orders = new LiveEquivalents(situation).expand(draft.orders());
         for (var order : orders) relations.apply(order);
         if (policy.has(Behavior.ORDER_AROUND_MIGRATIONS)) {
             new LiveArrivals(draft, assignment).add();
-            var needs = new Needs(planning.constraints());
+
             new ColocatedMigrations(draft, needs).add(assignment);
             ProbesBeforeStops.add(draft, planning.situation(), needs);
         }
@@ -40,6 +41,8 @@ public final class PlanSettler {
         new ProbeOrders(draft, situation, assignment, relations).add(orders);
         if (policy.has(Behavior.RESOLVE_STUCK_ACTIONS)) propagation.runUntilSettled();
         else propagation.run();
+        if (policy.has(Behavior.RESTART_AFTER_BOOT) && new RestartsAfterBoot(planning, needs).add())
+            propagation.runUntilSettled();
         var inputs = ActionSelection.inputs(situation, assignment);
         new EvacuationLoops(draft, situation, assignment, inputs).disable();
         if (policy.has(Behavior.RESOLVE_STUCK_ACTIONS))

@@ -11,24 +11,24 @@ import java.util.List;
 import java.util.Set;
 
 /// The actions of a plan that bring up what is down.
-final class Recoveries {
+public final class Recoveries {
     private Recoveries() {}
 
     /// The starts and promotions of what has failed, is lost or is stopped, and of what restarts with it. Not those of
     /// fence devices, nor of an anonymous clone instance while another one serves.
-    static Set<PlannedAction> in(PlanPaths paths, Situation situation) {
+    public static Set<PlannedAction> in(PlanPaths paths, Situation situation) {
         var found = paths.from(paths.chosen(it -> bringsUp(it) && isDown(it, situation)));
         found.removeIf(it -> !bringsUp(it) || (isAnonymous(it) && !isDown(it, situation)));
         return found;
     }
 
-    static boolean bringsUp(PlannedAction action) {
+    public static boolean bringsUp(PlannedAction action) {
         return (action.is(Task.START) || action.is(Task.PROMOTE))
                 && !action.isPseudo()
                 && action.primitive().filter(it -> !it.isFenceDevice()).isPresent();
     }
 
-    static boolean isAnonymous(PlannedAction action) {
+    private static boolean isAnonymous(PlannedAction action) {
         return action.primitive().filter(it -> !it.isUnique()).isPresent();
     }
 

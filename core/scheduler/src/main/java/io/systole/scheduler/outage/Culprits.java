@@ -5,6 +5,7 @@ import io.systole.model.Task;
 import io.systole.scheduler.constraint.ConstraintIndex;
 import io.systole.scheduler.constraint.Ordering;
 import io.systole.scheduler.inventory.Clone;
+import io.systole.scheduler.inventory.Group;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.inventory.Resource;
 import io.systole.scheduler.need.ServingInstances;
@@ -183,7 +184,12 @@ final class Culprits {
 
     /// It must run beside the other, but isn't ordered after it, and has been running without it.
     private boolean isWithoutPartner(Primitive resource, Primitive partner) {
-        return index.between(partner, resource).isEmpty()
+        boolean isInOrderedGroup =
+                resource.parent().orElse(null) instanceof Group group
+                        && group.isOrdered()
+                        && group.includes(partner);
+        return !isInOrderedGroup
+                && index.between(partner, resource).isEmpty()
                 && !index.colocations(resource, partner).isEmpty()
                 && Collections.disjoint(
                         situation.of(partner).active(), situation.of(resource).active());
@@ -214,6 +220,8 @@ final class Culprits {
         if (couldLeave) return own.of(resource).map(kind -> new Cause(kind, chain));
         if (chain.size() > 1 && isDown(resource))
             return Optional.of(new Cause(own.fallback(resource), chain));
+        if (chain.size() > 1 && !situation.of(resource).isActive() && !plan.probes(resource))
+            return Optional.of(new Cause(InterruptionCause.DEPENDENCY_STARTS, chain));
         chain.removeLast();
         return Optional.empty();
     }

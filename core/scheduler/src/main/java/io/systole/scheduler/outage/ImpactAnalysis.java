@@ -141,6 +141,14 @@ public final class ImpactAnalysis {
         return effects.interruption(resource).isPresent();
     }
 
+    /// The resources whose `migrate_to` is in the plan.
+    public List<Primitive> migrating() {
+        return plan.chosen().stream()
+                .filter(it -> it.is(Task.MIGRATE_TO))
+                .flatMap(it -> it.primitive().stream())
+                .toList();
+    }
+
     public ActionPlan plan() {
         return plan;
     }
@@ -174,6 +182,14 @@ public final class ImpactAnalysis {
     /// The resources for which it gives way.
     public List<Primitive> displacing(Primitive resource) {
         return own.displacing(resource);
+    }
+
+    /// Whether it gives way to another resource, or stops with one that does.
+    public boolean isDisplaced(Primitive resource) {
+        return interruptions.stream()
+                .anyMatch(it ->
+                        it.resource() == resource
+                                && it.cause().kind() == InterruptionCause.DISPLACED);
     }
 
     public boolean isRedefined(Primitive resource) {

@@ -11,6 +11,8 @@ public enum InterruptionCause {
     NO_QUORUM,
     /// What it depends on is down and can't come up.
     DEPENDENCY_DOWN,
+    /// What it depends on was down, and boots now.
+    DEPENDENCY_STARTS,
     /// What it depends on can't come up where it should go.
     TARGET_UNSERVED,
     /// What it depends on can't come up, and it has been running without.
@@ -35,7 +37,14 @@ public enum InterruptionCause {
 
     /// A failure or a loss.
     public boolean isForced() {
-        return List.of(HOST_LOST, FAILED, ACTIVE_TWICE, NO_QUORUM, DEPENDENCY_DOWN).contains(this);
+        return List.of(
+                        HOST_LOST,
+                        FAILED,
+                        ACTIVE_TWICE,
+                        NO_QUORUM,
+                        DEPENDENCY_DOWN,
+                        DEPENDENCY_STARTS)
+                .contains(this);
     }
 
     /// The resource could keep running on its node without what can't start, or can't start yet.

@@ -136,6 +136,15 @@ public final class PlanCost {
                 && (byLosses < 0 || other.faults().exceed(faults(), false));
     }
 
+    /// Whether it has no greater losses, and no more faults than that a drain takes longer.
+    ///
+    /// @param mayDelayShutdown a shutdown may take longer, too
+    public boolean isNoHigherThan(PlanCost other, boolean mayDelayShutdown) {
+        return Arrays.compare(losses, other.losses, Loss.BY_WEIGHT) <= 0
+                && !(mayDelayShutdown ? faults().withoutStranded() : faults())
+                        .exceed(other.faults(), true);
+    }
+
     public boolean breachesMoreThan(PlanCost other) {
         return faults().breaches() > other.faults().breaches();
     }

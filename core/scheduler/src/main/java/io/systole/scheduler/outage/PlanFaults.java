@@ -58,6 +58,10 @@ public record PlanFaults(
                 || stuck > other.stuck;
     }
 
+    PlanFaults withoutStranded() {
+        return new PlanFaults(breaches, 0, undrained, overfilled, misplaced, conflicts, stuck);
+    }
+
     private static long remaining(ImpactAnalysis analysis, Predicate<NodeCondition> on) {
         var situation = analysis.situation();
         return situation.inventory().nodes().stream()

@@ -36,6 +36,9 @@ public sealed interface BanReason {
     /// It waits for something that is down, and another resource needs the room.
     record CannotStart() implements BanReason {}
 
+    /// A migration there has failed, and another target has waited longer.
+    record TriedLast() implements BanReason {}
+
     /// A cheaper plan needs its place.
     record Displaced(DirectedMove.Spares purpose) implements BanReason {}
 
@@ -48,7 +51,7 @@ public sealed interface BanReason {
             case StartsAfterFencing it -> Optional.of(it.needed());
             case Occupied it -> Optional.of(it.resident());
             case InstanceNotReady it -> Optional.of(it.instance());
-            case Unfit _, DiskOutdated _, Shutdown _, Displaced _, CannotStart _ ->
+            case Unfit _, DiskOutdated _, Shutdown _, Displaced _, CannotStart _, TriedLast _ ->
                     Optional.empty();
         };
     }
@@ -66,6 +69,7 @@ public sealed interface BanReason {
             case Unfit it -> it.defect();
             case DiskOutdated it -> it.disk().describe();
             case CannotStart _ -> "it can't start yet, and another resource needs the room";
+            case TriedLast _ -> "migrating it there has failed, and another node is tried first";
             case Displaced it -> it.purpose().describe();
             case Shutdown _ -> "no other node is ready for it, and a shutdown can't wait";
         };

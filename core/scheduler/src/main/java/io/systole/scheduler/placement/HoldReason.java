@@ -3,6 +3,7 @@ package io.systole.scheduler.placement;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.migrationhistory.MigrationState;
+import io.systole.scheduler.migrationhistory.UrgentWork;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -31,6 +32,9 @@ public sealed interface HoldReason {
     /// @param defect of a host that could take it otherwise, as a clause
     record NoFitHost(String defect) implements HoldReason {}
 
+    /// Its migration is left for a later transition.
+    record GivesWay(UrgentWork work) implements HoldReason {}
+
     enum Plain implements HoldReason {
         DRAIN_STAY,
         CANCELLED,
@@ -47,7 +51,8 @@ public sealed interface HoldReason {
             case Spares it -> Optional.of(it.interrupted());
             case Accompanies it -> Optional.of(it.other());
             case NeededBy it -> Optional.of(it.user());
-            case LacksRoom _, Migration _, CleanUp _, NoFitHost _, Plain _ -> Optional.empty();
+            case LacksRoom _, Migration _, CleanUp _, NoFitHost _, GivesWay _, Plain _ ->
+                    Optional.empty();
         };
     }
 }

@@ -1,5 +1,6 @@
 package io.systole.scheduler.plan;
 
+import io.systole.model.Task;
 import io.systole.model.TaskName;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
@@ -9,6 +10,7 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -115,6 +117,24 @@ public final class ActionPlan {
         return action.isRunnable() && !excluded.contains(action);
     }
 
+    public boolean probes(Primitive resource) {
+        return hasDue(resource, Task.MONITOR);
+    }
+
+    /// Not counting the stop that follows a live migration.
+    public boolean stops(Primitive resource) {
+        return hasDue(resource, Task.STOP) && !hasDue(resource, Task.MIGRATE_FROM);
+    }
+
+    private boolean hasDue(Primitive resource, TaskName task) {
+        return of(resource).stream()
+                .anyMatch(it ->
+                        it.is(task)
+                                && it.intervalMillis() == 0
+                                && it.isRequired()
+                                && isRunnable(it));
+    }
+
     /// By resource index: how each resource gets to its node.
     public List<MoveKind> moves() {
         return moves;
@@ -141,7 +161,10 @@ public final class ActionPlan {
 
     /// Returns a plan in which these actions can't run and don't get into the transition.
     public ActionPlan without(Set<PlannedAction> excludedActions) {
-        return excludedActions.isEmpty() ? this : new ActionPlan(this, excludedActions, inputs);
+        if (excludedActions.isEmpty()) return this;
+        var all = new HashSet<>(excluded);
+        all.addAll(excludedActions);
+        return new ActionPlan(this, all, inputs);
     }
 
     /// Returns a plan in which each of `thens` also waits for all of `firsts`.

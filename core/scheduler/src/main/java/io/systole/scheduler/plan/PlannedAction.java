@@ -68,6 +68,10 @@ public final class PlannedAction {
         return task.equals(taskName);
     }
 
+    public boolean isFencing() {
+        return is(Task.FENCE) && !isUnfencing() && !pseudo;
+    }
+
     /// Unfencing gives a node access to shared devices, and takes nothing from it.
     public boolean isUnfencing() {
         return is(Task.FENCE) && "on".equals(meta.get("stonith_action"));

@@ -2,12 +2,17 @@ package io.systole.scheduler.situation;
 
 import io.systole.cib.rule.RuleContext.Changes;
 import io.systole.cib.status.TicketState;
+import io.systole.model.Behavior;
+import io.systole.model.Policy;
 import io.systole.scheduler.alarm.Alarm;
 import io.systole.scheduler.inventory.Inventory;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.inventory.Resource;
 import io.systole.scheduler.migrationhistory.RunningReport;
+import io.systole.scheduler.migrationhistory.ShutdownDeadline;
+import io.systole.scheduler.migrationhistory.TransferTimeout;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -97,6 +102,18 @@ public interface Situation {
 
     /// The same, without those that rules name.
     Optional<Instant> nextRetry();
+
+    /// The timeout of a `migrate_to` or `migrate_from` that begins then: [TransferTimeout], cut short by a [ShutdownDeadline].
+    default Duration migrationTimeout(
+            Primitive vm, Node source, Node target, Duration configured, Instant begin) {
+        Policy policy = inventory().policy();
+        int failures = of(vm).migrations().failuresInARow(target);
+        Duration timeout = TransferTimeout.of(policy, vm, configured, failures);
+        return policy.has(Behavior.GROW_MIGRATION_TIMEOUT) && of(source).shuttingDown()
+                ? ShutdownDeadline.of(source, inventory().options())
+                        .limit(timeout, begin, failures > 0)
+                : timeout;
+    }
 
     default Instant now() {
         return inventory().now();

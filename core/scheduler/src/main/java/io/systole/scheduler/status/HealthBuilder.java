@@ -9,6 +9,7 @@ import io.systole.model.Task;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.migrationhistory.ArrivalCheck;
 import io.systole.scheduler.migrationhistory.Health;
+import io.systole.scheduler.migrationhistory.ServiceWait;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -18,6 +19,7 @@ final class HealthBuilder {
 
     private final Primitive resource;
     private Optional<FailedCheck> recorded = Optional.empty();
+    private Optional<ServiceWait> serviceWait = Optional.empty();
 
     /// When the latest start or passed check began, in epoch seconds.
     private long lastGood = -1;
@@ -42,11 +44,15 @@ final class HealthBuilder {
                 .ifPresent(it -> recorded = Optional.of(it));
     }
 
+    void await(ServiceWait wait) {
+        serviceWait = Optional.of(wait);
+    }
+
     Health build() {
         Optional<FailedCheck> noted =
                 resource.meta(FailedCheck.ATTRIBUTE)
                         .flatMap(it -> FailedCheck.parse(resource.id(), it));
-        if (noted.isEmpty() && recorded.isEmpty()) return Health.HEALTHY;
+        if (noted.isEmpty() && recorded.isEmpty() && serviceWait.isEmpty()) return Health.HEALTHY;
         Optional<FailedCheck> failure =
                 recorded.filter(it -> noted.filter(note -> !note.at().isBefore(it.at())).isEmpty())
                         .or(() -> noted)
@@ -55,6 +61,8 @@ final class HealthBuilder {
                                         || it.at().getEpochSecond() >= lastGood);
         // The instances of a clone share their meta-attributes.
         return new Health(
-                failure, resource.id().equals(resource.baseId()) && !failure.equals(noted));
+                failure,
+                resource.id().equals(resource.baseId()) && !failure.equals(noted),
+                serviceWait);
     }
 }

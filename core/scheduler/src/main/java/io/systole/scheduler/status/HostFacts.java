@@ -7,6 +7,7 @@ import io.systole.model.Behavior;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.migrationhistory.RunningReport;
+import io.systole.scheduler.migrationhistory.ShutdownDeadline;
 import io.systole.scheduler.migrationhistory.StartBans;
 import io.systole.scheduler.migrationhistory.UnfitHosts;
 import java.time.Instant;
@@ -124,7 +125,7 @@ final class HostFacts {
         var condition = builder.of(host);
         if (condition.isBeingEvacuated()) return false;
         if (!condition.shuttingDown) return true;
-        Instant deadline = ShutdownDeadline.of(host);
+        Instant deadline = ShutdownDeadline.of(host, builder.inventoryBuilder.options()).at();
         if (builder.inventoryBuilder.now().isAfter(deadline)) return false;
         builder.inventoryBuilder.changes().at(deadline.plusSeconds(1));
         return true;

@@ -16,6 +16,8 @@ import io.systole.scheduler.migrationhistory.MigrationOptions;
 import io.systole.scheduler.migrationhistory.MigrationState;
 import io.systole.scheduler.migrationhistory.MigrationStatus;
 import io.systole.scheduler.migrationhistory.NodeReachability;
+import io.systole.scheduler.migrationhistory.ShutdownDeadline;
+import java.time.Instant;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -113,7 +115,7 @@ final class MigrationStates {
         if (state == null) state = recorded(resource, failures);
         if (state.isInDoubt() || activity.failed)
             return status(activity, state, state.isInDoubt(), failedTargets);
-        if (givesWayToShutdown(activity, state, failures)) {
+        if (givesWayToShutdown(activity, state, failedTargets)) {
             activity.migratable = false;
             return status(activity, state, false, List.of());
         }
@@ -245,14 +247,18 @@ final class MigrationStates {
 
     /// A shutdown doesn't wait for a migration that keeps failing. The resource is stopped and can then start on any node.
     private boolean givesWayToShutdown(
-            ActivityBuilder activity, MigrationState state, int failures) {
+            ActivityBuilder activity, MigrationState state, List<AvoidedTarget> failedTargets) {
         boolean isGivenUp = state instanceof MigrationState.GivenUp;
         boolean isIdle = state.node().isEmpty() && activity.active.size() == 1;
         Node host = activity.active.getFirst();
         if (!(isGivenUp || isIdle) || !builder.of(host).shuttingDown) return false;
-        return isGivenUp
-                || (failures > 0
-                        && builder.inventoryBuilder.now().isAfter(ShutdownDeadline.of(host)));
+        if (isGivenUp) return true;
+        if (failedTargets.stream().allMatch(AvoidedTarget::hasMigratedSince)) return false;
+        Instant lastRetry =
+                ShutdownDeadline.of(host, builder.inventoryBuilder.options()).lastRetry();
+        if (!builder.inventoryBuilder.now().isBefore(lastRetry)) return true;
+        builder.inventoryBuilder.changes().at(lastRetry);
+        return false;
     }
 
     private boolean isClean(Node node) {

@@ -3,6 +3,7 @@ package io.systole.scheduler.status;
 import io.systole.cib.status.NodeState;
 import io.systole.cib.status.OperationHistories;
 import io.systole.cib.status.ResourceHistory;
+import io.systole.model.Behavior;
 import io.systole.model.LenientParser;
 import io.systole.model.Role;
 import io.systole.model.Score;
@@ -11,6 +12,8 @@ import io.systole.scheduler.inventory.InventoryBuilder;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.inventory.Resource;
+import io.systole.scheduler.migrationhistory.Health;
+import io.systole.scheduler.migrationhistory.ServiceWait;
 import io.systole.scheduler.situation.FencingReason;
 import io.systole.scheduler.situation.OperationDigests;
 import java.time.Instant;
@@ -78,6 +81,21 @@ final class StatusReading {
         guests.settle();
         for (Resource resource : inventoryBuilder.topLevel())
             resource.forEachPrimitive(it -> builder.of(it).unfit = builder.facts.unfit(it));
+        if (inventoryBuilder.policy().has(Behavior.AWAIT_SERVICE_IN_BACKGROUND))
+            for (Resource resource : inventoryBuilder.topLevel())
+                resource.forEachPrimitive(this::readServiceWait);
+    }
+
+    private void readServiceWait(Primitive vm) {
+        var activity = builder.of(vm);
+        if (vm.meta(Health.CHECK).isEmpty() || activity.failed) return;
+        for (Node host : activity.active)
+            if (builder.of(host).online)
+                ServiceWait.of(vm, host, inventoryBuilder.now())
+                        .ifPresent(wait -> {
+                            activity.health(vm).await(wait);
+                            inventoryBuilder.changes().at(wait.until());
+                        });
     }
 
     /// A node without any state may run anything, unless `startup-fencing` is disabled.

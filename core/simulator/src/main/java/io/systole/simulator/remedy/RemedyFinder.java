@@ -253,6 +253,7 @@ final class RemedyFinder {
                     Reason.NodeIsFull _,
                     Reason.WaitsForOperation _,
                     Reason.WaitsForFencing _,
+                    Reason.WaitsForService _,
                     Reason.ShallRun _,
                     Reason.Starting _,
                     Reason.Removed _,

@@ -36,10 +36,13 @@ final class Libvirt {
         try {
             facts = statistics(guest);
         } catch (ToolException failure) {
+            if (failure.reason() == ToolException.Reason.TIMEOUT)
+                return new Hypervisor.Unknown(NO_ANSWER);
+            String cause = String.valueOf(failure.getMessage()).replaceFirst("\\.$", "");
             return new Hypervisor.Unknown(
-                    failure.reason() == ToolException.Reason.TIMEOUT
-                            ? NO_ANSWER
-                            : String.valueOf(failure.getMessage()).replaceFirst("\\.$", ""));
+                    cause,
+                    cause.matches(
+                            ".*\\(error: (failed to get domain|.*domain is not running)[^;]*"));
         }
         long total = facts.getOrDefault("memory_total", 0L);
         if (total == 0) return new Hypervisor.Idle();

@@ -31,6 +31,8 @@ import org.junit.jupiter.api.io.TempDir;
 class ServiceCheckTest {
     private static final String META = "OCF_RESKEY_CRM_meta_";
     private static final Map<String, String> START = Map.of(META + "name", "start");
+    private static final Map<String, String> SHORT_START =
+            Map.of(META + "name", "start", META + "service_wait", "background");
     private static final Map<String, String> ARRIVAL = Map.of(META + "migrate_source", "kvm1");
     private static final Map<String, String> MONITOR = Map.of(META + "interval", "10000");
     private static final List<String> PASSES = List.of("0");
@@ -49,8 +51,8 @@ class ServiceCheckTest {
                 "cibadmin",
                 """
                 cd %s
-                case $* in *migrate_from*) cat arrival; exit ;; esac
-                for name in service-check systole-unhealthy; do
+                case $* in *migrate_from*) cat arrival; exit ;; *systole-starting-db*) cat starting; exit ;; esac
+                for name in service-check service-check-timeout systole-unhealthy; do
                     [ ! -e $name ] || printf '<nvpair id="x" name="%%s" value="%%s"/>\\n' $name "$(sed 's/&/\\&amp;/g; s/"/\\&quot;/g' $name)"
                 done
                 """
@@ -58,6 +60,10 @@ class ServiceCheckTest {
         host.program(
                 "crm_resource",
                 "cd %s; case $4 in --set*) printf %%s \"$7\" >$5 ;; --delete*) rm $5 ;; *) cat $5 ;; esac"
+                        .formatted(directory));
+        host.program(
+                "attrd_updater",
+                "cd %s; case $3 in --update) echo $4 >starting ;; --delete) rm -f starting ;; esac"
                         .formatted(directory));
         host.program("helper", "[ $1 = domain-name ] && cat $2");
         guest(7, "");
@@ -128,6 +134,60 @@ class ServiceCheckTest {
         assertEquals("", report());
         assertEquals(PASSES, call(MONITOR));
         assertEquals("", report(), "an ordinary monitor checks nothing");
+    }
+
+    private boolean isAwaited() {
+        return Files.exists(directory.resolve("starting"));
+    }
+
+    private void untilTheWaitEnds() throws InterruptedException {
+        for (int i = 0; i < 600 && isAwaited(); i++) Thread.sleep(100);
+        assertFalse(isAwaited());
+    }
+
+    @Test
+    void aStartEndsAtOnceAndItsServiceIsAwaitedInTheBackground() throws Exception {
+        assertEquals(PASSES, call(SHORT_START));
+        assertEquals(PASSES, call(MONITOR));
+        assertTrue(isAwaited());
+        assertEquals("", report(), "it is too early for a report");
+        try (var _ = listen()) {
+            untilTheWaitEnds();
+        }
+        assertEquals(PASSES, call(MONITOR));
+        assertEquals("", report());
+    }
+
+    @Test
+    void aServiceThatDoesNotAnswerInTimeIsReportedBeforeTheWaitEnds() throws Exception {
+        file("service-check-timeout", "2s");
+        call(SHORT_START);
+        untilTheWaitEnds();
+        assertTrue(report().startsWith("its check has failed after its start"), report());
+    }
+
+    @Test
+    void theWaitEndsWithoutAReportIfTheGuestIsStopped() throws Exception {
+        call(SHORT_START);
+        new StandIns(directory).program("virsh", "echo -");
+        untilTheWaitEnds();
+        assertEquals("", report());
+    }
+
+    @Test
+    void aMonitorEndsTheWaitOfAScriptThatWasKilled() throws Exception {
+        file("systole-check-db", "7 starting 1000");
+        file("starting", "1005");
+        assertEquals(PASSES, call(MONITOR));
+        assertFalse(isAwaited());
+        assertTrue(report().startsWith("its check has failed after its start"), report());
+    }
+
+    @Test
+    void theStartItselfWaitsIfTheAttributeCanNotBeSet() throws Exception {
+        new StandIns(directory).program("attrd_updater", "exit 1");
+        assertEquals(PASSES, call(SHORT_START));
+        assertTrue(report().startsWith("its check has failed after its start"), report());
     }
 
     @Test

@@ -33,7 +33,7 @@ import java.util.stream.Stream;
 
 /// What the document says before anything is decided: what runs where, and in which condition.
 final class DocumentFacts {
-    private static final int SECONDS_TO_SHUT_DOWN = 600;
+    private static final int SECONDS_TO_RETRY = 540;
 
     private final Situation situation;
     private final Constraints constraints;
@@ -155,7 +155,7 @@ final class DocumentFacts {
             }
         }
         long since = LenientParser.integer(home.attribute("shutdown").orElse("")).orElse(0);
-        boolean isLate = situation.now().getEpochSecond() - since >= SECONDS_TO_SHUT_DOWN;
+        boolean isLate = situation.now().getEpochSecond() - since >= SECONDS_TO_RETRY;
         return failedTo.values().stream().mapToInt(it -> it).sum() >= (isLate ? 1 : 3);
     }
 

@@ -13,6 +13,8 @@ record Event(Kind kind, List<String> arguments) {
         SETTLE,
         /// `MILLISECONDS`
         WAIT,
+        /// `BEHAVIOR`: plants a defect, by switching that part of `continuity` off in the scheduler.
+        WITHOUT,
         /// The operator's daemon continues a request, if one is due. [#SETTLE] includes that.
         FOLLOW_UP,
         /// `OPERATION RESOURCE HOST OUTCOME`: the [Outcome] of the next such call that no earlier line has decided.
@@ -59,6 +61,14 @@ record Event(Kind kind, List<String> arguments) {
         CHECK,
         /// `VM`: its service does not survive its next migration.
         LOSE_SERVICE,
+        /// `VM`: its service does not answer from now on, also after a start.
+        BREAK_SERVICE,
+        /// From now on a migration takes ten minutes, and `systoled` supervises it.
+        SUPERVISE,
+        /// `VM HOST`: from now on each migration there fails.
+        INCOMPATIBLE,
+        /// Time passes until each VM has left its drained host, if it can.
+        EXPECT_DRAINS,
         /// `RESOURCE`: it runs, but its monitors fail until it is restarted.
         SICKEN,
         /// `RESOURCE TIMEOUTS`: so many monitors of the healthy resource time out; with 0, one says "not running".

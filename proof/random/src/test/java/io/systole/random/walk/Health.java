@@ -1,6 +1,7 @@
 package io.systole.random.walk;
 
 import io.systole.model.NodeName;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -12,6 +13,34 @@ final class Health {
     final Set<String> faulty = new HashSet<>();
 
     final Set<String> everFailed = new HashSet<>();
+
+    /// Those that have ever been [#faulty].
+    final Set<String> everFaulty = new HashSet<>();
+
+    record Place(String resource, NodeName host) {}
+
+    final Set<Place> banned = new HashSet<>();
+
+    /// Each migration there fails.
+    final Set<Place> incompatible = new HashSet<>();
+
+    /// Whether migrations take long, and `systoled` supervises them.
+    boolean isSupervised;
+
+    /// Resources that have crashed while they had no monitor, such as between two steps of a migration.
+    final Set<String> unwatched = new HashSet<>();
+
+    /// VMs whose last `migrate_to` hangs before it copies anything, so that there is nothing to abort.
+    final Set<String> hanging = new HashSet<>();
+
+    /// Of the DC, or by a restart. A migration that began earlier may be supervised by nobody.
+    Instant lastControllerLoss = Instant.EPOCH;
+
+    /// When each host was last told to shut down.
+    final Map<NodeName, Instant> shutdowns = new HashMap<>();
+
+    /// VMs whose host has forgotten that their service is awaited, with the restart of its controller.
+    final Set<String> unawaited = new HashSet<>();
 
     /// The sources of the VMs whose last `migrate_to` was reported as failed. Only the source can tell whether a copy on the target
     /// is complete, so that is stopped if the source is lost or fenced.

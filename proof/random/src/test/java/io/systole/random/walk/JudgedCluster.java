@@ -1,8 +1,10 @@
 package io.systole.random.walk;
 
 import io.systole.cib.Cib;
+import io.systole.cib.document.Edit;
 import io.systole.cib.document.Element;
 import io.systole.cib.xml.CibWriter;
+import io.systole.control.edit.CibDocument;
 import io.systole.control.edit.Drain;
 import io.systole.control.edit.Migration;
 import io.systole.control.edit.ResourceSettings;
@@ -15,6 +17,7 @@ import io.systole.control.workflow.FailedChecks;
 import io.systole.control.workflow.FollowUp;
 import io.systole.control.workflow.ForcedMigrations;
 import io.systole.control.workflow.ServiceCheck;
+import io.systole.model.Behavior;
 import io.systole.model.NodeName;
 import io.systole.model.Policy;
 import io.systole.model.Task;
@@ -43,6 +46,7 @@ final class JudgedCluster {
     private static final int TRANSITIONS_TO_SETTLE = 150;
 
     private static final int MAX_STEPS_IN_PLACE = 1000;
+    private static final Fault LONG_MIGRATION = new Fault.Slow(Duration.ofMinutes(10));
 
     private static final Duration SOON = Duration.ofSeconds(61);
 
@@ -64,6 +68,9 @@ final class JudgedCluster {
     private final EventJudge events;
     private final StatusJudge status;
     private final CheckJudge checks;
+    private final DependencyJudge dependencies;
+    private final DelayJudge delays;
+    private final RequestJudge requests;
     private final ScriptRecorder recorder;
     private final EventLog log = new EventLog();
 
@@ -71,6 +78,7 @@ final class JudgedCluster {
     private Optional<Invariants> lastCheck = Optional.empty();
     private Element planned = Element.of("cib");
     private Instant plannedAt = Instant.EPOCH;
+    private Policy policy = Policy.CONTINUITY;
     private int transitionsAtRest;
     private int stepsInPlace;
 
@@ -86,7 +94,10 @@ final class JudgedCluster {
                         RehearsedCluster.Setup.usual(pace).with(this::called).with(this::decide));
         operations = new OperationJudge(layout, cluster.running(), health, this::broken);
         events = new EventJudge(cluster, health, this::broken);
-        status = new StatusJudge(cluster, layout, health, this::broken);
+        status = new StatusJudge(cluster, layout, health, this::pass, this::broken);
+        dependencies = new DependencyJudge(cluster, layout, health, this::broken);
+        delays = new DelayJudge(cluster, layout, health, this::broken);
+        requests = new RequestJudge(cluster, layout, health, this::broken);
         checks = new CheckJudge(cluster, this::broken);
         recorder = new ScriptRecorder(cluster.now());
         cluster.powerOn();
@@ -140,7 +151,7 @@ final class JudgedCluster {
                         : stepsInPlace + 1;
         if (stepsInPlace > MAX_STEPS_IN_PLACE) broken("the controller is stuck");
         var carriedOut = lastCheck;
-        cluster.step();
+        advance(cluster.nextEvent());
         leaving.forEach((vm, host) -> {
             if (!cluster.host(host).isUp() && carriedOut.filter(it -> it.isGone(host)).isEmpty())
                 broken("%s has shut down while %s ran there".formatted(host, vm));
@@ -159,15 +170,61 @@ final class JudgedCluster {
             return Progress.FOLLOWED_UP;
         }
         checks.atRest();
+        dependencies.atRest();
         transitionsAtRest = cluster.transitions();
         recorder.add(Event.of(Event.Kind.SETTLE), cluster.now());
         return Progress.AT_REST;
+    }
+
+    private void pass(Duration time) {
+        Instant end = cluster.now().plus(time);
+        advance(cluster.now());
+        while (cluster.nextEvent().isAfter(cluster.now()) && cluster.nextEvent().isBefore(end))
+            advance(cluster.nextEvent());
+        advance(end);
+    }
+
+    /// @param next not after the next event
+    private void advance(Instant next) {
+        delays.passes(Duration.between(cluster.now(), next));
+        health.everFaulty.addAll(health.faulty);
+        var dc = cluster.coordinator();
+        long members = members();
+        List<Host.Call> calls =
+                cluster.hosts().stream().flatMap(it -> it.calls().stream()).toList();
+        cluster.runTo(next);
+        if (!cluster.coordinator().equals(dc)) health.lastControllerLoss = next;
+        if (members() > members) delays.reset();
+        if (health.isSupervised) calls.forEach(this::noticeAbort);
+        dependencies.update();
+        requests.checkShutdowns();
+    }
+
+    private long members() {
+        return cluster.hosts().stream().filter(Host::isUp).count();
+    }
+
+    private void noticeAbort(Host.Call call) {
+        String vm = call.call().resource();
+        if (!call.call().is(Task.MIGRATE_TO)
+                || !call.due().isAfter(cluster.now())
+                || cluster.migrations().containsKey(vm)) return;
+        health.everFailed.add(vm);
+        cluster.running().host(vm).ifPresent(source -> health.failedDepartures.put(vm, source));
     }
 
     /// The judgement costs several plans, so a random walk leaves it out at times.
     void judgeAtRest() {
         events.atRest();
         status.atRest();
+        if (!health.drained.isEmpty())
+            requests.checkReport(
+                    ClusterView.withoutAdvice(
+                            new Snapshot(
+                                    cluster.document(),
+                                    cluster.now(),
+                                    _ -> Policy.CONTINUITY,
+                                    cluster.reports())));
     }
 
     int transitionsSinceRest() {
@@ -208,6 +265,7 @@ final class JudgedCluster {
     void apply(Event event) {
         recorder.reached(cluster.now());
         log(() -> "event: " + event);
+        if (event.kind() != Event.Kind.WAIT && event.kind() != Event.Kind.SETTLE) delays.reset();
         try {
             perform(event);
         } finally {
@@ -226,7 +284,8 @@ final class JudgedCluster {
                                 "no host is up, so the cluster can't settle");
                 judgeAtRest();
             }
-            case WAIT -> cluster.runTo(now.plusMillis(Long.parseLong(event.text(0))));
+            case WAIT -> pass(Duration.ofMillis(Long.parseLong(event.text(0))));
+            case WITHOUT -> policy = policy.without(Behavior.valueOf(event.text(0)));
             case FOLLOW_UP -> followUp();
             case NEXT -> throw new IllegalArgumentException("only a script decides outcomes");
             case DRAIN -> drain(event.host(0));
@@ -236,6 +295,7 @@ final class JudgedCluster {
             }
             case MIGRATE -> change(it -> Migration.begin(it, event.text(0), event.host(1), now));
             case BAN -> {
+                health.banned.add(new Health.Place(event.text(0), event.host(1)));
                 var ban = new Wish(Wish.Kind.AVOID, event.host(1), Optional.empty());
                 change(it -> ban.in(it, event.text(0)));
             }
@@ -262,7 +322,10 @@ final class JudgedCluster {
             }
             case CRASH -> {
                 health.faulty.add(event.text(0));
-                cluster.resourceFaults().crash(event.text(0));
+                cluster.resourceFaults()
+                        .crash(event.text(0))
+                        .filter(it -> !it.isNoticed())
+                        .ifPresent(_ -> health.unwatched.add(event.text(0)));
                 if (hasPausedCopy(event.text(0))) health.frozen.add(event.text(0));
             }
             case ABORT, ABORT_TOO_LATE ->
@@ -303,6 +366,11 @@ final class JudgedCluster {
             case EXPECT_SERVICE -> status.expectService();
             case CHECK -> addCheck(event.text(0), event.text(1));
             case LOSE_SERVICE -> cluster.services().killInMigration(event.text(0));
+            case BREAK_SERVICE -> cluster.services().breakDown(event.text(0));
+            case SUPERVISE -> supervise();
+            case INCOMPATIBLE ->
+                    health.incompatible.add(new Health.Place(event.text(0), event.host(1)));
+            case EXPECT_DRAINS -> requests.expectEnd(this::pass);
             case SICKEN -> {
                 health.faulty.add(event.text(0));
                 health.everFailed.add(event.text(0));
@@ -315,7 +383,9 @@ final class JudgedCluster {
                 health.forgotten.stream().filter(this::hasPausedCopy).forEach(health.frozen::add);
             }
             case SHUT_DOWN -> {
-                health.leaving.add(event.host(0));
+                if (health.leaving.add(event.host(0))
+                        || !CibDocument.isShuttingDown(cluster.document(), event.host(0)))
+                    health.shutdowns.put(event.host(0), now);
                 cluster.membership().shutDown(event.host(0));
             }
             case KILL_CONTROLLER -> killController(cluster.host(event.host(0)));
@@ -336,12 +406,36 @@ final class JudgedCluster {
         return now.observe().runningMigration(vm).filter(it -> Abort.obstacle(it, now).isEmpty());
     }
 
+    private void supervise() {
+        health.isSupervised = true;
+        cluster.superviseMigrations();
+        for (String vm : layout.machines())
+            change(it -> ResourceSettings.changing(it, vm, resource -> withLongTimeout(resource)));
+    }
+
+    private static Element withLongTimeout(Element vm) {
+        var operation =
+                Element.of("op", "id", vm.id() + "-long", "name", "migrate_to", "interval", "0");
+        return Edit.child(
+                vm,
+                it -> it.is("operations"),
+                Element.of("operations"),
+                all ->
+                        Edit.child(
+                                all,
+                                it -> it.attribute("name", "").equals("migrate_to"),
+                                operation,
+                                it -> it.with("timeout", "20m")));
+    }
+
     private void addCheck(String vm, String script) {
         checks.watch();
-        change(it ->
-                script.equals("packaged")
-                        ? ResourceSettings.with(it, vm, "service-check", "tcp://db:3306")
-                        : ResourceSettings.with(it, vm, "migration-check", "20"));
+        if (script.equals("packaged")) {
+            var check = new ServiceCheck("tcp://db:3306", ServiceCheck.USUAL_TIMEOUT);
+            change(it -> check.in(new Snapshot(it, cluster.now(), _ -> Policy.CONTINUITY), vm));
+            return;
+        }
+        change(it -> ResourceSettings.with(it, vm, "migration-check", "20"));
         change(it ->
                 ResourceSettings.withParameter(
                         it,
@@ -381,7 +475,9 @@ final class JudgedCluster {
         for (Host.Call call : host.calls())
             if (call.call().is(Task.STOP)) health.faulty.add(call.call().resource());
         layout.machines().forEach(this::forgetHistory);
+        health.lastControllerLoss = cluster.now();
         events.dropped(host.name());
+        health.unawaited.addAll(cluster.running().on(host.name()));
         checks.historyLost(host.name());
         health.leaving.remove(host.name());
         cluster.membership().killController(host.name());
@@ -404,8 +500,7 @@ final class JudgedCluster {
 
     private Plan plan(Cib cib, Instant now, int transition) {
         var decision =
-                LiveScheduler.decide(
-                        cib, now, Policy.CONTINUITY, transition, SchedulerCall.FEATURE_SET);
+                LiveScheduler.decide(cib, now, policy, transition, SchedulerCall.FEATURE_SET);
         if (decision.schedule().graph().steps().isEmpty())
             return new Plan(decision.graph(), Optional.empty());
         var found = Invariants.check(cib, now, decision.schedule());
@@ -428,11 +523,24 @@ final class JudgedCluster {
         operations.checkEffects(cluster.now());
         operations.check(call, host, lastCheck);
         events.called(call, host);
+        dependencies.update();
+        dependencies.called(call);
+        delays.called(call);
+        if (call.is(Task.START)) health.unawaited.remove(resource);
         if (call.is(Task.MIGRATE_TO)) checkTarget(resource, host, call.partner().orElseThrow());
-        Optional<Fault> fault = faults.of(call, host);
-        recorder.called(call, host, fault);
+        Optional<Fault> chosen = faults.of(call, host);
+        recorder.called(call, host, chosen);
+        boolean isRefused =
+                call.is(Task.MIGRATE_TO)
+                        && health.incompatible.contains(
+                                new Health.Place(resource, call.partner().orElseThrow()));
+        Optional<Fault> fault =
+                isRefused ? Optional.of(new Fault.Fails(Fault.Done.NOTHING)) : chosen;
         log(() -> Script.nameOf(call, host) + " " + Outcome.of(fault));
         if (fault.isPresent()) health.everFailed.add(resource);
+        if (call.is(Task.MIGRATE_TO)) health.hanging.remove(resource);
+        if (call.is(Task.MIGRATE_TO) && fault.orElse(null) instanceof Fault.Hangs)
+            health.hanging.add(resource);
         // A new DC may repeat a migration whose VM has left. That is no new evidence.
         boolean departs = call.is(Task.MIGRATE_TO) && cluster.running().runs(resource, host);
         if (departs || call.is(Task.START)) health.failedDepartures.remove(resource);
@@ -449,7 +557,7 @@ final class JudgedCluster {
             health.faulty.add(resource);
         else if (call.is(Task.START) && cluster.running().hosts(resource).isEmpty())
             health.faulty.remove(resource);
-        return fault;
+        return health.isSupervised && departs ? fault.or(() -> Optional.of(LONG_MIGRATION)) : fault;
     }
 
     /// Judged by the input of the plan. A host that can't wait any longer may send a VM anywhere.

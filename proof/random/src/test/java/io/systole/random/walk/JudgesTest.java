@@ -98,8 +98,8 @@ class JudgesTest {
     @EnumSource(State.class)
     void onlyRunningOnItsHostIsTrueAtRest(State state) {
         var judge =
-                new StatusJudge(judged.cluster(), judged.layout(), judged.health(), rejected::add);
-
+                new StatusJudge(
+                        judged.cluster(), judged.layout(), judged.health(), _ -> {}, rejected::add);
         judge.checkAtRest("vm", state, List.of(N1));
         judge.checkAtRest("vm", state, List.of(N2));
 

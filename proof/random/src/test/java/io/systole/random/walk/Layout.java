@@ -2,6 +2,7 @@ package io.systole.random.walk;
 
 import io.systole.cib.document.Element;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.function.Predicate;
 
@@ -14,6 +15,8 @@ import java.util.function.Predicate;
 /// @param monitored    primitives with a recurring monitor
 /// @param askedAgain   those with a monitor whose failure gets a second opinion
 /// @param keptOnChange those with `on-change=keep`
+/// @param bound        primitives in a group, or in a colocation with anything but a clone
+/// @param staying      those with `on-drain=stay`
 /// @param blocksOnFailure whether a failed migration counts as a failure of the VM, by `on-fail=block`
 record Layout(
         List<String> resources,
@@ -22,7 +25,11 @@ record Layout(
         List<String> monitored,
         List<String> askedAgain,
         List<String> keptOnChange,
+        List<String> bound,
+        List<String> staying,
         List<Disk> disks,
+        List<Dependency> dependencies,
+        boolean hasUtilization,
         boolean blocksOnFailure) {
 
     /// A cloned resource that a VM uses on its host.
@@ -56,7 +63,16 @@ record Layout(
                         migrates.or(it -> has(it, "monitor-retries", "3"))
                                 .and(Layout::isMonitored)),
                 ids(singles, it -> has(it, "on-change", "keep")),
+                ids(
+                        tops.stream()
+                                .filter(it -> it.is("group") || isColocated(document, it))
+                                .flatMap(it -> all(it, "primitive").stream())
+                                .toList(),
+                        _ -> true),
+                ids(singles, it -> has(it, "on-drain", "stay")),
                 disks,
+                Dependency.in(document),
+                !all(document, "utilization").isEmpty(),
                 all(document, "op").stream()
                         .anyMatch(it -> it.attribute("on-fail", "").equals("block")));
     }
@@ -77,6 +93,13 @@ record Layout(
                 .anyMatch(it ->
                         it.attribute(from, "").equals(clone.id())
                                 && it.attribute(to, "").equals(machine));
+    }
+
+    private static boolean isColocated(Element document, Element resource) {
+        List<String> clones = ids(all(document, "clone"), _ -> true);
+        return all(document, "rsc_colocation").stream()
+                .map(it -> List.of(it.attribute("rsc", ""), it.attribute("with-rsc", "")))
+                .anyMatch(it -> it.contains(resource.id()) && Collections.disjoint(it, clones));
     }
 
     private static boolean isMonitored(Element primitive) {

@@ -1,6 +1,8 @@
 package io.systole.random.walk;
 
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import java.io.IOException;
@@ -9,6 +11,8 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// Plays each [Script] in `src/test/resources/scripts` before the judges of the random walk.
 class ScriptsTest {
@@ -23,6 +27,28 @@ class ScriptsTest {
                     .map(file -> dynamicTest(file.getFileName().toString(), () -> play(file)))
                     .toList();
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    RESTART_AFTER_BOOT          | dependant-restarts-after-a-lost-migration | db has booted anew, but its dependant app has not
+                    RECOVER_BEFORE_MIGRATING    | recovery-comes-before-a-requested-migration | s longer than in an idle cluster
+                    TRY_TARGETS_IN_TURN         | drain-tries-each-target | web could leave its drained host, but stays
+                    AWAIT_SERVICE_IN_BACKGROUND | recovery-does-not-wait-for-a-service | the start of db blocks the cluster
+                    """)
+    void eachJudgeOfWhatMustHappenCatchesAPlantedDefect(
+            String behavior, String script, String finding) throws IOException {
+        var planted =
+                Script.parse(
+                        "without "
+                                + behavior
+                                + "\n"
+                                + Files.readString(SCRIPTS.resolve(script + ".txt")));
+        String message = assertThrows(Finding.class, planted::play).getMessage();
+        assertTrue(message.lines().findFirst().orElseThrow().contains(finding), message);
     }
 
     private static void play(Path file) throws IOException {

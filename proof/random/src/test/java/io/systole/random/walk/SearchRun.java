@@ -97,6 +97,7 @@ final class SearchRun {
             }
             judged.apply(Kind.BOOT_ALL);
             judged.apply(Kind.RECOVER);
+            judged.apply(Kind.EXPECT_DRAINS);
             judged.apply(Kind.EXPECT_SERVICE);
         } catch (Finding finding) {
             // Nothing tells of a guest on a host without its XML, once another fault has erased the
@@ -161,6 +162,12 @@ final class SearchRun {
     private Optional<Fault> outcome(AgentCall call, NodeName host) {
         if (!isExposed || !call.resource().equals(setting.victim()) || call.recurs())
             return Optional.empty();
+        // Its many attempts would make too many runs with all kinds of faults.
+        if (setting.variant() == Setting.Variant.INCOMPATIBLE)
+            return choose(
+                    call.is(Task.MIGRATE_TO) && !call.partner().equals(Optional.of(TARGET))
+                            ? List.of(FAILS)
+                            : List.of());
         if (lacksXml() && host.equals(TARGET)) {
             // The agent ends before anything else can go wrong.
             hasCallBegun = true;
@@ -180,6 +187,7 @@ final class SearchRun {
     }
 
     private List<Event> events() {
+        if (setting.variant() == Setting.Variant.INCOMPATIBLE) return List.of();
         var events = new ArrayList<Event>();
         List<Host> up = cluster.hosts().stream().filter(Host::isUp).toList();
         for (Host host : up)
@@ -198,6 +206,8 @@ final class SearchRun {
         if (cluster.running().host(setting.victim()).isPresent())
             events.add(Event.of(Kind.CRASH, setting.victim()));
         events.add(Event.of(Kind.CLEAN_UP, setting.victim()));
+        if (setting.variant() == Setting.Variant.SUPERVISED && !setting.victim().equals("db"))
+            events.add(Event.of(Kind.CRASH, "db"));
         if (setting.facts() == Setting.Facts.STALE && !judged.health().hasStaleFacts)
             events.add(Event.of(Kind.FREEZE_FACTS, TARGET));
         if (judged.abortable(setting.victim()).isPresent())

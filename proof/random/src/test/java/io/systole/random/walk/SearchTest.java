@@ -41,8 +41,14 @@ class SearchTest {
         assertTrue(runs > counts.size() && runs > 0, "no fault was tried");
     }
 
+    /// Supervised migrations cost ten times as much, so they get one fault less.
     private Search.Count search(Setting setting, int depth) {
-        Search.Count count = new Search(setting, depth, findings).run();
+        Search.Count count =
+                new Search(
+                                setting,
+                                setting.variant() == Variant.SUPERVISED ? depth - 1 : depth,
+                                findings)
+                        .run();
         if (depth > 2 || count.undetectable() > 0) System.out.println(setting + ": " + count);
         return count;
     }
@@ -70,9 +76,12 @@ class SearchTest {
             for (String victim : List.of("app", "web"))
                 settings.add(new Setting(hosts, request, Variant.PLAIN, victim, facts));
             for (Variant variant : Variant.values())
-                if (variant != Variant.PLAIN)
+                if (variant != Variant.PLAIN && variant != Variant.INCOMPATIBLE)
                     settings.add(new Setting(hosts, request, variant, "db", facts));
         }
+        for (String victim : Setting.MACHINES)
+            settings.add(new Setting(3, Request.MIGRATE, Variant.SUPERVISED, victim, facts));
+        settings.add(new Setting(3, Request.DRAIN, Variant.INCOMPATIBLE, "web", facts));
         // Only this request leaves the DC out of the migration.
         settings.add(new Setting(3, Request.MIGRATE, Variant.OTHER_DC, "db", facts));
         return settings;

@@ -33,7 +33,11 @@ record Setting(int hosts, Request request, Variant variant, String victim, Facts
         /// The victim's XML is missing on n2.
         NO_XML,
         /// The same, and the operator forces it there.
-        NO_XML_FORCED
+        NO_XML_FORCED,
+        /// Migrations take ten minutes, and `systoled` supervises them. `db` has a check, and `app` runs on the last host.
+        SUPERVISED,
+        /// The VMs prefer n2 to n3, but each migration of the victim to n2 fails.
+        INCOMPATIBLE
     }
 
     /// What the hosts report to the scheduler.
@@ -55,7 +59,8 @@ record Setting(int hosts, Request request, Variant variant, String victim, Facts
                 switch (request) {
                     case DRAIN -> Event.of(Kind.DRAIN, "n1");
                     case SHUTDOWN -> Event.of(Kind.SHUT_DOWN, "n1");
-                    case MIGRATE -> Event.of(Kind.MIGRATE, victim, "n2");
+                    case MIGRATE ->
+                            Event.of(Kind.MIGRATE, victim, home(victim).equals("n2") ? "n1" : "n2");
                 };
         var events = new ArrayList<Event>();
         if (facts != Facts.MISSING)
@@ -63,6 +68,14 @@ record Setting(int hosts, Request request, Variant variant, String victim, Facts
         if (lacksXml()) events.add(Event.of(Kind.REMOVE_XML, victim, "n2"));
         if (lacksXml() && facts != Facts.MISSING) events.add(Event.of(Kind.WAIT, 1000));
         if (variant == Variant.NO_XML_FORCED) events.add(Event.of(Kind.FORCE, victim));
+        if (variant == Variant.SUPERVISED)
+            events.addAll(
+                    List.of(
+                            Event.of(Kind.SUPERVISE),
+                            Event.of(Kind.CHECK, "db", "packaged"),
+                            Event.of(Kind.BREAK_SERVICE, "db"),
+                            Event.of(Kind.WAIT, 60_000)));
+        if (variant == Variant.INCOMPATIBLE) events.add(Event.of(Kind.INCOMPATIBLE, victim, "n2"));
         events.add(asked);
         return events;
     }
@@ -118,7 +131,9 @@ record Setting(int hosts, Request request, Variant variant, String victim, Facts
                             ON_FAIL_BLOCK,
                             OTHER_DC,
                             NO_XML,
-                            NO_XML_FORCED ->
+                            NO_XML_FORCED,
+                            SUPERVISED,
+                            INCOMPATIBLE ->
                             "--persistent";
                 };
         return """
@@ -143,9 +158,20 @@ record Setting(int hosts, Request request, Variant variant, String victim, Facts
         return """
         <rsc_order id="%1$s-after-storage" first="storage" then="%1$s"/>
         <rsc_colocation id="%1$s-with-storage" rsc="%1$s" with-rsc="storage" score="INFINITY"/>
-        <rsc_location id="%1$s-home" rsc="%1$s" node="n1" score="50" resource-discovery="%2$s"/>
+        <rsc_location id="%1$s-home" rsc="%1$s" node="%3$s" score="50" resource-discovery="%2$s"/>
         """
-                .formatted(name, variant == Variant.NO_DISCOVERY ? "never" : "always");
+                        .formatted(
+                                name,
+                                variant == Variant.NO_DISCOVERY ? "never" : "always",
+                                home(name))
+                + (variant == Variant.INCOMPATIBLE
+                        ? "<rsc_location id='%s-second' rsc='%<s' node='n2' score='10'/>"
+                                .formatted(name)
+                        : "");
+    }
+
+    private String home(String name) {
+        return variant == Variant.SUPERVISED && name.equals("app") ? "n" + hosts : "n1";
     }
 
     @Override

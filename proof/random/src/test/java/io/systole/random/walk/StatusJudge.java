@@ -29,9 +29,17 @@ final class StatusJudge {
     private final RehearsedCluster cluster;
     private final Layout layout;
     private final Health health;
+    private final Consumer<Duration> pass;
     private final Consumer<String> broken;
 
-    StatusJudge(RehearsedCluster cluster, Layout layout, Health health, Consumer<String> broken) {
+    /// @param pass lets time go by
+    StatusJudge(
+            RehearsedCluster cluster,
+            Layout layout,
+            Health health,
+            Consumer<Duration> pass,
+            Consumer<String> broken) {
+        this.pass = pass;
         this.cluster = cluster;
         this.layout = layout;
         this.health = health;
@@ -195,13 +203,19 @@ final class StatusJudge {
 
     void recover() {
         int before = cluster.transitions();
-        for (int minute = 0; minute < RECOVERY.toMinutes(); minute++) {
-            cluster.runTo(cluster.now().plus(Duration.ofMinutes(1)));
+        for (int minute = 0; minute < RECOVERY.toMinutes() || isMigratingLong(); minute++) {
+            pass.accept(Duration.ofMinutes(1));
             if (cluster.transitions() - before > MOST_TRANSITIONS)
                 broken.accept("the cluster does not come to rest");
         }
         if (cluster.transitions() - before > MOST_TRANSITIONS / 4 && !cluster.isIdle())
             broken.accept("the cluster does not come to rest");
+    }
+
+    private boolean isMigratingLong() {
+        return health.isSupervised
+                && !cluster.migrations().isEmpty()
+                && health.incompatible.isEmpty();
     }
 
     private int interruptions(String resource) {

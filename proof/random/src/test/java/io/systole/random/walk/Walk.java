@@ -32,6 +32,9 @@ final class Walk {
     /// A host joins in one of so many steps during a migration away from the DC.
     private static final int JOINS = 8;
 
+    /// Something fails in one of so many seconds of a long migration.
+    private static final int FAILURES_IN_MIGRATIONS = 500;
+
     /// How often agents fail.
     private enum AgentFaults {
         /// Only resources crash and hosts are lost.
@@ -87,6 +90,10 @@ final class Walk {
         layout = judged.layout();
         defects = Optional.of(new Random(seed + 1)).filter(_ -> seed % 3 == 0);
         if (defects.isPresent()) judged.apply(Kind.REPORT_FACTS, 0);
+        if (seed % 7 < 3) judged.apply(Kind.SUPERVISE);
+        if (seed % 11 < 2 && cluster.hosts().size() > 2)
+            judged.apply(
+                    Kind.INCOMPATIBLE, layout.machines().getLast(), one(cluster.hosts()).name());
         services = Optional.of(new Random(seed + 2)).filter(_ -> seed % 5 < 2);
         services.ifPresent(choices -> {
             for (String vm : layout.machines())
@@ -94,6 +101,8 @@ final class Walk {
                         Kind.CHECK,
                         vm,
                         List.of("packaged", "guest", "own").get(choices.nextInt(3)));
+            if (choices.nextInt(3) == 0)
+                judged.apply(Kind.BREAK_SERVICE, layout.machines().getFirst());
         });
     }
 
@@ -115,6 +124,8 @@ final class Walk {
                 case BUSY -> {
                     if (judged.isSwitchedOff()) judged.apply(Kind.BOOT_ALL);
                     else if (cluster.transitions() > 3 && random.nextInt(400) == 0) event();
+                    else if (isMigratingLong() && random.nextInt(FAILURES_IN_MIGRATIONS) == 0)
+                        failure();
                     else if (isLeavingDc() && joins.nextInt(JOINS) == 0) join();
                 }
                 case FOLLOWED_UP -> {}
@@ -136,6 +147,7 @@ final class Walk {
         missingDefinitions.forEach((vm, host) -> judged.apply(Kind.RESTORE_XML, vm, host));
         if (samples.nextBoolean()) judged.apply(Kind.BOOT_ALL);
         judged.apply(Kind.RECOVER);
+        judged.apply(Kind.EXPECT_DRAINS);
         List<NodeName> mayLose = judged.status().mayLose();
         List<Host> hosts = cluster.hosts();
         if (mayLose.isEmpty())
@@ -177,6 +189,12 @@ final class Walk {
     private void event() {
         Host host = one(cluster.hosts());
         NodeName name = host.name();
+        if (!judged.health().incompatible.isEmpty() && random.nextInt(4) == 0) {
+            cluster.running()
+                    .host(layout.machines().getLast())
+                    .ifPresent(it -> judged.apply(Kind.DRAIN, it));
+            return;
+        }
         boolean mayGo = host.isUp() && cluster.hosts().stream().filter(Host::isUp).count() > 1;
         switch (random.nextInt(23)) {
             case 0, 1, 2 -> judged.apply(Kind.DRAIN, name);
@@ -215,6 +233,17 @@ final class Walk {
             missingDefinitions.put(vm, host);
             judged.apply(Kind.REMOVE_XML, vm, host);
         }
+    }
+
+    private boolean isMigratingLong() {
+        return judged.health().isSupervised && !cluster.migrations().isEmpty();
+    }
+
+    private void failure() {
+        Host host = one(cluster.hosts());
+        if (random.nextInt(3) == 0) judged.apply(Kind.CRASH, one(layout.singles()));
+        else if (host.isUp() && cluster.hosts().stream().filter(Host::isUp).count() > 1)
+            judged.apply(Kind.LOSE_POWER, host.name());
     }
 
     private boolean isLeavingDc() {

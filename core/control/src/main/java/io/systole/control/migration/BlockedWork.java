@@ -1,0 +1,120 @@
+package io.systole.control.migration;
+
+import io.systole.cib.status.MigrationReport;
+import io.systole.cib.status.OperationHistories;
+import io.systole.cib.status.RecordedMigration;
+import io.systole.control.edit.ActiveOnHost;
+import io.systole.control.edit.CibDocument;
+import io.systole.control.view.Snapshot;
+import io.systole.model.InstanceName;
+import io.systole.model.NodeName;
+import io.systole.model.Task;
+import io.systole.scheduler.Schedule;
+import io.systole.scheduler.migrationhistory.UrgentWork;
+import io.systole.transition.Step;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/// Follows the [UrgentWork] that a running migration keeps the controller from beginning.
+final class BlockedWork {
+    private final Snapshot before;
+
+    /// What has been due ever since the migration began, and so may be part of its transition.
+    private final Set<UrgentWork> planned;
+
+    private Snapshot now;
+    private List<Schedule.DueWork> due = List.of();
+
+    /// @param before the cluster just before the migration began
+    BlockedWork(Snapshot before) {
+        this.before = before;
+        this.now = before;
+        this.planned = plannedIn(before);
+    }
+
+    void update(Snapshot changed) {
+        now = changed;
+        due = now.schedule().urgentWork().stream().filter(it -> isWorthAnAbort(it.work())).toList();
+        planned.retainAll(plannedIn(now));
+    }
+
+    /// What has become due since the migration began.
+    List<UrgentWork> unplanned() {
+        return due.stream()
+                .map(Schedule.DueWork::work)
+                .filter(it -> !planned.contains(it))
+                .toList();
+    }
+
+    /// The recoveries that could begin while nothing but migrations runs. If that lasts, their transition has been aborted. One that
+    /// needs a migration does not count, unless a fencing has come in between.
+    List<UrgentWork> stalled() {
+        if (due.isEmpty()
+                || !due.stream().allMatch(it -> it.work() instanceof UrgentWork.Recovery)
+                || isOtherOperationPending()) return List.of();
+        boolean wasFencing =
+                before.schedule().urgentWork().stream()
+                        .anyMatch(it -> it.work() instanceof UrgentWork.Fencing);
+        return due.stream()
+                .filter(it -> wasFencing || !it.followsMigration())
+                .map(Schedule.DueWork::work)
+                .toList();
+    }
+
+    private boolean isWorthAnAbort(UrgentWork work) {
+        return switch (work) {
+            case UrgentWork.Fencing _, UrgentWork.Shutdown _, UrgentWork.RepeatedMonitor _ -> true;
+            case UrgentWork.Recovery(var resource) -> !isByOperator(resource);
+            case UrgentWork.Probes(var resource) -> isProbablyDead(resource);
+        };
+    }
+
+    /// An operator has just added or enabled it. Or it only seems to be down, after a clean-up.
+    private boolean isByOperator(String resource) {
+        var histories = OperationHistories.of(now.document());
+        return before.observe().primitives().stream()
+                .filter(it -> it.id().equals(resource))
+                .allMatch(it ->
+                        it.disabled()
+                                || it.nodes().stream()
+                                        .anyMatch(host ->
+                                                CibDocument.isOnline(now.document(), host)
+                                                        && histories.isUnknownOn(
+                                                                host.value(), resource)));
+    }
+
+    /// Most VMs keep running when their migration fails.
+    private boolean isProbablyDead(String vm) {
+        var reports = MigrationReport.all(now.document());
+        return OperationHistories.of(now.document()).migrations(vm).stream()
+                .filter(RecordedMigration::hasFailed)
+                .anyMatch(it ->
+                        !it.isDeparture()
+                                || (reports.get(it.transitionKey())
+                                                instanceof MigrationReport.Failed failed
+                                        && failed.isGuestGone()));
+    }
+
+    private static Set<UrgentWork> plannedIn(Snapshot cluster) {
+        var planned = new HashSet<UrgentWork>();
+        cluster.schedule().urgentWork().forEach(it -> planned.add(it.work()));
+        for (Step step : cluster.schedule().graph().steps())
+            if (step.kind() == Step.Kind.RESOURCE
+                    && (step.operation().equals(Task.START)
+                            || step.operation().equals(Task.PROMOTE)))
+                planned.add(
+                        new UrgentWork.Recovery(
+                                InstanceName.base(step.resource().orElseThrow().id())));
+        return planned;
+    }
+
+    private boolean isOtherOperationPending() {
+        var histories = OperationHistories.of(now.document());
+        return histories.nodes().stream()
+                .filter(host -> CibDocument.isOnline(now.document(), new NodeName(host)))
+                .flatMap(host -> histories.on(host).values().stream())
+                .flatMap(List::stream)
+                .anyMatch(it -> ActiveOnHost.isPending(it) && !it.task().equals(Task.MIGRATE_TO));
+    }
+}

@@ -1,0 +1,35 @@
+package io.systole.scheduler.migrationhistory;
+
+import io.systole.model.NodeName;
+import io.systole.scheduler.inventory.Node;
+import io.systole.scheduler.inventory.Primitive;
+import java.time.Instant;
+import java.util.Optional;
+
+/// A VM has been started, and the check of its service has not passed yet.
+///
+/// The script `check-guest` keeps a transient attribute of the VM's host for that long. Its value is `until` in epoch seconds.
+///
+/// @param until when the dependants start even without the service
+public record ServiceWait(String resource, NodeName host, Instant until) {
+    /// The meta-attribute of a start that lets the script end at once, and repeat the check in the background.
+    public static final String META = "service-wait";
+
+    public static String attribute(String resource) {
+        return "#systole-starting-" + resource;
+    }
+
+    /// @param host on which the VM runs
+    public static Optional<ServiceWait> of(Primitive vm, Node host, Instant now) {
+        return host.attribute(attribute(vm.id()))
+                .filter(it -> it.matches("\\d{1,12}"))
+                .map(it -> Instant.ofEpochSecond(Long.parseLong(it)))
+                .filter(now::isBefore)
+                .map(until -> new ServiceWait(vm.id(), host.name(), until));
+    }
+
+    /// `the service of db, until 2026-01-05T08:02:00Z at the latest`
+    public String describe() {
+        return "the service of %s, until %s at the latest".formatted(resource, until);
+    }
+}

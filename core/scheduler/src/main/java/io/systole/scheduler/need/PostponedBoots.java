@@ -1,0 +1,59 @@
+package io.systole.scheduler.need;
+
+import io.systole.scheduler.inventory.Clone;
+import io.systole.scheduler.inventory.Primitive;
+import io.systole.scheduler.inventory.Resource;
+import io.systole.scheduler.migrationhistory.MigrationState;
+import io.systole.scheduler.situation.Activity;
+import io.systole.scheduler.situation.Situation;
+import java.util.ArrayDeque;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/// Finds the resources that must not boot in this transition, because their dependants can't be stopped first:
+///
+/// - A dependant migrates, or is being looked for. That ends by itself; no boot waits for one that only an operator can release.
+/// - The resource is still being probed. After a clean-up it only seems to be down, and no VM is stopped for that.
+public final class PostponedBoots {
+    private PostponedBoots() {}
+
+    /// @param isProbed whether the plan has a probe of the resource
+    /// @param isStopped whether the plan stops it anyway
+    public static Set<Primitive> of(
+            Situation situation,
+            Needs needs,
+            Predicate<Primitive> isProbed,
+            Predicate<Primitive> isStopped) {
+        var postponed = new HashSet<Primitive>();
+        var unsettled = new ArrayDeque<Primitive>();
+        for (Resource resource : situation.inventory().all()) {
+            if (!(resource instanceof Primitive user) || !situation.of(user).isActive()) continue;
+            if (isUnsettled(situation.of(user))) unsettled.add(user);
+            if (!user.isMigratable() || situation.of(user).failed()) continue;
+            for (Need need : needs.of(user))
+                if (need.restartsAfterBoot()
+                        && need.down(situation).stream().anyMatch(isProbed)
+                        && !isStopped.test(user)) postponed.addAll(need.down(situation));
+        }
+        var seen = new HashSet<>(unsettled);
+        while (!unsettled.isEmpty())
+            for (Need need : needs.of(unsettled.poll())) {
+                if (!need.restartsAfterBoot()) continue;
+                postponed.addAll(
+                        need.resource() instanceof Clone
+                                ? need.down(situation)
+                                : need.resource().primitives());
+                for (Primitive part : need.resource().primitives())
+                    if (situation.of(part).isActive() && seen.add(part)) unsettled.add(part);
+            }
+        return postponed;
+    }
+
+    private static boolean isUnsettled(Activity activity) {
+        MigrationState state = activity.migration();
+        return activity.managed()
+                && !activity.failed()
+                && (state.route().isPresent() || (state.isInDoubt() && !state.isOutOfSight()));
+    }
+}

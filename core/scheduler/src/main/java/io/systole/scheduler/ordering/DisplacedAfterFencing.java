@@ -1,0 +1,29 @@
+package io.systole.scheduler.ordering;
+
+import io.systole.model.Task;
+import io.systole.scheduler.inventory.Primitive;
+import io.systole.scheduler.plan.ActionPlan;
+import io.systole.scheduler.plan.PlanPaths;
+import io.systole.scheduler.plan.PlannedAction;
+import java.util.function.Predicate;
+
+/// Stops a resource that gives way to another only after the fencing, which that other one has to wait for. If the fencing fails, the
+/// stop would have been in vain.
+public final class DisplacedAfterFencing {
+    private DisplacedAfterFencing() {}
+
+    /// @param isDisplaced also true for what stops with a displaced resource
+    public static ActionPlan order(ActionPlan plan, Predicate<Primitive> isDisplaced) {
+        var fencings = plan.chosen().stream().filter(PlannedAction::isFencing).toList();
+        if (fencings.isEmpty()) return plan;
+        var paths = new PlanPaths(plan);
+        var before = paths.upTo(fencings);
+        return plan.withOrders(
+                fencings,
+                paths.chosen(it ->
+                        it.is(Task.STOP)
+                                && !it.isPseudo()
+                                && !before.contains(it)
+                                && it.primitive().filter(isDisplaced).isPresent()));
+    }
+}

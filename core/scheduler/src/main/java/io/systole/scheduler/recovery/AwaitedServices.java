@@ -1,0 +1,116 @@
+package io.systole.scheduler.recovery;
+
+import io.systole.model.Task;
+import io.systole.scheduler.inventory.Node;
+import io.systole.scheduler.inventory.Resource;
+import io.systole.scheduler.migrationhistory.Health;
+import io.systole.scheduler.migrationhistory.ServiceWait;
+import io.systole.scheduler.ordering.Recoveries;
+import io.systole.scheduler.plan.Action;
+import io.systole.scheduler.plan.ActionPlan;
+import io.systole.scheduler.plan.PlanPaths;
+import io.systole.scheduler.plan.PlannedAction;
+import io.systole.scheduler.plan.PlannedInput;
+import io.systole.scheduler.situation.Situation;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/// The actions of a plan that wait for the service in a VM.
+///
+/// The controller decides nothing while an operation runs. So the start of a VM with a check ends at once, and leaves a
+/// [ServiceWait]. What is ordered after that start is left out of the controller's graph until the wait is over.
+public final class AwaitedServices {
+    private final ActionPlan plan;
+    private final Situation situation;
+    private final Set<PlannedAction> waiting = new LinkedHashSet<>();
+    private final Map<String, ServiceWait> waits = new LinkedHashMap<>();
+
+    public AwaitedServices(ActionPlan plan, Situation situation) {
+        this.plan = plan;
+        this.situation = situation;
+        var starts =
+                plan.chosen().stream()
+                        .filter(it -> it.meta().containsKey(ServiceWait.META))
+                        .toList();
+        var booting =
+                situation.inventory().all().stream()
+                        .filter(it -> situation.of(it).health().serviceWait().isPresent())
+                        .toList();
+        if ((starts.isEmpty() && booting.isEmpty()) || plan.chosen().isEmpty()) return;
+        var paths = new PlanPaths(plan);
+        var followers = followers(plan);
+        for (Resource vm : booting) {
+            ServiceWait wait = situation.of(vm).health().serviceWait().orElseThrow();
+            for (PlannedAction action : paths.from(waitingFor(vm, followers))) {
+                waiting.add(action);
+                if (Recoveries.bringsUp(action) || action.is(Task.MIGRATE_TO))
+                    waits.putIfAbsent(action.primitive().orElseThrow().baseId(), wait);
+            }
+        }
+        for (PlannedAction start : starts)
+            for (PlannedAction action : paths.from(List.of(start)))
+                if (!action.isOfSameResourceAs(start)) waiting.add(action);
+    }
+
+    /// Lets the starts of VMs with a check end without waiting for the service.
+    public static void markStarts(List<Action> chosen) {
+        for (Action action : chosen)
+            if (action.is(Task.START)
+                    && !action.isPseudo()
+                    && action.primitive()
+                            .filter(it -> it.meta(Health.CHECK).isPresent())
+                            .isPresent()) action.setMeta(ServiceWait.META, "background");
+    }
+
+    /// What can't begin in this transition.
+    public Set<PlannedAction> actions() {
+        return Collections.unmodifiableSet(waiting);
+    }
+
+    /// The resources whose start or migration waits for a VM that is booting now.
+    public Map<String, ServiceWait> waits() {
+        return Collections.unmodifiableMap(waits);
+    }
+
+    /// The starts that are ordered after the VM's, and its own migration, which would end the check.
+    private List<PlannedAction> waitingFor(
+            Resource vm, Map<PlannedAction, List<PlannedAction>> followers) {
+        var found = new ArrayList<PlannedAction>();
+        var open = new ArrayDeque<PlannedAction>();
+        for (PlannedAction action : plan.of(vm)) {
+            if (action.is(Task.START)) open.add(action);
+            if (action.is(Task.MIGRATE_TO) && !hasDeadline(action.node().orElseThrow()))
+                found.add(action);
+        }
+        var seen = new HashSet<>(open);
+        while (!open.isEmpty())
+            for (PlannedAction next : followers.getOrDefault(open.poll(), List.of()))
+                if (Recoveries.bringsUp(next)) found.add(next);
+                else if (next.isPseudo() && next.primitive().isEmpty() && seen.add(next))
+                    open.add(next);
+        found.retainAll(new HashSet<>(plan.chosen()));
+        return found;
+    }
+
+    private boolean hasDeadline(Node host) {
+        return situation.of(host).shuttingDown() || situation.of(host).unclean();
+    }
+
+    /// Also by the orders that are not in the graph, because their first action is not due.
+    private static Map<PlannedAction, List<PlannedAction>> followers(ActionPlan plan) {
+        var followers = new HashMap<PlannedAction, List<PlannedAction>>();
+        for (PlannedAction action : plan.actions())
+            for (PlannedInput input : plan.inputs(action))
+                if (!input.isDisabled())
+                    followers.computeIfAbsent(input.action(), _ -> new ArrayList<>(2)).add(action);
+        return followers;
+    }
+}

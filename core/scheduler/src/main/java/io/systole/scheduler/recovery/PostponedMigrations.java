@@ -1,0 +1,142 @@
+package io.systole.scheduler.recovery;
+
+import io.systole.model.Task;
+import io.systole.scheduler.inventory.Node;
+import io.systole.scheduler.inventory.Primitive;
+import io.systole.scheduler.migrationhistory.UrgentWork;
+import io.systole.scheduler.outage.ImpactAnalysis;
+import io.systole.scheduler.placement.Hold;
+import io.systole.scheduler.placement.HoldReason;
+import io.systole.scheduler.plan.PlannedAction;
+import io.systole.scheduler.situation.Situation;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/// Leaves voluntary migrations for a later transition while there is [UrgentWork], or a VM that is down may need their room.
+///
+/// An order within the plan would not do. A recovery often takes several transitions, and the next one begins only when the last
+/// migration has ended.
+public final class PostponedMigrations {
+    /// For how long after the last migration a drain or a request waits for work that may never end.
+    private static final Duration PATIENCE = Duration.ofMinutes(2);
+
+    private final ImpactAnalysis analysis;
+    private final Situation situation;
+    private final UrgentActions urgent;
+    private final List<Primitive> migrating;
+
+    public PostponedMigrations(ImpactAnalysis analysis, UrgentActions urgent) {
+        this.analysis = analysis;
+        this.situation = analysis.situation();
+        this.urgent = urgent;
+        this.migrating = analysis.migrating().stream().filter(this::canWait).toList();
+    }
+
+    /// The holds to try: for all voluntary migrations, then only for those that no urgent work waits for.
+    public List<List<Hold>> forUrgentWork() {
+        if (urgent.works().isEmpty()) return List.of();
+        Optional<UrgentWork> any = urgent.first(Set.of());
+        Optional<UrgentWork> finite =
+                wasMigratingLately() ? any : urgent.first(urgent.possiblyEndless());
+        Function<Primitive, Optional<UrgentWork>> work = vm -> isRequested(vm) ? finite : any;
+        Set<PlannedAction> needed = urgent.withInputs();
+        var unneeded =
+                migrating.stream()
+                        .filter(vm ->
+                                analysis.chosen(vm).stream()
+                                        .noneMatch(it ->
+                                                it.is(Task.MIGRATE_TO) && needed.contains(it)));
+        return Stream.of(holds(withQueued(), work), holds(unneeded, work))
+                .filter(it -> !it.isEmpty())
+                .distinct()
+                .toList();
+    }
+
+    /// The holds that leave the room of all voluntary migrations to a VM which is down and has no node, if there is one.
+    public Optional<List<Hold>> forRoom(List<Primitive> losses) {
+        return losses.stream()
+                .filter(it -> analysis.assignment().node(it).isEmpty() && !migrating.isEmpty())
+                .findFirst()
+                .map(down ->
+                        holds(
+                                withQueued(),
+                                _ -> Optional.of(new UrgentWork.Recovery(down.baseId()))));
+    }
+
+    /// A repeated monitor takes only seconds, so even a shutdown waits for it.
+    public boolean delaysShutdown() {
+        var others =
+                urgent.works().values().stream()
+                        .filter(it -> !(it instanceof UrgentWork.Shutdown))
+                        .toList();
+        return !others.isEmpty()
+                && others.stream().allMatch(UrgentWork.RepeatedMonitor.class::isInstance);
+    }
+
+    /// Also the other VMs on drained hosts, which would take the room that has become free.
+    private Stream<Primitive> withQueued() {
+        var queued =
+                migrating.stream()
+                        .map(this::source)
+                        .distinct()
+                        .filter(it -> situation.of(it).isDrained())
+                        .flatMap(it -> situation.runningOn(it).stream())
+                        .filter(it -> it.isMigratable() && !analysis.interrupts(it) && canWait(it));
+        return Stream.concat(migrating.stream(), queued).distinct();
+    }
+
+    private List<Hold> holds(
+            Stream<Primitive> vms, Function<Primitive, Optional<UrgentWork>> work) {
+        return vms.flatMap(vm ->
+                        work
+                                .apply(vm)
+                                .map(it ->
+                                        new Hold(
+                                                vm,
+                                                source(vm),
+                                                Hold.Strength.KEEP_NODE,
+                                                new HoldReason.GivesWay(it)))
+                                .stream())
+                .toList();
+    }
+
+    private Node source(Primitive vm) {
+        return situation.currentNode(vm).orElseThrow();
+    }
+
+    private boolean canWait(Primitive vm) {
+        var activity = situation.of(vm);
+        var source = situation.of(source(vm));
+        return !vm.isConnection()
+                && activity.managed()
+                && activity.requiredNode().isEmpty()
+                && activity.migration().route().isEmpty()
+                && !source.unclean()
+                && (!source.shuttingDown() || delaysShutdown());
+    }
+
+    /// By a drain, a ban or a pin. Nobody waits for any other move.
+    private boolean isRequested(Primitive vm) {
+        var assignment = analysis.assignment();
+        return situation.of(source(vm)).isDrained()
+                || vm.lineage().stream()
+                        .map(assignment::initialScores)
+                        .anyMatch(scores ->
+                                scores.of(source(vm)).isNegative()
+                                        || assignment
+                                                .node(vm)
+                                                .filter(it -> scores.of(it).isInfinity())
+                                                .isPresent());
+    }
+
+    private boolean wasMigratingLately() {
+        long since = situation.now().minus(PATIENCE).getEpochSecond();
+        return situation.histories().stream()
+                .flatMap(it -> it.entries().stream())
+                .anyMatch(it -> it.task().isMigration() && it.end() > since);
+    }
+}

@@ -1,0 +1,140 @@
+package io.systole.scheduler.recovery;
+
+import io.systole.model.StepNumber.Note.SecondOpinion;
+import io.systole.model.Task;
+import io.systole.scheduler.inventory.Primitive;
+import io.systole.scheduler.migrationhistory.MigrationState;
+import io.systole.scheduler.migrationhistory.UrgentWork;
+import io.systole.scheduler.ordering.Recoveries;
+import io.systole.scheduler.outage.ImpactAnalysis;
+import io.systole.scheduler.plan.ActionPlan;
+import io.systole.scheduler.plan.PlanPaths;
+import io.systole.scheduler.plan.PlannedAction;
+import io.systole.scheduler.situation.Situation;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/// The actions of a plan that are [UrgentWork].
+public final class UrgentActions {
+    /// A resource with more failures may fail in each transition. A failed start counts as INFINITY by default.
+    private static final int MAX_FAILURES = 3;
+
+    private final Situation situation;
+    private final PlanPaths paths;
+    private final Map<PlannedAction, UrgentWork> works = new LinkedHashMap<>();
+
+    /// Recoveries of failed clone instances while others serve.
+    private final Set<PlannedAction> ofSpareInstances = new HashSet<>();
+
+    /// @param planned  all actions that were chosen
+    /// @param possible those that can begin in this transition
+    public UrgentActions(ImpactAnalysis planned, ActionPlan possible) {
+        situation = planned.situation();
+        paths = new PlanPaths(planned.plan());
+        for (PlannedAction action : possible.chosen())
+            if (action.isFencing())
+                works.put(
+                        action, new UrgentWork.Fencing(action.node().orElseThrow().name().value()));
+        addRecoveries(possible);
+        for (PlannedAction action : possible.chosen())
+            if (action.is(Task.MONITOR)) question(action).ifPresent(it -> works.put(action, it));
+            else if (action.is(Task.SHUTDOWN))
+                works.put(
+                        action,
+                        new UrgentWork.Shutdown(action.node().orElseThrow().name().value()));
+    }
+
+    /// Also those that are left out only until a half-done migration has ended.
+    private void addRecoveries(ActionPlan possible) {
+        Set<PlannedAction> recoveries = Recoveries.in(paths, situation);
+        for (PlannedAction action : paths.chosen(Recoveries::bringsUp))
+            if (situation.of(action.primitive().orElseThrow()).failed() && recoveries.add(action))
+                ofSpareInstances.add(action);
+        if (recoveries.isEmpty()) return;
+        var chosen = new HashSet<>(possible.chosen());
+        boolean isAnyUnderWay =
+                possible.chosen().stream()
+                        .anyMatch(it ->
+                                it.is(Task.MIGRATE_FROM)
+                                        && situation
+                                                .of(it.primitive().orElseThrow())
+                                                .migration()
+                                                .route()
+                                                .isPresent());
+        for (PlannedAction action : recoveries) {
+            Primitive resource = action.primitive().orElseThrow();
+            if (chosen.contains(action) || (isAnyUnderWay && situation.of(resource).failed()))
+                works.put(action, new UrgentWork.Recovery(resource.baseId()));
+        }
+    }
+
+    private Optional<UrgentWork> question(PlannedAction monitor) {
+        Primitive resource = monitor.primitive().orElse(null);
+        if (resource == null || resource.isFenceDevice()) return Optional.empty();
+        String code = monitor.meta().get(SecondOpinion.META);
+        if (code != null && SecondOpinion.of(Integer.parseInt(code)).question() > 0)
+            return Optional.of(new UrgentWork.RepeatedMonitor(resource.baseId()));
+        return monitor.intervalMillis() == 0
+                        && situation.of(resource).migration() instanceof MigrationState.Uncertain it
+                        && it.toProbe().stream().anyMatch(monitor::isOn)
+                ? Optional.of(new UrgentWork.Probes(resource.baseId()))
+                : Optional.empty();
+    }
+
+    /// Fencings come first, then recoveries.
+    public Map<PlannedAction, UrgentWork> works() {
+        return Collections.unmodifiableMap(works);
+    }
+
+    /// The most urgent work that is worth leaving a migration for later.
+    Optional<UrgentWork> first(Set<PlannedAction> except) {
+        return works.entrySet().stream()
+                .filter(it ->
+                        !except.contains(it.getKey()) && !ofSpareInstances.contains(it.getKey()))
+                .map(Map.Entry::getValue)
+                .min(Comparator.comparing(it -> it instanceof UrgentWork.Shutdown));
+    }
+
+    /// Whether it has all the work of another plan.
+    public boolean includes(UrgentActions other) {
+        return new HashSet<>(works.values()).containsAll(other.works.values());
+    }
+
+    /// The actions that wait for a migration.
+    public Set<PlannedAction> afterMigrations() {
+        return paths.from(paths.chosen(it -> it.is(Task.MIGRATE_TO)));
+    }
+
+    /// The urgent actions, those of failed resources, and all that they wait for.
+    Set<PlannedAction> withInputs() {
+        return paths.upTo(
+                paths.chosen(it ->
+                        works.containsKey(it)
+                                || it.primitive()
+                                        .filter(own -> situation.of(own).failed())
+                                        .isPresent()));
+    }
+
+    /// The actions that may be due in each transition, and those that wait for them. The CIB doesn't show whether a fencing keeps failing.
+    Set<PlannedAction> possiblyEndless() {
+        return paths.from(
+                paths.chosen(it ->
+                        it.isFencing()
+                                || (works.containsKey(it)
+                                        && it.primitive()
+                                                .filter(own -> failures(own) > MAX_FAILURES)
+                                                .isPresent())));
+    }
+
+    private long failures(Primitive resource) {
+        return situation.inventory().nodes().stream()
+                .filter(situation::hasFailCounts)
+                .mapToLong(node -> situation.ownFailCount(resource, node))
+                .sum();
+    }
+}
