@@ -14,6 +14,7 @@ import io.systole.hosts.cluster.ClusterSetup;
 import io.systole.hosts.cluster.Operation;
 import io.systole.hosts.cluster.RealHosts;
 import io.systole.hosts.cluster.ServiceWatch;
+import io.systole.hosts.cluster.SlowMigration;
 import io.systole.hosts.machine.Host;
 import io.systole.hosts.operator.Systoled;
 import java.time.Duration;
@@ -26,19 +27,6 @@ import org.junit.jupiter.api.Test;
 @RealHosts({GUESTS, LIBVIRT, SYSTEMD})
 @Order(RealHosts.LONG)
 class AbortedMigrationTest {
-    private static final String CRAWL =
-            """
-            until [ -s /serial/big ]; do sleep 0.1; done
-            virsh migrate-setspeed big 1
-            "$agent" migrate_to &
-            until virsh domjobinfo big | grep 'Data processed: *[1-9]'; do sleep 0.1; done
-            touch /run/crawling
-            wait $!; code=$?
-            rm /run/crawling
-            virsh migrate-setspeed big 1000
-            exit $code
-            """;
-
     @Test
     void aMigrationIsAbortedOnRequestForACrashedGuestAndForALostHost() throws Exception {
         try (var cluster = ClusterSetup.textbook("xen1", "xen2", "xen3").start()) {
@@ -121,15 +109,15 @@ class AbortedMigrationTest {
                 () ->
                         !dc.run("cibadmin --query --scope status").contains("op-status=\"-1\"")
                                 || !dc.run(delays).equals(before));
-        dc.run("test -e /run/crawling");
+        assertTrue(SlowMigration.leaves(dc));
     }
 
     private static void cancel(
             Cluster cluster, Host from, Host to, Systoled onTarget, Runnable meanwhile) {
         var watch = cluster.watch();
-        cluster.nextTime("migrate_to", "big", CRAWL);
+        cluster.nextTime("migrate_to", "big", SlowMigration.of("big"));
         onTarget.systole("migrate big %s --no-wait".formatted(to));
-        until("big is being copied", () -> from.attempt("test -e /run/crawling").succeeded());
+        until("big is being copied", () -> SlowMigration.leaves(from));
         meanwhile.run();
         String answer = onTarget.systole("cancel big");
         System.out.println(answer);
@@ -148,9 +136,9 @@ class AbortedMigrationTest {
     private static void duringMigration(
             Cluster cluster, Host from, Host to, String waiting, Runnable fault) {
         var watch = cluster.watch();
-        cluster.nextTime("migrate_to", "big", CRAWL);
+        cluster.nextTime("migrate_to", "big", SlowMigration.of("big"));
         cluster.move("big", to);
-        until("big is being copied", () -> from.attempt("test -e /run/crawling").succeeded());
+        until("big is being copied", () -> SlowMigration.leaves(from));
         fault.run();
         Instant struck = Instant.now();
 
@@ -181,9 +169,9 @@ class AbortedMigrationTest {
         cluster.untilIdle();
         to.run("pidof libvirtd || start-libvirt");
         var watch = cluster.watch();
-        cluster.nextTime("migrate_to", "big", CRAWL);
+        cluster.nextTime("migrate_to", "big", SlowMigration.of("big"));
         cluster.move("big", to);
-        until("big is being copied", () -> from.attempt("test -e /run/crawling").succeeded());
+        until("big is being copied", () -> SlowMigration.leaves(from));
         int cuts = to.powerCuts().size();
         Instant unplugged = Instant.now();
         to.unplug();
