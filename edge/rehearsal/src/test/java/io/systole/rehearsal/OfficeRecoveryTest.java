@@ -127,9 +127,8 @@ class OfficeRecoveryTest {
                                     run.change(it ->
                                             MaintenanceRun.worked(it, first, run.cluster.now()));
                                     run.until(() ->
-                                            MaintenanceRun.of(run.cluster.document())
-                                                    .get(first)
-                                                    .isOver());
+                                            !MaintenanceRun.remaining(run.cluster.document())
+                                                    .contains(first));
                                     run.slowly(it -> it);
                                 })))
                 .flatMap(it -> it);

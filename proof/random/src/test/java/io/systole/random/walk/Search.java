@@ -45,6 +45,8 @@ final class Search {
     }
 
     private boolean isNew(Fingerprint state, int left) {
+        // A fingerprint does not show whose turn it is.
+        if (setting.variant() == Setting.Variant.INCOMPATIBLE) return true;
         if (visited.getOrDefault(state, -1) >= left) return false;
         visited.put(state, left);
         return true;
