@@ -47,8 +47,8 @@ class ScriptsTest {
                                 + behavior
                                 + "\n"
                                 + Files.readString(SCRIPTS.resolve(script + ".txt")));
-        String message = assertThrows(Finding.class, planted::play).getMessage();
-        assertTrue(message.lines().findFirst().orElseThrow().contains(finding), message);
+        String kind = assertThrows(Finding.class, planted::play).kind();
+        assertTrue(kind.contains(finding), kind);
     }
 
     private static void play(Path file) throws IOException {
