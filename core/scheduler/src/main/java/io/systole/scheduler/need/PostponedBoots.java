@@ -1,5 +1,7 @@
 package io.systole.scheduler.need;
 
+import java.util.function.BiPredicate;
+import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Clone;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.inventory.Resource;
@@ -19,12 +21,12 @@ public final class PostponedBoots {
     private PostponedBoots() {}
 
     /// @param isProbed whether the plan has a probe of the resource
-    /// @param isStopped whether the plan stops it anyway
+    /// @param isStopped whether the plan stops it on that node anyway
     public static Set<Primitive> of(
             Situation situation,
             Needs needs,
             Predicate<Primitive> isProbed,
-            Predicate<Primitive> isStopped) {
+            BiPredicate<Primitive, Node> isStopped) {
         var postponed = new HashSet<Primitive>();
         var unsettled = new ArrayDeque<Primitive>();
         for (Resource resource : situation.inventory().all()) {
@@ -34,7 +36,7 @@ public final class PostponedBoots {
             for (Need need : needs.of(user))
                 if (need.restartsAfterBoot()
                         && need.down(situation).stream().anyMatch(isProbed)
-                        && !isStopped.test(user)) postponed.addAll(need.down(situation));
+                        && !isStopped.test(user, situation.currentNode(user).orElseThrow())) postponed.addAll(need.down(situation));
         }
         var seen = new HashSet<>(unsettled);
         while (!unsettled.isEmpty())

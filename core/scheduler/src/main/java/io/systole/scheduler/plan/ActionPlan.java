@@ -1,5 +1,6 @@
 package io.systole.scheduler.plan;
 
+import java.util.stream.Stream;
 import io.systole.model.Task;
 import io.systole.model.TaskName;
 import io.systole.scheduler.inventory.Node;
@@ -118,17 +119,14 @@ public final class ActionPlan {
     }
 
     public boolean probes(Primitive resource) {
-        return hasDue(resource, Task.MONITOR);
+        return due(resource, Task.MONITOR).findAny().isPresent();
     }
 
     /// Not counting the stop that follows a live migration.
-    public boolean stops(Primitive resource) {
-        return hasDue(resource, Task.STOP) && !hasDue(resource, Task.MIGRATE_FROM);
+    public boolean stops(Primitive resource, Node node) { return due(resource, Task.STOP).anyMatch(it -> it.isOn(node)) && due(resource, Task.MIGRATE_FROM).findAny().isEmpty();
     }
 
-    private boolean hasDue(Primitive resource, TaskName task) {
-        return of(resource).stream()
-                .anyMatch(it ->
+    private Stream<PlannedAction> due(Primitive resource, TaskName task) { return of(resource).stream().filter(it ->
                         it.is(task)
                                 && it.intervalMillis() == 0
                                 && it.isRequired()

@@ -29,7 +29,7 @@ final class DependencyJudge {
         this.broken = broken;
     }
 
-    /// To be called whenever time has passed.
+    /// To be called whenever time has passed. After a failed stop a dependant may be blocked.
     void update() {
         outdated.keySet().removeIf(it -> !runs(it));
         var booted = new ArrayList<String>();
@@ -43,7 +43,7 @@ final class DependencyJudge {
             if (it.restarts()
                     && booted.contains(it.first())
                     && runs(it.then())
-                    && !health.hasUnmanaged) outdated.put(it.then(), it.first());
+                    && !health.hasUnmanaged && health.unclean.isEmpty()) outdated.put(it.then(), it.first());
     }
 
     void called(AgentCall call) {

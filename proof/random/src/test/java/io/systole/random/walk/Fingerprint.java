@@ -49,7 +49,7 @@ record Fingerprint(UUID digest) {
                         .append(cluster.running().isThere(vm, host.name()))
                         .append(host.watches(vm));
         }
-        if (judged.layout().machines().stream().anyMatch(judged::hasPausedCopy))
+        if (judged.layout().machines().stream().anyMatch(judged.player()::hasPausedCopy))
             text.append(departure);
         text.append(new TreeSet<>(judged.health().faulty)).append(judged.health().hasStaleFacts);
         for (Step step : judged.plans().getLast().graph().steps())

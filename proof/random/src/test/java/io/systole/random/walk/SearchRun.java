@@ -106,7 +106,7 @@ final class SearchRun {
                     lacksXml()
                             && !isOnTime()
                             && struck > 0
-                            && (!hasArrivalBeenRecorded || judged.hasPausedCopy(setting.victim()));
+                            && (!hasArrivalBeenRecorded || judged.player().hasPausedCopy(setting.victim()));
             if (!wasUndetectable) throw finding;
         }
     }
@@ -210,7 +210,7 @@ final class SearchRun {
             events.add(Event.of(Kind.CRASH, "db"));
         if (setting.facts() == Setting.Facts.STALE && !judged.health().hasStaleFacts)
             events.add(Event.of(Kind.FREEZE_FACTS, TARGET));
-        if (judged.abortable(setting.victim()).isPresent())
+        if (judged.player().abortable(setting.victim()).isPresent())
             for (Kind abort : List.of(Kind.ABORT, Kind.ABORT_TOO_LATE))
                 events.add(Event.of(abort, setting.victim()));
         return events;

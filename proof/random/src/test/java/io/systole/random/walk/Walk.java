@@ -32,6 +32,9 @@ final class Walk {
     /// A host joins in one of so many steps during a migration away from the DC.
     private static final int JOINS = 8;
 
+    /// There each second is a step.
+    private static final int JOINS_IN_LONG_MIGRATIONS = 4000;
+
     /// Something fails in one of so many seconds of a long migration.
     private static final int FAILURES_IN_MIGRATIONS = 500;
 
@@ -126,7 +129,7 @@ final class Walk {
                     else if (cluster.transitions() > 3 && random.nextInt(400) == 0) event();
                     else if (isMigratingLong() && random.nextInt(FAILURES_IN_MIGRATIONS) == 0)
                         failure();
-                    else if (isLeavingDc() && joins.nextInt(JOINS) == 0) join();
+                    else if (isLeavingDc() && joins.nextInt(isMigratingLong() ? JOINS_IN_LONG_MIGRATIONS : JOINS) == 0) join();
                 }
                 case FOLLOWED_UP -> {}
             }
