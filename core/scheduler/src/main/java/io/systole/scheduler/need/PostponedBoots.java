@@ -1,8 +1,7 @@
 package io.systole.scheduler.need;
 
-import java.util.function.BiPredicate;
-import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Clone;
+import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.inventory.Resource;
 import io.systole.scheduler.migrationhistory.MigrationState;
@@ -11,6 +10,7 @@ import io.systole.scheduler.situation.Situation;
 import java.util.ArrayDeque;
 import java.util.HashSet;
 import java.util.Set;
+import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 
 /// Finds the resources that must not boot in this transition, because their dependants can't be stopped first:
@@ -36,7 +36,8 @@ public final class PostponedBoots {
             for (Need need : needs.of(user))
                 if (need.restartsAfterBoot()
                         && need.down(situation).stream().anyMatch(isProbed)
-                        && !isStopped.test(user, situation.currentNode(user).orElseThrow())) postponed.addAll(need.down(situation));
+                        && !isStopped.test(user, situation.currentNode(user).orElseThrow()))
+                    postponed.addAll(need.down(situation));
         }
         var seen = new HashSet<>(unsettled);
         while (!unsettled.isEmpty())

@@ -108,7 +108,8 @@ final class RestartsAfterBoot {
                 .anyMatch(it -> it.isProbe() && it.isRequired() && it.isRunnable());
     }
 
-    private boolean isStopped(Primitive resource, Node node) { return draft.exactly(resource, Task.STOP, node).stream()
+    private boolean isStopped(Primitive resource, Node node) {
+        return draft.exactly(resource, Task.STOP, node).stream()
                 .anyMatch(it -> it.isRequired() && it.isRunnable() && !it.isMigratable());
     }
 

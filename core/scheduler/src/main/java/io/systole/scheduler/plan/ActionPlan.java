@@ -1,6 +1,5 @@
 package io.systole.scheduler.plan;
 
-import java.util.stream.Stream;
 import io.systole.model.Task;
 import io.systole.model.TaskName;
 import io.systole.scheduler.inventory.Node;
@@ -17,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /// The settled plan: which actions are required, which can run, and in which order. It is immutable.
 public final class ActionPlan {
@@ -123,10 +123,14 @@ public final class ActionPlan {
     }
 
     /// Not counting the stop that follows a live migration.
-    public boolean stops(Primitive resource, Node node) { return due(resource, Task.STOP).anyMatch(it -> it.isOn(node)) && due(resource, Task.MIGRATE_FROM).findAny().isEmpty();
+    public boolean stops(Primitive resource, Node node) {
+        return due(resource, Task.STOP).anyMatch(it -> it.isOn(node))
+                && due(resource, Task.MIGRATE_FROM).findAny().isEmpty();
     }
 
-    private Stream<PlannedAction> due(Primitive resource, TaskName task) { return of(resource).stream().filter(it ->
+    private Stream<PlannedAction> due(Primitive resource, TaskName task) {
+        return of(resource).stream()
+                .filter(it ->
                         it.is(task)
                                 && it.intervalMillis() == 0
                                 && it.isRequired()

@@ -43,7 +43,8 @@ final class DependencyJudge {
             if (it.restarts()
                     && booted.contains(it.first())
                     && runs(it.then())
-                    && !health.hasUnmanaged && health.unclean.isEmpty()) outdated.put(it.then(), it.first());
+                    && !health.hasUnmanaged
+                    && health.unclean.isEmpty()) outdated.put(it.then(), it.first());
     }
 
     void called(AgentCall call) {

@@ -92,7 +92,8 @@ final class EventJudge {
             case ClusterEvent.MigrationFailed(var resource, var source, _, _) ->
                     wasCalled(Task.MIGRATE_TO, resource, source);
             case ClusterEvent.MigrationExplained(var resource, _) ->
-                    health.everFailed.contains(resource) || health.faulty.contains(resource); case ClusterEvent.ArrivalFailed(var resource, var host, _) ->
+                    health.everFailed.contains(resource) || health.faulty.contains(resource);
+            case ClusterEvent.ArrivalFailed(var resource, var host, _) ->
                     wasCalled(Task.MIGRATE_FROM, resource, host);
             case ClusterEvent.OperationFailed(var resource, var host, var task, _) ->
                     wasCalled(task, resource, host);

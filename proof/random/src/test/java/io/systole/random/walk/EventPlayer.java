@@ -25,12 +25,27 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /// Carries out the [Event]s that change the cluster or make it fail, and notes in [Health] what follows from them.
-record EventPlayer(RehearsedCluster cluster, Layout layout, Health health, EventJudge events, CheckJudge checks) {
+record EventPlayer(
+        RehearsedCluster cluster,
+        Layout layout,
+        Health health,
+        EventJudge events,
+        CheckJudge checks) {
     void perform(Event event) {
         Instant now = cluster.now();
         switch (event.kind()) {
             case NEXT -> throw new IllegalArgumentException("only a script decides outcomes");
- case SETTLE, WAIT, WITHOUT, FOLLOW_UP, EXPECT_CONTROL, EXPECT_SERVICE, EXPECT_DRAINS, RECOVER, TRY_LOSS, TRY_SHUTDOWN -> throw new IllegalArgumentException(event + " is for the judges");
+            case SETTLE,
+                    WAIT,
+                    WITHOUT,
+                    FOLLOW_UP,
+                    EXPECT_CONTROL,
+                    EXPECT_SERVICE,
+                    EXPECT_DRAINS,
+                    RECOVER,
+                    TRY_LOSS,
+                    TRY_SHUTDOWN ->
+                    throw new IllegalArgumentException(event + " is for the judges");
             case DRAIN -> drain(event.host(0));
             case UNDRAIN -> {
                 health.drained.remove(event.host(0));
@@ -111,7 +126,7 @@ record EventPlayer(RehearsedCluster cluster, Layout layout, Health health, Event
             case SUPERVISE -> supervise();
             case INCOMPATIBLE ->
                     health.incompatible.add(new Health.Place(event.text(0), event.host(1)));
-            
+
             case SICKEN -> {
                 health.faulty.add(event.text(0));
                 health.everFailed.add(event.text(0));
@@ -132,7 +147,6 @@ record EventPlayer(RehearsedCluster cluster, Layout layout, Health health, Event
             case KILL_CONTROLLER -> killController(cluster.host(event.host(0)));
             case BOOT_ALL ->
                     cluster.hosts().forEach(host -> cluster.membership().boot(host.name()));
-            
         }
     }
 
@@ -223,5 +237,4 @@ record EventPlayer(RehearsedCluster cluster, Layout layout, Health health, Event
         Element document = cluster.document();
         cluster.change(document, edit.apply(document));
     }
-
 }

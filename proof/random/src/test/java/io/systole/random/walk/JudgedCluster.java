@@ -59,7 +59,8 @@ final class JudgedCluster {
     private final DependencyJudge dependencies;
     private final DelayJudge delays;
     private final RequestJudge requests;
-    private final EventPlayer player; private final ScriptRecorder recorder;
+    private final EventPlayer player;
+    private final ScriptRecorder recorder;
     private final EventLog log = new EventLog();
 
     private final List<Plan> plans = new ArrayList<>();
@@ -87,7 +88,8 @@ final class JudgedCluster {
         delays = new DelayJudge(cluster, layout, health, this::broken);
         requests = new RequestJudge(cluster, layout, health, this::broken);
         checks = new CheckJudge(cluster, this::broken);
-        player = new EventPlayer(cluster, layout, health, events, checks); recorder = new ScriptRecorder(cluster.now());
+        player = new EventPlayer(cluster, layout, health, events, checks);
+        recorder = new ScriptRecorder(cluster.now());
         cluster.powerOn();
     }
 
@@ -268,7 +270,8 @@ final class JudgedCluster {
             case SETTLE -> {
                 while (step() != Progress.AT_REST)
                     if (isSwitchedOff())
-                        throw new IllegalStateException("no host is up, so the cluster can't settle");
+                        throw new IllegalStateException(
+                                "no host is up, so the cluster can't settle");
                 judgeAtRest();
             }
             case WAIT -> pass(Duration.ofMillis(Long.parseLong(event.text(0))));

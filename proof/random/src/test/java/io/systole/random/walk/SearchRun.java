@@ -106,7 +106,8 @@ final class SearchRun {
                     lacksXml()
                             && !isOnTime()
                             && struck > 0
-                            && (!hasArrivalBeenRecorded || judged.player().hasPausedCopy(setting.victim()));
+                            && (!hasArrivalBeenRecorded
+                                    || judged.player().hasPausedCopy(setting.victim()));
             if (!wasUndetectable) throw finding;
         }
     }

@@ -129,7 +129,9 @@ final class Walk {
                     else if (cluster.transitions() > 3 && random.nextInt(400) == 0) event();
                     else if (isMigratingLong() && random.nextInt(FAILURES_IN_MIGRATIONS) == 0)
                         failure();
-                    else if (isLeavingDc() && joins.nextInt(isMigratingLong() ? JOINS_IN_LONG_MIGRATIONS : JOINS) == 0) join();
+                    else if (isLeavingDc()
+                            && joins.nextInt(isMigratingLong() ? JOINS_IN_LONG_MIGRATIONS : JOINS)
+                                    == 0) join();
                 }
                 case FOLLOWED_UP -> {}
             }
