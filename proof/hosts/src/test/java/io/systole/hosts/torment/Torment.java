@@ -83,6 +83,7 @@ public final class Torment {
             problems.addAll(harmfulPlans(cluster, begin));
             problems.addAll(recorder.contradictions());
             problems.addAll(interruptions(cluster, recorder, failure));
+            problems.addAll(new RecoveryJudge(cluster, Outage.in(recorder.stays())).findings());
             problems.addAll(failedStarts(cluster, begin));
             score.rounds++;
             score.migrations += migrations(recorder);
