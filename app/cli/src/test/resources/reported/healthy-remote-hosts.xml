@@ -55,6 +55,7 @@
     </meta_attributes>
     <operations>
      <op id="tenant-monitor-10s" name="monitor" interval="10s" />
+     <op id="tenant-stop" name="stop" interval="0" timeout="180s" />
     </operations>
    </primitive>
    <primitive id="gpu" class="ocf" provider="heartbeat" type="VirtualDomain">
@@ -66,6 +67,7 @@
     </meta_attributes>
     <operations>
      <op id="gpu-monitor-10s" name="monitor" interval="10s" />
+     <op id="gpu-stop" name="stop" interval="0" timeout="180s" />
     </operations>
    </primitive>
   </resources>

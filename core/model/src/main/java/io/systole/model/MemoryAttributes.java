@@ -8,4 +8,9 @@ public final class MemoryAttributes {
     public static final List<String> NAMES = List.of("memory", "hv_memory", "ram", "host_memory");
 
     private MemoryAttributes() {}
+
+    /// An amount of any utilization attribute: `4096 MB of hv_memory`, `2 of cpu`.
+    public static String amount(String name, long amount) {
+        return amount + (NAMES.contains(name) ? " MB of " : " of ") + name;
+    }
 }

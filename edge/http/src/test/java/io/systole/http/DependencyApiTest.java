@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.cib.document.Element;
 import io.systole.control.edit.CibDocument;
-import java.net.http.HttpResponse;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
@@ -19,13 +18,6 @@ class DependencyApiTest {
         server.close();
     }
 
-    private void expect(int status, String part, String method, String path, String body)
-            throws Exception {
-        HttpResponse<String> response = server.send(method, path, body.replace('\'', '"'));
-        assertEquals(status, response.statusCode(), response.body());
-        assertTrue(response.body().contains(part), response.body());
-    }
-
     private List<String> values(String id, String attribute) {
         return CibDocument.entries(server.cluster.document(), "constraints")
                 .filter(it -> it.id().equals(id))
@@ -36,29 +28,30 @@ class DependencyApiTest {
     @Test
     void aDependencyIsPlannedAddedAndRemoved() throws Exception {
         String body = "{'vm': 'backup', 'on': 'db', 'startOnly': true}";
-        expect(
+        server.expect(
                 200,
                 "If db fails, backup keeps running.",
                 "POST",
                 "/v1/plan",
                 "{'depend': [%s]}".formatted(body));
         assertEquals(List.of(), values("order-db-backup", "symmetrical"));
-        expect(202, "", "POST", "/v1/dependencies?reason=nightly", body);
-        expect(202, "", "POST", "/v1/dependencies", body);
+        server.expect(202, "", "POST", "/v1/dependencies?reason=nightly", body);
+        server.expect(202, "", "POST", "/v1/dependencies", body);
         assertEquals(List.of("false"), values("order-db-backup", "symmetrical"));
         assertEquals(
                 Optional.of("nightly"),
                 CibDocument.option(server.cluster.document(), CibDocument.REASON));
-        expect(202, "", "DELETE", "/v1/dependencies/backup/db", "");
+        server.expect(202, "", "DELETE", "/v1/dependencies/backup/db", "");
         assertEquals(List.of(), values("order-db-backup", "symmetrical"));
     }
 
     @Test
     void aSeparationIsReplacedAndRemoved() throws Exception {
-        expect(202, "", "POST", "/v1/separations", "{'vms': ['dns1', 'dns2'], 'always': true}");
+        server.expect(
+                202, "", "POST", "/v1/separations", "{'vms': ['dns1', 'dns2'], 'always': true}");
         assertEquals(List.of(), values("dns-apart", "score"));
         assertEquals(List.of("-INFINITY"), values("separate-dns1-dns2", "score"));
-        expect(202, "", "DELETE", "/v1/separations/dns2,dns1", "");
+        server.expect(202, "", "DELETE", "/v1/separations/dns2,dns1", "");
         assertEquals(List.of(), values("separate-dns1-dns2", "score"));
     }
 
@@ -67,44 +60,45 @@ class DependencyApiTest {
         server.cluster.update(
                 document -> CibDocument.withOption(document, "scheduling-policy", "pacemaker"));
         String vms = "'vms': ['desk-1', 'desk-2', 'desk-3', 'desk-4'], 'always': true";
-        expect(
+        server.expect(
                 409,
                 "urn:systole:would-interrupt",
                 "POST",
                 "/v1/separations",
                 "{%s}".formatted(vms));
-        expect(202, "", "POST", "/v1/separations", "{%s, 'acceptOutages': true}".formatted(vms));
+        server.expect(
+                202, "", "POST", "/v1/separations", "{%s, 'acceptOutages': true}".formatted(vms));
     }
 
     @Test
     void badInputChangesNothing() throws Exception {
         Element before = server.cluster.document();
-        expect(
+        server.expect(
                 409,
                 "wiki starts after db (db-then-wiki)",
                 "POST",
                 "/v1/dependencies",
                 "{'vm': 'ldap', 'on': 'wiki'}");
-        expect(
+        server.expect(
                 200,
                 "would be a cycle",
                 "POST",
                 "/v1/plan",
                 "{'depend': [{'vm': 'desk-1', 'on': 'desk-2'}, {'vm': 'desk-2', 'on': 'desk-1'}]}");
-        expect(
+        server.expect(
                 409,
                 "also applies to other resources",
                 "DELETE",
                 "/v1/dependencies/db/images-clone",
                 "");
-        expect(
+        server.expect(
                 422,
                 "Maybe you mean 'ldap'",
                 "POST",
                 "/v1/dependencies",
                 "{'vm': 'db', 'on': 'ldpa'}");
-        expect(404, "There is no VM", "DELETE", "/v1/separations/db,nothing", "");
-        expect(400, "different VMs", "POST", "/v1/separations", "{'vms': ['db', 'db']}");
+        server.expect(404, "There is no VM", "DELETE", "/v1/separations/db,nothing", "");
+        server.expect(400, "different VMs", "POST", "/v1/separations", "{'vms': ['db', 'db']}");
         assertTrue(CibDocument.isSame(before, server.cluster.document()));
     }
 }

@@ -1,5 +1,8 @@
 package io.systole.http;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import io.systole.control.access.UserRole;
 import io.systole.http.json.JsonReader;
 import io.systole.http.json.MalformedJson;
@@ -133,6 +136,13 @@ final class TestServer implements AutoCloseable {
                 request(path)
                         .header("Content-Type", "application/json")
                         .method(method, BodyPublishers.ofString(json)));
+    }
+
+    /// @param body JSON with single quotes
+    void expect(int status, String part, String method, String path, String body) throws Exception {
+        HttpResponse<String> response = send(method, path, body.replace('\'', '"'));
+        assertEquals(status, response.statusCode(), response.body());
+        assertTrue(response.body().contains(part), response.body());
     }
 
     HttpResponse<String> get(String path) throws Exception {

@@ -42,6 +42,7 @@ public final class SimulatedMembership {
     private final List<PastFencing> fencings = new ArrayList<>();
     private final Set<NodeName> rebooting = new HashSet<>();
     private boolean isFencingBroken;
+    private boolean waitsForAll;
     private int boots;
 
     SimulatedMembership(
@@ -105,6 +106,7 @@ public final class SimulatedMembership {
 
     void join(NodeName name) {
         booting.remove(name);
+        if (clusterNodes().stream().noneMatch(it -> cluster.host(it).isUp())) waitsForAll = true;
         cluster.host(name).powerOn();
         // The failed starts of a remote node's connection are cleaned up, as its administrator
         // would do.
@@ -227,11 +229,12 @@ public final class SimulatedMembership {
                 clusterNodes().stream().filter(this::isMember).toList(), clusterNodes().size());
     }
 
-    /// As with Corosync's `two_node`, one of two hosts has quorum alone.
+    /// As with Corosync's `two_node` and `wait_for_all`, one of two hosts has quorum alone, once it has seen the other.
     private void updateQuorum() {
         long members = clusterNodes().stream().filter(this::isMember).count();
         int all = clusterNodes().size();
-        boolean hasQuorum = all <= 2 ? members > 0 : members * 2 > all;
+        if (clusterNodes().stream().allMatch(it -> cluster.host(it).isUp())) waitsForAll = false;
+        boolean hasQuorum = all <= 2 ? members > 0 && !waitsForAll : members * 2 > all;
         document.write(document.now().with("have-quorum", hasQuorum ? "1" : "0"));
     }
 

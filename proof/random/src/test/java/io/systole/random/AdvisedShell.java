@@ -50,6 +50,7 @@ record AdvisedShell(Element cib, Policy policy) {
             case "crm_resource --cleanup" ->
                     cleaned(after.apply("--resource"), List.of(after.apply("--node")));
             case "systole fence" -> after(new Modification.NodeDown(words.get(3)));
+            case "crm_simulate --node-up" -> after(new Modification.NodeUp(words.get(2)));
             case "crm_ticket --ticket" ->
                     after(
                             new Modification.Ticket(
@@ -121,7 +122,7 @@ record AdvisedShell(Element cib, Policy policy) {
                 it -> it.is(update.name()) && it.id().equals(update.id()),
                 old -> {
                     Element changed = old;
-                    for (String name : List.of("kind", "score"))
+                    for (String name : List.of("kind", "score", "with-rsc-role"))
                         if (update.attribute(name).isPresent())
                             changed = changed.with(name, update.attribute(name, ""));
                     return changed;

@@ -40,7 +40,6 @@ import java.util.Optional;
 import java.util.function.BinaryOperator;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -51,14 +50,6 @@ final class AnswerJudge {
     private static final Pattern INTERNAL =
             Pattern.compile(
                     "#group-|#ip-with|#resource-with|one-or-more:|_limit_reached|unrunnable \\S+ st|unmigrateable|Optional\\[");
-
-    private static final Audit.Workers ONE_BY_ONE =
-            new Audit.Workers() {
-                @Override
-                public <T> List<T> all(Audit.Stage stage, List<Supplier<T>> work) {
-                    return work.stream().map(Supplier::get).toList();
-                }
-            };
 
     private final List<String> faults = new ArrayList<>();
     private int answers;
@@ -117,7 +108,7 @@ final class AnswerJudge {
     }
 
     /// An operation that is simulated at an earlier time than the recorded ones does not count.
-    private static Instant afterHistory(Cib cib) {
+    static Instant afterHistory(Cib cib) {
         return cib.root()
                 .everything()
                 .map(it ->
@@ -130,7 +121,7 @@ final class AnswerJudge {
     /// `audit`, `doctor` and `status`.
     private void judgeReports(String name, Schedule schedule, AdviceJudge conditions) {
         var input = schedule.input();
-        var audit = Audit.of(input.cib(), input.policy(), input.now(), ONE_BY_ONE);
+        var audit = Audit.of(input.cib(), input.policy(), input.now(), Audit.Workers.ONE_BY_ONE);
         for (AuditFinding finding : audit.findings())
             for (Fix fix : finding.remedy().map(AuditFinding.Tried::fix).stream().toList())
                 judge(

@@ -10,6 +10,7 @@ import io.systole.control.text.HostStateText;
 import io.systole.control.text.Names;
 import io.systole.model.NodeName;
 import java.util.List;
+import java.util.Optional;
 import picocli.CommandLine.Model.UsageMessageSpec;
 
 /// A command that works on a cluster.
@@ -48,7 +49,26 @@ public abstract class ClusterCommand extends Command {
 
     public static NodeName host(OperatedCluster cluster, String name) {
         var known = cluster.snapshot().hosts().stream().map(NodeName::value).toList();
-        return new NodeName(known("host", name, known));
+        if (known.contains(name)) return new NodeName(name);
+        throw new Failure(Failure.NO_INPUT, Names.unknownHost(cluster.document(), name, known));
+    }
+
+    /// Returns the name if it is one of these VMs or resources.
+    public static String vm(OperatedCluster cluster, String name, List<String> known) {
+        if (known.contains(name)) return name;
+        throw new Failure(Failure.NO_INPUT, Names.unknownVm(cluster.document(), name, known));
+    }
+
+    /// The same for a command that takes a host after it.
+    public final String vm(
+            OperatedCluster cluster, Value<String> name, Value<String> host, List<String> known) {
+        String given = name.given().orElseThrow();
+        Optional<String> swapped =
+                host.given()
+                        .flatMap(it ->
+                                Names.swapped(cluster.document(), command().name(), given, it));
+        if (swapped.isPresent()) throw new Failure(Failure.NO_INPUT, swapped.get());
+        return vm(cluster, given, known);
     }
 
     public static List<NodeName> hosts(OperatedCluster cluster, Options.Values<String> names) {

@@ -1,13 +1,13 @@
 package io.systole.cli.command;
 
-import io.systole.control.text.Display;
+import io.systole.control.text.WrappedText;
 import io.systole.http.client.RemoteException;
 import io.systole.model.Policy;
 import java.io.OutputStreamWriter;
 import java.io.PrintStream;
 import java.io.PrintWriter;
-import java.time.ZoneId;
 import java.util.List;
+import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.UnmatchedArgumentException;
@@ -52,17 +52,25 @@ public final class CommandLines {
                         ? "there is no option '" + first + "'"
                         : isCommand
                                 ? "there is no command '" + first + "'"
-                                : "what is meant by '" + first + "'?");
+                                : "'%s' is one argument too many.%s"
+                                        .formatted(first, example(e.getCommandLine())));
         List<String> nearest = isOption || isCommand ? e.getSuggestions() : List.of();
         if (!nearest.isEmpty()) err.println("Maybe you mean '" + nearest.getFirst() + "'.");
+    }
+
+    /// The first one of the help, without its explanation.
+    private static String example(CommandLine command) {
+        return Stream.of(command.getCommandSpec().usageMessage().footer())
+                .findFirst()
+                .map(it -> " For example: " + it.strip().split(" {2,}", 2)[0])
+                .orElse("");
     }
 
     private static int reportFailure(Exception e, CommandLine command) {
         var err = command.getErr();
         if (e instanceof Failure failure) {
-            err.println(
-                    Display.localized(
-                            String.valueOf(failure.getMessage()), ZoneId.systemDefault()));
+            err.print(new WrappedText(DisplayOptions.usual()).lines(failure.getMessage()));
+            err.flush();
             return failure.exitCode();
         }
         if (e instanceof RemoteException remote) {

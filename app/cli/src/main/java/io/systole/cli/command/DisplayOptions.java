@@ -36,6 +36,16 @@ public record DisplayOptions(Options.Value<Tool> tool, BooleanSupplier isVerbose
                 Optional.of(ZoneId.systemDefault()));
     }
 
+    /// For a command without these options.
+    public static Display usual() {
+        return new Display(
+                Terminal.width().orElse(Display.USUAL_WIDTH),
+                Tool.PACEMAKER,
+                true,
+                false,
+                Optional.of(ZoneId.systemDefault()));
+    }
+
     /// Away from any cluster, the most common one.
     private static Tool installed() {
         if (isInstalled("pcs")) return Tool.PCS;

@@ -57,14 +57,14 @@ public final class DependCommand extends ClusterCommand {
             throw new Failure(Failure.USAGE, "Use either --start-only or --remove.");
         var cluster = connect();
         List<String> names = Names.startable(cluster.document());
-        Optional<String> vm = resource.given().map(it -> known("VM", it, names));
+        Optional<String> vm = resource.given().map(it -> vm(cluster, it, names));
         if (!isChange) return list(new DependencyGraph(cluster.snapshot().cib()), vm);
         var variant = Depend.Variant.of(startOnly.isGiven(), remove.isGiven());
         return new RequestExecution(cluster, change, this)
                 .run(
                         new Depend(
                                 vm.orElseThrow(),
-                                known("VM", on.given().getFirst(), names),
+                                vm(cluster, on.given().getFirst(), names),
                                 variant));
     }
 

@@ -44,7 +44,7 @@ public final class SeparateCommand extends ClusterCommand {
         if (request.misuse().isPresent()) throw new Failure(Failure.USAGE, request.misuse().get());
         var cluster = connect();
         List<String> names = Names.movable(cluster.document());
-        for (String name : request.resources()) known("VM", name, names);
+        for (String name : request.resources()) vm(cluster, name, names);
         return new RequestExecution(cluster, change, this).run(request);
     }
 }

@@ -116,8 +116,15 @@ final class InteractiveSession {
             isSettled = false;
             partner.output().accept("The cluster has not become idle.");
         }
-        if (isOver || (!isSleeping && dev.isAtRest())) waiting = Optional.empty();
+        if (isOver || (!isSleeping && (dev.isAtRest() || isSwitchedOff())))
+            waiting = Optional.empty();
         return waiting.isPresent();
+    }
+
+    /// No host is up, and none will boot by itself.
+    private boolean isSwitchedOff() {
+        return dev.cluster().hosts().stream().noneMatch(it -> it.isUp())
+                && !dev.nextEvent().isAfter(dev.now());
     }
 
     /// A little time passes. At full speed that is up to the next event, if anything waits for it.
@@ -125,7 +132,7 @@ final class InteractiveSession {
         switch (pace) {
             case ClockSpeed.Max() -> {
                 if (waiting.isEmpty()) clock.pause(Playback.FRAME);
-                else if (isSleeping && dev.nextEvent().isAfter(waiting.get()))
+                else if (isSleeping && (isSwitchedOff() || dev.nextEvent().isAfter(waiting.get())))
                     dev.runTo(waiting.get());
                 else dev.step();
             }
@@ -136,6 +143,6 @@ final class InteractiveSession {
         }
         var news = dev.eventsAfter(reported);
         reported += news.size();
-        news.stream().map(PlainView::line).forEach(partner.output());
+        news.stream().map(PlainView::line).flatMap(String::lines).forEach(partner.output());
     }
 }

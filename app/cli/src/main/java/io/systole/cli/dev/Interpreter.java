@@ -25,7 +25,7 @@ final class Interpreter {
                     "quit                 the end");
     private static final List<String> NOTES =
             List.of(
-                    "Commands run as with --yes and, but for balance, --no-wait. A maintenance run reboots each empty host by itself.",
+                    "Commands run as with --yes and, but for balance and check, --no-wait. A maintenance run reboots each empty host by itself.",
                     "A script waits after each line, unless the line ends with &.");
 
     /// Quotes keep blanks, as in a shell.

@@ -1,5 +1,7 @@
 package io.systole.cli.dev;
 
+import io.systole.control.text.Display;
+import io.systole.control.text.WrappedText;
 import io.systole.rehearsal.ResourceCounters;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -64,7 +66,10 @@ public final class MaintenanceSummary {
         int width = 4;
         for (String machine : machines.keySet()) width = Math.max(width, machine.length());
         String crashed = crashes() > 0 ? "  CRASHES" : "";
-        var lines = new ArrayList<>(ending.blocked());
+        var lines = new ArrayList<String>();
+        for (String it : ending.blocked())
+            lines.addAll(
+                    new WrappedText(Display.PORTABLE).labelled("", it).toString().lines().toList());
         neverRan.forEach((machine, why) -> lines.add((machine + " never ran. " + why).strip()));
         if (!lines.isEmpty()) lines.add("");
         lines.add(("%-" + width + "s  MIGRATIONS  STOPS%s  INTERRUPTION").formatted("VM", crashed));

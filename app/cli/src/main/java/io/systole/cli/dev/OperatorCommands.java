@@ -22,6 +22,9 @@ final class OperatorCommands {
     private static final List<String> UNAVAILABLE =
             List.of("history", "config", "--server", "--work", "--watch");
 
+    /// These have more to do after their change: further moves, and the first run of a check.
+    private static final List<String> WAITING = List.of("balance", "check");
+
     private final Map<String, Supplier<CommandSpec>> commands;
 
     OperatorCommands(OperatedCluster cluster) {
@@ -64,23 +67,22 @@ final class OperatorCommands {
                     || line.getParseResult().hasMatchedOption(word)) {
                 line.getErr()
                         .printf(
-                                "'%s' is not available here. Start `systole dev --serve`, and use it in another terminal.%n",
+                                "'%s' is not available at this prompt. It works in another terminal, with the address that `systole dev --serve` prints at its start.%n",
                                 word);
                 return Failure.USAGE;
             }
         for (OptionSpec option : line.getCommandSpec().options())
             switch (option.longestName()) {
                 case "--yes" -> option.setValue(true);
-                // Nobody else would make the further moves.
+
                 case "--no-wait" -> {
-                    if (!line.getCommandName().equals("balance")) option.setValue(true);
+                    if (!WAITING.contains(line.getCommandName())) option.setValue(true);
                 }
-                // A fencing is always waited for.
-                case "--timeout" ->
-                        option.setValue(
-                                Objects.requireNonNullElse(
-                                        option.getValue(),
-                                        line.getCommandName().equals("balance") ? "2h" : "10m"));
+                // A fencing is always waited for. The timeout of a check is a setting of the VM.
+                case "--timeout" -> {
+                    if (option.getValue() == null && !line.getCommandName().equals("check"))
+                        option.setValue(line.getCommandName().equals("balance") ? "2h" : "10m");
+                }
                 default -> {}
             }
         return new CommandLine.RunLast().execute(parsed);

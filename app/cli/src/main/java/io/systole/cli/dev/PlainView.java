@@ -1,6 +1,8 @@
 package io.systole.cli.dev;
 
 import io.systole.control.execution.OperatedCluster.Event;
+import io.systole.control.text.Display;
+import io.systole.control.text.WrappedText;
 import java.io.PrintWriter;
 import java.util.List;
 
@@ -13,7 +15,10 @@ record PlainView(PrintWriter out) implements View {
     }
 
     static String line(Event event) {
-        return ClusterPicture.clock(event.at()) + "  " + event.sentence();
+        return new WrappedText(Display.PORTABLE)
+                .labelled(ClusterPicture.clock(event.at()) + "  ", event.sentence())
+                .toString()
+                .stripTrailing();
     }
 
     @Override

@@ -68,7 +68,7 @@ public final class AuditText {
         if (count == 0)
             return audit.absent().isEmpty() && audit.down().isEmpty() && !audit.trials().isEmpty()
                     ? "No problems found: each host can be drained, fail and return without an avoidable outage."
-                    : "No problems found in what could be checked.";
+                    : "Not all could be checked. The rest has no problem.";
         String found = count == 1 ? "1 problem found" : count + " problems found";
         if (!dangers.isEmpty()) return found + ".";
         String worst =

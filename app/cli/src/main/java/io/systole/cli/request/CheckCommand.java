@@ -58,8 +58,8 @@ public final class CheckCommand extends ClusterCommand {
         Optional<Duration> wait = timeout.given().map(CheckCommand::startTimeout);
         OperatedCluster cluster = connect();
         String name =
-                known(
-                        "VM",
+                vm(
+                        cluster,
                         vm.given().orElseThrow(),
                         cluster.snapshot().observe().configured().machines());
         var execution = new RequestExecution(cluster, change, this);
@@ -137,10 +137,8 @@ public final class CheckCommand extends ClusterCommand {
 
     private static Duration startTimeout(String text) {
         Duration time = ChangeOptions.duration(text);
-        if (time.toSeconds() < 1 || time.compareTo(Duration.ofHours(1)) > 0)
-            throw new Failure(
-                    Failure.USAGE,
-                    "--timeout must be from 1s to 1h: dependants stay down while they wait.");
+        Optional<String> mistake = ServiceCheck.mistake(time);
+        if (mistake.isPresent()) throw new Failure(Failure.USAGE, mistake.get());
         return time;
     }
 }

@@ -48,7 +48,7 @@ public final class CleanupCommand extends ClusterCommand {
     @Override
     public Integer call() {
         var cluster = connect();
-        String name = known("VM", resource.given().orElseThrow(), cluster.snapshot().resources());
+        String name = vm(cluster, resource, host, cluster.snapshot().resources());
         Optional<NodeName> where = host.given().map(it -> host(cluster, it));
         Optional<String> risk = CleanUpRisk.of(cluster.snapshot(), name);
         risk.ifPresent(out()::println);

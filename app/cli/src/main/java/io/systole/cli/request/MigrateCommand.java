@@ -59,8 +59,7 @@ public final class MigrateCommand extends ClusterCommand {
     @Override
     public Integer call() throws InterruptedException {
         var cluster = connect();
-        String name =
-                known("VM", resource.given().orElseThrow(), Names.movable(cluster.document()));
+        String name = vm(cluster, resource, host, Names.movable(cluster.document()));
         return new RequestExecution(cluster, change, this)
                 .run(
                         host.given()

@@ -249,13 +249,7 @@ public final class RequestExecution implements Submission.Requester {
     }
 
     public void print(String sentence) {
-        // Lines that are laid out already are left as they are.
-        sentence.lines()
-                .forEach(line ->
-                        out.print(
-                                line.startsWith(" ")
-                                        ? display.localized(line) + "\n"
-                                        : new WrappedText(display).paragraph(line)));
+        out.print(new WrappedText(display).lines(sentence));
         out.flush();
     }
 }

@@ -32,7 +32,7 @@ public final class ResourceCommand extends ClusterCommand {
     public Integer call() throws InterruptedException {
         var cluster = connect();
         String name =
-                known("VM", resource.given().orElseThrow(), Names.startable(cluster.document()));
+                vm(cluster, resource.given().orElseThrow(), Names.startable(cluster.document()));
         return new RequestExecution(cluster, change, this)
                 .run(request.apply(name).madeIn(cluster.document()));
     }

@@ -61,8 +61,7 @@ public final class WishCommand extends ClusterCommand {
     @Override
     public Integer call() throws InterruptedException {
         var cluster = connect();
-        String name =
-                known("VM", resource.given().orElseThrow(), Names.movable(cluster.document()));
+        String name = vm(cluster, resource, host, Names.movable(cluster.document()));
         NodeName where = host(cluster, host.given().orElseThrow());
         Optional<Instant> end =
                 until.given()

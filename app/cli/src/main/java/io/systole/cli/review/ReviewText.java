@@ -1,11 +1,11 @@
 package io.systole.cli.review;
 
-import static java.util.stream.Collectors.joining;
-
+import io.systole.cli.command.DisplayOptions;
 import io.systole.control.output.Columns;
 import io.systole.control.review.Diagnosis;
 import io.systole.control.review.PastInterruption;
 import io.systole.control.review.Review;
+import io.systole.control.text.WrappedText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -71,7 +71,11 @@ record ReviewText(ReviewWords words) {
                             ReviewWords.what(it),
                             ReviewWords.alternative(it)));
         }
-        return "%s: %d\n%s".formatted(section.title(), section.numbers().size(), Columns.of(rows));
+        return "%s: %d\n%s"
+                .formatted(
+                        section.title(),
+                        section.numbers().size(),
+                        Columns.within(DisplayOptions.usual().width(), rows));
     }
 
     private static List<String> row(String... cells) {
@@ -79,7 +83,11 @@ record ReviewText(ReviewWords words) {
     }
 
     static String lines(List<String> lines) {
-        return lines.stream().map(line -> printable(line) + "\n").collect(joining());
+        var text = new WrappedText(DisplayOptions.usual());
+        for (String line : lines)
+            text.paragraph(
+                    " ".repeat(line.length() - line.stripLeading().length()), printable(line));
+        return text.toString();
     }
 
     private static String printable(String text) {

@@ -21,9 +21,6 @@ import picocli.CommandLine;
 
 /// `systole doctor`: what could hurt the cluster one day.
 public final class DoctorCommand extends ClusterCommand {
-    /// Hosts times VMs up to which the drain and the loss of each host are tried. That takes some seconds.
-    private static final int MOST_TRIED = 2000;
-
     private final OutputFormat.Choice layout = OutputFormat.option(options);
     private final DisplayOptions display = DisplayOptions.of(options);
 
@@ -49,16 +46,7 @@ public final class DoctorCommand extends ClusterCommand {
         cluster.cluster().repeatChecks();
         Snapshot snapshot = cluster.snapshot();
         ClusterStatus status = cluster.status();
-        boolean isSmall = status.hosts().size() * status.machines().size() <= MOST_TRIED;
-        Optional<Audit> audit =
-                isSmall
-                        ? Optional.of(
-                                Audit.of(
-                                        snapshot.cib(),
-                                        snapshot.policy(),
-                                        snapshot.now(),
-                                        AuditWorkers.showingProgress()))
-                        : Optional.empty();
+        Optional<Audit> audit = Checkup.audit(snapshot, status, AuditWorkers.showingProgress());
         List<Finding> findings =
                 Checkup.of(
                         new Examined(

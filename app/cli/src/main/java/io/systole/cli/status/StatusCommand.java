@@ -3,6 +3,7 @@ package io.systole.cli.status;
 import io.systole.cib.document.Element;
 import io.systole.cli.access.ClusterAccess;
 import io.systole.cli.access.ClusterCommand;
+import io.systole.cli.command.DisplayOptions;
 import io.systole.cli.command.ExitCodes;
 import io.systole.cli.command.Options.Flag;
 import io.systole.cli.command.Options.Values;
@@ -11,12 +12,8 @@ import io.systole.cli.command.Terminal;
 import io.systole.cli.render.Screen;
 import io.systole.control.execution.OperatedCluster;
 import io.systole.control.output.Query;
-import io.systole.control.text.Display;
-import io.systole.model.Tool;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.ZoneId;
-import java.util.Optional;
 import picocli.CommandLine;
 
 /// `systole status`: whether the VMs are protected, and what runs where.
@@ -64,25 +61,17 @@ public final class StatusCommand extends ClusterCommand {
         if (!ofCrmMon.given().isEmpty())
             err().println(
                             "Here, the options of crm_mon are not needed: `status` shows all that runs and all that does not, and `status --watch` keeps updating.");
-        if (!watch.isGiven()) return QueryOutput.print(this, new Query.Status(), layout, display());
+        if (!watch.isGiven())
+            return QueryOutput.print(this, new Query.Status(), layout, DisplayOptions.usual());
         watch(connect());
         return CommandLine.ExitCode.OK;
-    }
-
-    private static Display display() {
-        return new Display(
-                Display.USUAL_WIDTH,
-                Tool.PACEMAKER,
-                true,
-                false,
-                Optional.of(ZoneId.systemDefault()));
     }
 
     /// Until it is interrupted.
     private void watch(OperatedCluster cluster) {
         boolean isScreen = Terminal.isThere() && !layout.isData();
         var height = Terminal.presentHeight();
-        var request = QueryOutput.request(new Query.Status(), layout, display());
+        var request = QueryOutput.request(new Query.Status(), layout, DisplayOptions.usual());
         String shown = "";
         try {
             while (true) {

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.systole.cli.Output;
 import io.systole.cli.command.CommandLines;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -186,7 +187,7 @@ class ConformanceTest {
 
     private static void assertRefused(int exitCode, String message, Answer answer) {
         assertEquals(exitCode, answer.exitCode(), answer.toString());
-        assertTrue(answer.err().contains(message), answer.err());
+        assertTrue(Output.shows(answer.err(), message), answer.err());
     }
 
     private void write(String name, String text) throws IOException {

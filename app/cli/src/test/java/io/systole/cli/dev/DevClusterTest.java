@@ -182,7 +182,8 @@ class DevClusterTest {
         settle();
 
         var blocked = assertInstanceOf(HostState.Blocked.class, dev.view().host(XEN1));
-        assertEquals("systole cleanup domU1 xen1", blocked.remaining().getFirst().remedy());
+        assertEquals(
+                "clean up domU1: `systole cleanup domU1`", blocked.remaining().getFirst().remedy());
         dev.cluster().cleanUp("domU1");
         settle();
         assertInstanceOf(HostState.Empty.class, dev.view().host(XEN1));

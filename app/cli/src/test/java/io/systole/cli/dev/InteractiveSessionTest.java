@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.cib.document.Element;
 import io.systole.cib.xml.XmlTreeReader;
+import io.systole.cli.Output;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -29,7 +30,8 @@ class InteractiveSessionTest {
     }
 
     private void assertSaid(String part) {
-        assertTrue(text.toString().contains(part), () -> "'" + part + "' should be in:\n" + text);
+        assertTrue(
+                Output.shows(text.toString(), part), () -> "'" + part + "' should be in:\n" + text);
     }
 
     @Test
@@ -76,8 +78,8 @@ class InteractiveSessionTest {
                 "history",
                 "maintenance run xen1 --work true");
         assertSaid("xen2 is drained (R&D kernel), and empty.");
-        assertSaid("'history' is not available here.");
-        assertSaid("'--work' is not available here.");
+        assertSaid("'history' is not available at this prompt.");
+        assertSaid("'--work' is not available at this prompt.");
     }
 
     @Test

@@ -5,17 +5,15 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.systole.cli.Output;
-import io.systole.cli.command.CommandLines;
-import java.io.ByteArrayInputStream;
-import java.io.InputStream;
-import java.io.PrintWriter;
+import java.io.IOException;
 import java.io.StringWriter;
-import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import picocli.CommandLine;
 
 /// Clusters that people reported, run on simulated hosts.
 class ReportedClustersTest {
@@ -25,25 +23,20 @@ class ReportedClustersTest {
 
     private final StringWriter out = new StringWriter();
 
+    @TempDir private Path folder;
+
     private int dev(String file, String... lines) {
-        InputStream before = System.in;
-        System.setIn(
-                new ByteArrayInputStream(
-                        (String.join("\n", lines) + "\n").getBytes(StandardCharsets.UTF_8)));
-        try {
-            return CommandLines.configure(new CommandLine(new Dev().command()))
-                    .setOut(new PrintWriter(out))
-                    .setErr(new PrintWriter(out))
-                    .execute(
-                            "--cib",
-                            REPORTS.resolve(file + ".xml").toString(),
-                            "--interactive",
-                            "--plain",
-                            "--speed",
-                            "max");
-        } finally {
-            System.setIn(before);
-        }
+        var result =
+                DevPrompt.run(List.of("--cib", REPORTS.resolve(file + ".xml").toString()), lines);
+        out.write(result.output());
+        return result.exitCode();
+    }
+
+    private String variant(String file, String text, String replacement) throws IOException {
+        Files.writeString(
+                folder.resolve(file + ".xml"),
+                Files.readString(REPORTS.resolve(file + ".xml")).replace(text, replacement));
+        return folder.resolve(file).toString();
     }
 
     private void assertShown(String... parts) {
@@ -166,5 +159,73 @@ class ReportedClustersTest {
                 "why %s Nothing happens to %s".formatted(vm, vm),
                 "on-fail=block prevents a new attempt",
                 "0 migrations");
+    }
+
+    @Test
+    void afterAPowerCutOneOfTwoHostsWaitsForTheOther() {
+        dev("power-cut-one-host", "kill n1 &", "kill n2", "revive n1", "status");
+        assertShown("Unprotected: the cluster has no quorum", "pcs quorum unblock");
+    }
+
+    @Test
+    void aDefinitionThatLibvirtWouldRemoveIsFound() {
+        dev("config-in-libvirt-dir", "doctor");
+        assertShown("erp and wiki are defined in /etc/libvirt/qemu/");
+    }
+
+    @Test
+    void theDefaultStopTimeoutOfAVmIsFound() {
+        dev("default-stop-timeout", "doctor");
+        assertShown(
+                "The stop timeout of relay is only 20 s", "a stop that times out fences the host");
+    }
+
+    @Test
+    void clonesThatAreNotInterleavedAreFound() throws IOException {
+        dev(variant("clones-not-interleaved", "name=\"interleave\"", "name=\"notify\""), "doctor");
+        assertShown("(interleave is not set)");
+    }
+
+    @Test
+    void aColocationWithoutThePromotedRoleIsFound() throws IOException {
+        dev(
+                variant(
+                        "healthy-database",
+                        "score=\"2000\" with-rsc-role=\"Promoted\"",
+                        "score=\"INFINITY\""),
+                "doctor");
+        assertShown("lacks with-rsc-role=Promoted");
+    }
+
+    @Test
+    void whenEveryTargetKeepsFailingARelocationIsOffered() {
+        dev(
+                "passthrough-drain",
+                "fail-migration cad n2 99",
+                "fail-migration cad n3 99",
+                "drain n1 &",
+                "wait 1800 &",
+                "why cad",
+                "drain n1 --plan");
+        assertShown(
+                "it stays on n1. because cad is kept on n1",
+                "systole relocate cad",
+                "cad stays on n1: its migration has failed");
+    }
+
+    @Test
+    void aVmArrivesOnTheOnlyHostThatWorksAndDoesNotPreferTheDrainedOne() {
+        dev(
+                "one-host-incompatible",
+                "fail-migration cad n2 2",
+                "fail-migration cad n3 99",
+                "drain n1 &",
+                "wait 120 &",
+                "why-not cad n2",
+                "migrate cad n2 &",
+                "wait 3600 &");
+        assertShown("cad has arrived on n2", "0 stops");
+        for (String wrong : List.of("prefers n1", "final scores"))
+            assertFalse(Output.shows(out.toString(), wrong), out::toString);
     }
 }

@@ -30,7 +30,7 @@ class ClusterCommandsTest extends RehearsedCommands {
         assertEquals(0, type("undrain xen1"));
         assertEquals(Optional.of(XEN1), host("domU1"));
         assertEquals(0, type("status"));
-        assertReported("Protected: all VMs run, and each host may be lost.");
+        assertReported("Protected: all VMs run, and the cluster can lose any one host.");
         assertNothingStopped();
     }
 

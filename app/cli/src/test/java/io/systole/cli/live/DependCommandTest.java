@@ -233,13 +233,13 @@ class DependCommandTest extends TextbookCommands {
             textBlock =
                     """
                     depend web --on bd                         | 66 | There is no VM 'bd'
-                    depend fence-kvm1 --on db                  | 66 | There is no VM
+                    depend fence-kvm1 --on db                  | 66 | does not apply to
                     depend --on db                             | 64 | Name one VM
                     depend web --remove                        | 64 | Name one VM
                     depend web --on db --on mail               | 64 | Name one VM
                     depend web --on db --remove --start-only   | 64 | Use either
                     separate web web                           | 64 | different VMs
-                    separate web storage-clone                 | 66 | There is no VM
+                    separate web storage-clone                 | 66 | does not apply to
                     separate web db --always --remove          | 64 | Use either
                     """)
     void badInputChangesNothing(String line, int exitCode, String said) {

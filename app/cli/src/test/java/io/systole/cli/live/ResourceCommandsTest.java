@@ -31,7 +31,7 @@ class ResourceCommandsTest extends RehearsedCommands {
         assertReported("domU2 is stopped. To start it: systole start domU2");
         assertEquals(Optional.empty(), host("domU2"));
         assertEquals(0, type("stop domU2"));
-        assertReported("domU2 is stopped by configuration already.");
+        assertReported("domU2 is stopped on request already.");
         assertEquals(0, type("start domU2"));
         assertReported("domU2 runs on xen2.");
         assertTrue(CibDocument.isSame(before, cluster.document()));

@@ -65,7 +65,7 @@ class TrueStatusTest extends TextbookCommands {
 
     @Test
     void aDeviceThatIsBannedFromItsOwnHostIsNoDanger() {
-        expect("doctor", 0, "Protected: all VMs run, and each host may be lost.\n");
+        expect("doctor", 0, "Protected: all VMs run, and the cluster can lose any one host.\n");
         for (String host : List.of("kvm2", "kvm3"))
             configure(
                     "constraints",

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.systole.cli.Output;
 import io.systole.cli.command.ProgressBar;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -76,7 +77,7 @@ class ReviewCommandTest {
 
     private static void assertReported(String text, String... parts) {
         for (String part : parts)
-            assertTrue(text.contains(part), () -> part + " is not in:\n" + text);
+            assertTrue(Output.shows(text, part), () -> part + " is not in:\n" + text);
     }
 
     @Test
@@ -86,10 +87,18 @@ class ReviewCommandTest {
                 "Stopped although healthy: 5",
                 "Requested: 4",
                 "Lost with a host: 3",
-                "if db outlived the migration",
-                "only if the alarm was false",
-                "only with on-change=keep",
+                "keeps running, if db",
+                "outlived the migration",
+                "keeps running only if the",
+                "alarm was false",
+                "keeps running only with",
+                "on-change=keep",
                 "No input is from xen2");
+        assertEquals(List.of(), review(PAST).lines().filter(it -> it.length() > 100).toList());
+        assertReported(
+                review(PAST, "--show", 1),
+                "its migration failed on xen2",
+                "after its unfinished migration");
         assertReported(review(PAST, "--show", 2), "wiki", "db-then-wiki", "xen3/pe-");
         assertReported(review(PAST, "-o", "json"), "\"decisions\": 29", "\"migration-failed\"");
     }

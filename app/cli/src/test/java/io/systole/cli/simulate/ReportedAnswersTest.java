@@ -488,4 +488,52 @@ class ReportedAnswersTest {
                 "!allow-migrate",
                 "!continuity");
     }
+
+    @Test
+    void aCapacityThatAnAgentWritesIsNotToBeSetByHand() {
+        assertReported(
+                "simulate hv-memory-zero --policy continuity --why erp",
+                "sizes (the agent NodeUtilization) has set hv_memory=0 on n1, and would undo a value",
+                "!pcs node utilization");
+    }
+
+    @Test
+    void dlmFailsForLackOfFencing() {
+        assertReported(
+                "simulate dlm-without-fencing --policy continuity --why erp",
+                "dlm refuses to start while fencing is disabled",
+                "!wrong configuration");
+    }
+
+    @Test
+    void oneOfTwoHostsHasAWayOutIfTheOtherStaysDead() {
+        assertReported(
+                "simulate power-cut-one-host --policy continuity --why erp",
+                "bring n2 back",
+                "make sure that it is powered off, and only then run `pcs quorum unblock`",
+                "!no-quorum-policy=ignore");
+    }
+
+    @Test
+    void storageThatFailedOnAllHostsIsCleanedUpOnAll() {
+        assertReported(
+                "simulate nas-late-after-power-cut --policy continuity --why erp",
+                "repair what failed on n1 and n2, then clean up nas",
+                "!node=n1");
+        assertReported(
+                "audit nas-late-after-power-cut",
+                "Danger: erp and wiki should run, but stay down",
+                "!No problems");
+    }
+
+    @Test
+    void hostsThatDeclareNoCapacityAreNotCalledFull() {
+        assertReported(
+                "simulate xen-no-capacity --policy continuity --why erp",
+                "n1 declares no capacity",
+                "declare the capacity of n1 and n2",
+                "!0 are free",
+                "!take its room");
+        assertReported("audit xen-no-capacity", "erp and wiki should run, but will be stopped");
+    }
 }

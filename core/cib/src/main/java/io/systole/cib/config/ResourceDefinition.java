@@ -2,6 +2,7 @@ package io.systole.cib.config;
 
 import io.systole.cib.document.Attributed;
 import io.systole.model.AgentName;
+import io.systole.model.LenientParser;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -39,6 +40,17 @@ public sealed interface ResourceDefinition extends Attributed {
         public AgentName agent() {
             return new AgentName(
                     attribute("class", ""), attribute("provider", ""), attribute("type", ""));
+        }
+
+        /// Whether its agent sets this utilization attribute of the node on which it runs.
+        public boolean writesCapacity(String name) {
+            return agent().type().equals("NodeUtilization")
+                    && List.of("cpu", "host_memory", "hv_memory").contains(name)
+                    && instanceAttributes.stream()
+                            .flatMap(block -> block.pairs().stream())
+                            .noneMatch(it ->
+                                    it.name().equals("utilization_" + name)
+                                            && !LenientParser.isTrue(it.value()));
         }
     }
 

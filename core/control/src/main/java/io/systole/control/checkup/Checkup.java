@@ -1,8 +1,15 @@
 package io.systole.control.checkup;
 
+import io.systole.control.Cluster;
+import io.systole.control.report.Reported;
+import io.systole.control.status.ClusterStatus;
+import io.systole.control.status.HostFencing;
+import io.systole.control.view.Snapshot;
+import io.systole.simulator.audit.Audit;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /// Examines a cluster.
@@ -21,15 +28,40 @@ public final class Checkup {
                     OptionCheck::examine,
                     MaintenanceCheck::examine,
                     MachineCheck::examine,
+                    AgentCheck::examine,
                     AlarmCheck::examine,
                     MigrationCheck::examine,
                     RoomCheck::examine,
                     LoadCheck::examine,
                     InstallationCheck::examine,
                     ConstraintCheck::examine,
+                    CloneCheck::examine,
                     DocumentCheck::examine);
 
+    /// Hosts times VMs up to which the drain and the loss of each host are tried. That takes some seconds.
+    private static final int MOST_TRIED = 2000;
+
     private Checkup() {}
+
+    /// What `doctor` finds from another machine, which can't ask for the hosts' installations.
+    public static List<Finding> of(Cluster cluster, Snapshot snapshot, ClusterStatus status) {
+        return of(
+                new Examined(
+                        snapshot,
+                        status,
+                        HostFencing.of(cluster, snapshot),
+                        audit(snapshot, status, Audit.Workers.ONE_BY_ONE),
+                        new Reported.Known<>(List.of()),
+                        Optional.empty()));
+    }
+
+    /// Empty if it would take too long.
+    public static Optional<Audit> audit(
+            Snapshot snapshot, ClusterStatus status, Audit.Workers workers) {
+        return status.hosts().size() * status.machines().size() <= MOST_TRIED
+                ? Optional.of(Audit.of(snapshot.cib(), snapshot.policy(), snapshot.now(), workers))
+                : Optional.empty();
+    }
 
     /// The worst first.
     public static List<Finding> of(Examined cluster) {

@@ -13,6 +13,9 @@ import io.systole.scheduler.explain.Cause;
 import io.systole.scheduler.explain.Outcome;
 import io.systole.scheduler.explain.Reason;
 import io.systole.scheduler.explain.Why;
+import io.systole.scheduler.observe.Observation;
+import io.systole.scheduler.observe.PrimitiveState;
+import io.systole.simulator.remedy.Advised;
 import io.systole.simulator.remedy.Advisor;
 import io.systole.simulator.remedy.Fix;
 import io.systole.simulator.remedy.Remedies;
@@ -21,7 +24,9 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// The states of a whole cluster that an administrator checks first. `audit` and `doctor` both begin with them.
@@ -48,7 +53,8 @@ public final class Dangers {
                         cluster, cluster.observe().primitives(), cluster.reports().fenceHistory());
         // Secrets may be masked.
         Schedule plan = Scheduler.schedule(cluster.cib(), cluster.now(), cluster.policy());
-        return new Dangers(cluster, fencing, Advisor.of(plan)).all();
+        var dangers = new Dangers(cluster, fencing, Advisor.of(plan));
+        return Stream.concat(dangers.all().stream(), dangers.down().stream()).toList();
     }
 
     List<Finding> all() {
@@ -60,6 +66,45 @@ public final class Dangers {
         return Stream.of(activeTwice(), maintenanceMode(), noQuorum(), noFencing())
                 .flatMap(it -> it)
                 .toList();
+    }
+
+    /// What should run and stays down, unless that follows from the state of the whole cluster. `doctor` has it from `status`.
+    private Optional<Finding> down() {
+        Observation state = cluster.observe();
+        if (state.isInMaintenanceMode()
+                || noQuorum().findAny().isPresent()
+                || (state.isFencingEnabled() && !state.configured().hasFenceDevice()))
+            return Optional.empty();
+        Set<String> wanted =
+                state.primitives().stream()
+                        .filter(it -> !it.disabled() && it.managed())
+                        .map(PrimitiveState::id)
+                        .collect(Collectors.toSet());
+        List<String> down =
+                plan.explanation().outcomes().stream()
+                        .filter(it -> it.after().isEmpty())
+                        .map(Outcome::resource)
+                        .filter(it ->
+                                wanted.contains(it)
+                                        && state.configured().single().contains(it)
+                                        && !cluster.cib().resources().isFenceDevice(it))
+                        .toList();
+        if (down.isEmpty()) return Optional.empty();
+        Advised<Why> why = advisor.why(down.getFirst()).getFirst();
+        return Optional.of(
+                Finding.danger(
+                        "%s should run, but %s."
+                                .formatted(
+                                        NameList.and(down),
+                                        why.answer().outcome().before().isEmpty()
+                                                ? (down.size() == 1 ? "stays down" : "stay down")
+                                                : "will be stopped"),
+                        "Cause: %s.%s"
+                                .formatted(
+                                        Cause.inBrief(
+                                                why.answer().causes().stream().limit(1).toList()),
+                                        why.fix().map(it -> " Fix: " + it.text() + ".").orElse("")),
+                        NextStep.of(why.fix())));
     }
 
     private Stream<Finding> activeTwice() {
@@ -124,7 +169,7 @@ public final class Dangers {
                                         missing.isEmpty()
                                                 ? ""
                                                 : " without " + NameList.and(missing)),
-                        "It starts nothing%s. Bring back the hosts that are missing.%s"
+                        "It starts nothing%s. Bring back the hosts that are missing.%s%s"
                                 .formatted(
                                         stopping.isEmpty()
                                                 ? ""
@@ -133,6 +178,10 @@ public final class Dangers {
                                                         " To keep running what still runs: "
                                                                 + it.text()
                                                                 + ".")
+                                                .orElse(""),
+                                        new Reason.NoQuorum(missing, "")
+                                                .ifHostStaysOff(cluster.clusterNodes().size())
+                                                .map(" "::concat)
                                                 .orElse("")),
                         NextStep.of(fix)));
     }

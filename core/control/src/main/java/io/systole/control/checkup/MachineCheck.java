@@ -19,6 +19,7 @@ import io.systole.model.NameList;
 import io.systole.model.NodeName;
 import io.systole.model.PacemakerVersion;
 import io.systole.model.Policy;
+import io.systole.model.Task;
 import io.systole.scheduler.migrationhistory.Health;
 import io.systole.simulator.remedy.Fix;
 import io.systole.simulator.remedy.Goal;
@@ -298,7 +299,7 @@ final class MachineCheck {
         return cluster.checked(it -> it.meta(resources.getFirst(), name, value));
     }
 
-    private static String others(List<String> resources) {
+    static String others(List<String> resources) {
         return resources.size() == 1
                 ? ""
                 : " The command is for %s; the others need the same."
@@ -328,7 +329,8 @@ final class MachineCheck {
                                 .formatted(machine.id(), took.toSeconds(), limit.toSeconds()),
                         "Pacemaker's own scheduler stops a VM that has not migrated in time. With the policy continuity, Systole extends the timeout itself.",
                         cluster.checked(it ->
-                                it.migrationTimeout(machine.id(), id, took.multipliedBy(4)))));
+                                it.timeout(
+                                        machine.id(), Task.MIGRATE_TO, id, took.multipliedBy(4)))));
     }
 
     private Duration lastMigration(String machine) {

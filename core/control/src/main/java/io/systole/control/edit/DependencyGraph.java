@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// How primitives depend on each other, by constraints and by their places in groups. A bundle counts as one cloned primitive.
 public final class DependencyGraph {
@@ -145,6 +146,11 @@ public final class DependencyGraph {
         return search(resource, Effect.NEEDS_LOCALLY).keySet().stream()
                 .filter(it -> !isBundle(it))
                 .toList();
+    }
+
+    /// The primitives without which the resource can't start, the nearest first.
+    public Stream<String> needs(String resource) {
+        return search(resource, Effect.WAITS).keySet().stream();
     }
 
     /// What links with this effect lead to, the nearest first, each with the last link of the way.

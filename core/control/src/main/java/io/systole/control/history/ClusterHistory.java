@@ -16,7 +16,8 @@ public record ClusterHistory(
         List<FalseAlarm> alarms,
         List<FailedCheck> failedChecks,
         List<FollowedDisks> followedDisks,
-        List<Gap> gaps) {
+        List<Gap> gaps,
+        Timeline timeline) {
     public record Gap(Instant from, Instant until) {}
 
     public ClusterHistory {

@@ -3,6 +3,7 @@ package io.systole.control.history;
 import io.systole.cib.document.Element;
 import io.systole.cib.status.FailedCheck;
 import io.systole.cib.status.MigrationReport;
+import io.systole.cib.xml.CibReader;
 import io.systole.model.NodeName;
 import io.systole.model.Task;
 import java.time.Duration;
@@ -13,6 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -38,6 +40,7 @@ public final class HistoryPass implements Consumer<Entry> {
     private final Map<String, MigrationReport> reports = new HashMap<>();
 
     private final Downtimes downtimes = new Downtimes();
+    private final PastDrains drains = new PastDrains();
     private Duration lossDelay = Duration.ZERO;
     private @Nullable ClusterChanges changes;
     private @Nullable Entry last;
@@ -55,6 +58,8 @@ public final class HistoryPass implements Consumer<Entry> {
         if (before == null || changes == null) {
             decidedLast = document;
             changes = new ClusterChanges(document, entry.at());
+            downtimes.begin(document);
+            drains.follow(document, entry.at());
             return;
         }
         if (entry.update().patch().isEmpty()
@@ -67,6 +72,8 @@ public final class HistoryPass implements Consumer<Entry> {
                 FollowedDisks.between(before.update().document(), document, entry.at()));
         news.hosts().forEach(event -> follow(backdated(event)));
         for (PastOperation operation : news.operations()) follow(operation, before, entry);
+        news.removedCopies().forEach(downtimes::followRemoval);
+        drains.follow(document, entry.at());
     }
 
     public ClusterHistory history() {
@@ -76,7 +83,14 @@ public final class HistoryPass implements Consumer<Entry> {
                 alarms,
                 failedChecks,
                 followedDisks,
-                gaps);
+                gaps,
+                timeline());
+    }
+
+    public Timeline timeline() {
+        if (last == null) return Timeline.EMPTY;
+        Set<String> single = CibReader.understand(last.update().document()).resources().single();
+        return new Timeline(downtimes.of(single), drains.all());
     }
 
     /// A host falls silent before the others give it up. Until then they can't change the document, even if they have fenced it.
@@ -96,6 +110,7 @@ public final class HistoryPass implements Consumer<Entry> {
     private void follow(HostEvent event) {
         hosts.add(event);
         downtimes.follow(event);
+        drains.follow(event);
         lastSeen.put(event.host(), event.at());
         var unfinished = pending.remove(event.host());
         if (unfinished != null

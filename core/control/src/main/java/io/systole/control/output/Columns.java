@@ -1,12 +1,22 @@
 package io.systole.control.output;
 
+import io.systole.control.text.Display;
+import io.systole.control.text.WrappedText;
+import io.systole.model.Tool;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /// Rows of text as a table.
 public final class Columns {
     /// A longer cell, such as an error message, shifts the rest of its own row only.
     private static final int WIDEST = 80;
+
+    private static final int NARROWEST = 20;
 
     private Columns() {}
 
@@ -22,6 +32,36 @@ public final class Columns {
             text.append(line.toString().stripTrailing()).append('\n');
         }
         return text.toString();
+    }
+
+    /// The same, but the cells of the widest columns continue in further rows if the table would be wider.
+    public static String within(int width, List<List<String>> rows) {
+        var widths = new ArrayList<Integer>();
+        for (int column = 0; column < rows.getFirst().size(); column++) {
+            int own = column;
+            widths.add(rows.stream().mapToInt(row -> row.get(own).length()).max().orElse(0));
+        }
+        while (widths.stream().mapToInt(it -> it + 2).sum() - 2 > width
+                && Collections.max(widths) > NARROWEST)
+            widths.set(widths.indexOf(Collections.max(widths)), Collections.max(widths) - 1);
+        return of(rows.stream().flatMap(row -> wrapped(row, widths)).toList());
+    }
+
+    private static Stream<List<String>> wrapped(List<String> row, List<Integer> widths) {
+        List<List<String>> cells =
+                IntStream.range(0, row.size())
+                        .mapToObj(it -> lines(row.get(it), widths.get(it)))
+                        .toList();
+        return IntStream.range(0, cells.stream().mapToInt(List::size).max().orElse(0))
+                .mapToObj(line ->
+                        cells.stream().map(it -> line < it.size() ? it.get(line) : "").toList());
+    }
+
+    private static List<String> lines(String cell, int width) {
+        var room = new Display(width, Tool.PACEMAKER, true, false, Optional.empty());
+        return cell.length() <= width
+                ? List.of(cell)
+                : new WrappedText(room).labelled("", cell).toString().lines().toList();
     }
 
     private static int width(List<List<String>> rows, int column) {

@@ -63,7 +63,7 @@ public sealed interface Query {
         @Override
         public String text(OperatedCluster cluster, Display display, AnsiColors colors) {
             ClusterView view = cluster.view();
-            return display.localized(StatusTable.of(cluster.status(view), view, colors));
+            return display.localized(StatusTable.of(cluster.status(view), view, colors, display));
         }
 
         @Override
@@ -133,7 +133,8 @@ public sealed interface Query {
 
         @Override
         public Optional<String> objection(Snapshot cluster) {
-            return unknown("VM", resource, cluster.resources())
+            return Names.swapped(cluster.document(), "why-not", resource, host)
+                    .or(() -> unknown("VM", resource, cluster.resources()))
                     .or(() -> unknown("host", host, hosts(cluster)));
         }
     }

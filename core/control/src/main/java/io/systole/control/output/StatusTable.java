@@ -8,9 +8,11 @@ import io.systole.control.report.VmFinding;
 import io.systole.control.status.ClusterStatus;
 import io.systole.control.status.HostStatus;
 import io.systole.control.status.PlacedResource;
+import io.systole.control.text.Display;
 import io.systole.control.text.HostStateText;
 import io.systole.control.text.MaintenanceText;
 import io.systole.control.text.ShutdownText;
+import io.systole.control.text.WrappedText;
 import io.systole.control.view.ClusterView;
 import io.systole.control.view.HostState;
 import io.systole.model.NodeName;
@@ -44,10 +46,11 @@ public final class StatusTable {
     }
 
     /// The answer to `systole status`.
-    public static String of(ClusterStatus status, ClusterView view, AnsiColors ink) {
+    public static String of(
+            ClusterStatus status, ClusterView view, AnsiColors ink, Display display) {
         var machines = status.machines().stream().map(it -> MachineLine.of(it, status)).toList();
         var table = new StatusTable(view, status.hosts(), machines, ink);
-        var lines = table.linesWith(status.resources(), status.loads());
+        var lines = table.obstacles(false);
         MaintenanceText.summary(view.snapshot()).ifPresent(lines::add);
         MaintenanceText.next(view.snapshot())
                 .filter(it -> !status.protection().remedy().equals(Optional.of(it)))
@@ -77,7 +80,14 @@ public final class StatusTable {
                                                 + elsewhere(resource, wish)))
                 .distinct()
                 .forEach(wish -> lines.add(wish + "."));
-        return status.protection().sentence() + "\n\n" + String.join("\n", lines) + "\n";
+        return new WrappedText(display)
+                .lines(status.protection().sentence())
+                .verbatim(
+                        "\n"
+                                + String.join("\n", table.rows(status.resources(), status.loads()))
+                                + "\n")
+                .lines(String.join("\n", lines))
+                .toString();
     }
 
     private static String elsewhere(PlacedResource resource, Wish wish) {
@@ -89,17 +99,24 @@ public final class StatusTable {
 
     /// With the reasons why hosts can't be emptied.
     public List<String> lines() {
-        return linesWith(List.of(), List.of());
+        var lines = rows(List.of(), List.of());
+        lines.addAll(obstacles(true));
+        return lines;
     }
 
-    private List<String> linesWith(List<PlacedResource> resources, List<HostLoad> loads) {
+    private List<String> rows(List<PlacedResource> resources, List<HostLoad> loads) {
         var lines = new ArrayList<>(hosts(loads));
         lines.add("");
         lines.addAll(machines());
         lines.addAll(others(resources));
+        return lines;
+    }
+
+    private List<String> obstacles(boolean withDoubts) {
+        var lines = new ArrayList<String>();
         for (HostStatus host : hosts)
             if (view.host(host.name()) instanceof HostState.Blocked blocked
-                    && !(blocked.isInDoubt() && !resources.isEmpty()))
+                    && (withDoubts || !blocked.isInDoubt()))
                 lines.add(HostStateText.blocked(host.name(), blocked));
         return lines;
     }
@@ -218,7 +235,7 @@ public final class StatusTable {
             case STOPPING -> ink.bad("stopping");
             case FAILED -> ink.bad("failed");
             case DOWN -> ink.bad("not running");
-            case DISABLED -> "not running, as configured";
+            case DISABLED -> "stopped on request";
             case UNKNOWN -> ink.bad("unknown");
         };
     }

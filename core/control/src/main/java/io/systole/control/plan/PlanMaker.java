@@ -4,6 +4,7 @@ import io.systole.cib.Cib;
 import io.systole.cib.document.Element;
 import io.systole.control.edit.ActiveOnHost;
 import io.systole.control.edit.CibDocument;
+import io.systole.control.edit.ConfigurationDifference;
 import io.systole.control.edit.Drain;
 import io.systole.control.edit.Migration;
 import io.systole.control.plan.PlanReport.Blocker;
@@ -12,11 +13,11 @@ import io.systole.control.plan.PlanReport.PlannedOutage;
 import io.systole.control.plan.PlanReport.PlannedStep;
 import io.systole.control.request.ChangePlan;
 import io.systole.control.request.ChangePlan.Verdict;
-import io.systole.control.request.DependencyRequest;
 import io.systole.control.request.RelocateResource;
 import io.systole.control.request.Request;
 import io.systole.control.request.RequestedStop;
 import io.systole.control.request.ResourceRequest;
+import io.systole.control.request.RestoreConfiguration;
 import io.systole.control.status.ClusterStatus;
 import io.systole.control.text.ImpactText;
 import io.systole.control.text.Names;
@@ -53,6 +54,7 @@ final class PlanMaker {
     private final Supposition what;
     private final List<Request> accepted = new ArrayList<>();
     private final List<Blocker> refused = new ArrayList<>();
+    private final List<String> objections = new ArrayList<>();
     private final Set<String> single;
     private final List<PlannedStep> steps = new ArrayList<>();
     private final List<PlannedOutage> outages = new ArrayList<>();
@@ -63,19 +65,23 @@ final class PlanMaker {
         this.before = before;
         this.what = what;
         this.single = before.cib().resources().single();
-        for (Request request : what.requests())
-            refusal(request).ifPresentOrElse(refused::add, () -> accepted.add(request));
+        for (Request request : what.requests()) {
+            Optional<String> objection =
+                    request.objection(before.document())
+                            .filter(_ -> request instanceof ResourceRequest);
+            if (objection.isPresent()) objections.add(objection.get());
+            else refusal(request).ifPresentOrElse(refused::add, () -> accepted.add(request));
+        }
     }
 
     /// A move that the cluster would not accept.
     private Optional<Blocker> refusal(Request request) {
-        boolean isMove =
-                request instanceof Request.MigrateResource || request instanceof RelocateResource;
-        if (!isMove || !(request instanceof ResourceRequest move)) return Optional.empty();
+        if (!isMove(request) || !(request instanceof ResourceRequest move)) return Optional.empty();
         return ActiveOnHost.hosts(before.document(), move.resource()).stream()
                 .findFirst()
                 .flatMap(host ->
-                        move.refusal(ChangePlan.of(before, move))
+                        ChangePlan.of(before, move)
+                                .refusal(move, false)
                                 .map(reason ->
                                         new Blocker(
                                                 move.resource(),
@@ -83,6 +89,10 @@ final class PlanMaker {
                                                 reason.replaceAll("\\s*\n\\s*", " "),
                                                 List.of(),
                                                 reason)));
+    }
+
+    private static boolean isMove(Request request) {
+        return request instanceof Request.MigrateResource || request instanceof RelocateResource;
     }
 
     PlanReport make() {
@@ -118,7 +128,7 @@ final class PlanMaker {
                                 it.because(),
                                 List.of(it.remedy()),
                                 it.fact()));
-        List<String> refusals = refusedConstraints();
+        List<String> refusals = refusals();
         var view = ClusterView.atRest(cluster);
         return new PlanReport(
                 verdict(!blockers.isEmpty() || !refusals.isEmpty(), isChange),
@@ -130,10 +140,14 @@ final class PlanMaker {
                 refusals,
                 cancelled(),
                 first.overriddenPins().stream().map(ChangePlan.OverriddenPin::resource).toList(),
-                accepted.stream()
-                        .flatMap(request -> first.notes(request).stream())
+                Stream.concat(
+                                objections.stream(),
+                                accepted.stream().flatMap(request -> first.notes(request).stream()))
                         .distinct()
                         .toList(),
+                accepted.stream().anyMatch(RestoreConfiguration.class::isInstance)
+                        ? ConfigurationDifference.between(before.document(), first.changed())
+                        : List.of(),
                 what.requests().isEmpty()
                         ? Optional.empty()
                         : Optional.of(
@@ -143,14 +157,14 @@ final class PlanMaker {
                 ClusterStatus.of(cluster, view, Map.of()));
     }
 
-    /// Why constraints can't be changed. Each request meets those of the earlier ones.
-    private List<String> refusedConstraints() {
-        var refusals = new ArrayList<String>();
+    /// Each request meets those of the earlier ones. What keeps a drain from its end is among the blockers.
+    private List<String> refusals() {
+        var refusals = new ArrayList<>(refused.stream().map(Blocker::reason).toList());
         Snapshot cluster = before;
         for (Request request : accepted)
-            if (request instanceof DependencyRequest) {
+            if (!request.isChecked() && !isMove(request)) {
                 var plan = ChangePlan.of(cluster, request);
-                request.refusal(plan).ifPresent(refusals::add);
+                plan.refusal(request, false).ifPresent(refusals::add);
                 cluster = plan.after();
             }
         return List.copyOf(refusals);

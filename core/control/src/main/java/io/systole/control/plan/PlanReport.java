@@ -10,12 +10,13 @@ import java.util.Optional;
 /// What would follow from a supposition, with a timetable: the plan as the API reports it.
 ///
 /// @param takes     estimated seconds until all is done
-/// @param refusals  why dependencies or separations can't be changed as supposed, as sentences
+/// @param refusals  why the requests would be refused, as sentences; not those of drains
 /// @param cancelled what a drain that ends has not moved yet, and no longer moves
 /// @param pinned    what leaves the host to which it is pinned
 /// @param notes     what else the operator should know, as sentences
 /// @param command   what does the same, if it can be done
 /// @param after     the cluster when all is done
+/// @param changes   for a rollback: what it changes in the configuration, line by line
 public record PlanReport(
         Verdict verdict,
         String summary,
@@ -27,6 +28,7 @@ public record PlanReport(
         List<String> cancelled,
         List<String> pinned,
         List<String> notes,
+        List<String> changes,
         Optional<String> command,
         ClusterStatus after) {
 

@@ -11,6 +11,7 @@ import io.systole.control.request.ChangePlan.Verdict;
 import io.systole.control.request.DrainOutlook;
 import io.systole.control.request.Request;
 import io.systole.control.text.Display;
+import io.systole.control.text.ImpactText;
 import io.systole.control.view.Snapshot;
 import io.systole.control.workflow.MaintenanceRun;
 import io.systole.control.workflow.RunTerms;
@@ -21,6 +22,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /// The plan of a maintenance run. Each host is planned from the simulated state that the hosts before it leave.
@@ -124,6 +126,43 @@ public record RunPlan(List<Turn> turns, boolean isForced) {
                         PlanReport.of(
                                 it.drain().before(), Supposition.of(Request.drain(it.host()))))
                 .toList();
+    }
+
+    /// The whole run in one report: each drain, and the return after it.
+    public PlanReport report(Snapshot cluster) {
+        var parts = new ArrayList<>(reports());
+        for (Turn turn : turns)
+            if (!turn.refill().outages().isEmpty())
+                parts.add(
+                        PlanReport.of(
+                                turn.refill().before(),
+                                Supposition.of(
+                                        new Request.UndrainHosts(List.of(turn.host()), false))));
+        if (parts.isEmpty())
+            return PlanReport.of(cluster, new Supposition(List.of(), List.of(), List.of()));
+        List<PlanReport.PlannedStep> steps = joined(parts, PlanReport::steps);
+        List<PlanReport.PlannedOutage> outages = joined(parts, PlanReport::outages);
+        return new PlanReport(
+                verdict(),
+                ImpactText.count(
+                        steps.stream().filter(it -> it.how() == PlanReport.Manner.LIVE).count(),
+                        outages.size(),
+                        0),
+                parts.stream().mapToLong(PlanReport::takes).sum(),
+                steps,
+                outages,
+                joined(parts, PlanReport::blockers),
+                obstacle().stream().toList(),
+                List.of(),
+                joined(parts, PlanReport::pinned),
+                joined(parts, PlanReport::notes),
+                List.of(),
+                Optional.empty(),
+                parts.getLast().after());
+    }
+
+    private static <T> List<T> joined(List<PlanReport> parts, Function<PlanReport, List<T>> list) {
+        return parts.stream().flatMap(it -> list.apply(it).stream()).toList();
     }
 
     // ---- Consent.

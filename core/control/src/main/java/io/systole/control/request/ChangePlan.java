@@ -13,6 +13,7 @@ import io.systole.control.report.MigrationProblem;
 import io.systole.control.report.MissedCheck;
 import io.systole.control.text.Answers;
 import io.systole.control.text.Display;
+import io.systole.control.text.HostStateText;
 import io.systole.control.text.ImpactText;
 import io.systole.control.text.Names;
 import io.systole.control.text.WhyText;
@@ -26,8 +27,10 @@ import io.systole.scheduler.Schedule;
 import io.systole.scheduler.explain.ResourceChange;
 import io.systole.scheduler.explain.WhyNot;
 import io.systole.scheduler.migrationhistory.Doubt;
+import io.systole.scheduler.migrationhistory.MigrationState;
 import io.systole.scheduler.migrationhistory.Transfer;
 import io.systole.scheduler.observe.RunningMigration;
+import io.systole.scheduler.outage.HeldResource;
 import io.systole.scheduler.outage.ImpactReport;
 import io.systole.scheduler.outage.ResourceImpact.Live;
 import io.systole.scheduler.outage.ResourceImpact.Outage;
@@ -101,9 +104,32 @@ public record ChangePlan(Snapshot before, Element changed, Schedule schedule, Im
                         .filter(it ->
                                 !(it instanceof Live live && aborted.contains(live.resource())))
                         .toList();
-        var stays = impact.stays().stream().filter(it -> !aborted.contains(it.resource())).toList();
+        var stays =
+                Stream.concat(impact.stays().stream(), awaitingRetry(before, request, impact))
+                        .filter(it -> !aborted.contains(it.resource()))
+                        .toList();
         return new ChangePlan(
                 before, changed, schedule, new ImpactReport(remaining, stays, impact.doubts()));
+    }
+
+    /// To the scheduler these are no holds, as it will try again. But the drain does not move them now.
+    private static Stream<HeldResource> awaitingRetry(
+            Snapshot cluster, Request request, ImpactReport impact) {
+        if (!(request instanceof Request.DrainHosts drain)) return Stream.empty();
+        return cluster.observe().primitives().stream()
+                .filter(it ->
+                        it.migration() instanceof MigrationState.GivenUp
+                                && !it.failedMigrations().isEmpty())
+                .filter(it ->
+                        impact.stays().stream().noneMatch(stay -> stay.resource().equals(it.id())))
+                .flatMap(it ->
+                        it.nodes().stream()
+                                .filter(drain.hosts()::contains)
+                                .map(host ->
+                                        new HeldResource(
+                                                it.id(),
+                                                host,
+                                                HostStateText.failed(it.failedMigrations()))));
     }
 
     /// The running migrations that the change cancels. Only `systoled` can abort them; the scheduler would finish them.

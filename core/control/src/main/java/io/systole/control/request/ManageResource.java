@@ -19,7 +19,7 @@ public record ManageResource(String resource, boolean isManaged) implements Reso
         return ResourceSettings.isManaged(document, resource) == isManaged
                 ? Optional.of(
                         "%s is %s already."
-                                .formatted(resource, isManaged ? "managed" : "only observed"))
+                                .formatted(resource, isManaged ? "managed" : "unmanaged"))
                 : Optional.empty();
     }
 

@@ -3,6 +3,7 @@ package io.systole.control.request;
 import io.systole.cib.document.Element;
 import io.systole.control.edit.ActiveOnHost;
 import io.systole.control.edit.Migration;
+import io.systole.control.edit.RequestedStops;
 import io.systole.control.edit.ResourceSettings;
 import io.systole.control.view.ClusterView;
 import io.systole.control.workflow.Restart;
@@ -23,8 +24,7 @@ public record RelocateResource(String resource, NodeName target) implements Reso
     @Override
     public Optional<String> objection(Element document) {
         if (ActiveOnHost.hosts(document, resource).isEmpty())
-            return Optional.of(
-                    "%s does not run. To start it: systole start %s".formatted(resource, resource));
+            return Optional.of(RequestedStops.explain(document, resource));
         return Migration.isThere(document, resource, target)
                 ? Optional.of(resource + " is on " + target + " already.")
                 : Optional.empty();

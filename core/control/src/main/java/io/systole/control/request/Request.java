@@ -1,6 +1,7 @@
 package io.systole.control.request;
 
 import io.systole.cib.document.Element;
+import io.systole.cib.status.OperationHistories;
 import io.systole.control.edit.CibDocument;
 import io.systole.control.edit.Drain;
 import io.systole.control.edit.Migration;
@@ -21,6 +22,8 @@ import io.systole.control.workflow.MaintenanceRun;
 import io.systole.model.NameList;
 import io.systole.model.NodeName;
 import io.systole.model.Policy;
+import io.systole.scheduler.explain.Cause;
+import io.systole.scheduler.explain.Reason;
 import io.systole.scheduler.migrationhistory.Doubt;
 import io.systole.scheduler.outage.HeldResource;
 import io.systole.scheduler.outage.ResourceImpact.Outage;
@@ -379,8 +382,41 @@ public sealed interface Request
         @Override
         public Optional<String> objection(Element document) {
             return Migration.isThere(document, resource, target) && !isLeaving(document)
-                    ? Optional.of(resource + " is on " + target + " already.")
+                    ? Optional.of(
+                            resource
+                                    + (isArriving(document) ? " is migrating to " : " is on ")
+                                    + target
+                                    + " already.")
                     : Optional.empty();
+        }
+
+        private boolean isArriving(Element document) {
+            List<String> parts = Names.parts(document, resource);
+            return OperationHistories.of(document).migrations().stream()
+                    .anyMatch(it -> it.isPending() && parts.contains(it.resource()));
+        }
+
+        /// The cause once, and the relocation if that would work.
+        private String notLive(ChangePlan plan, Outage outage) {
+            String cause =
+                    plan.schedule().explanation().why(outage.resource()).stream()
+                            .flatMap(it -> Cause.reasons(it.causes()).stream())
+                            .filter(it ->
+                                    it instanceof Reason.NotLive own
+                                            && own.resource().equals(outage.resource()))
+                            .map(Reason::sentence)
+                            .findFirst()
+                            .orElse(
+                                    "%s can't migrate live: %s"
+                                            .formatted(resource, outage.because()));
+            var relocation = new RelocateResource(resource, target);
+            ChangePlan cold = ChangePlan.of(plan.before(), relocation);
+            if (cold.refusal(relocation, false).isPresent()) return cause + ".";
+            return "%s.\nTo move it with an outage of %s: %s"
+                    .formatted(
+                            cause,
+                            NameList.and(cold.outages().stream().map(Outage::resource).toList()),
+                            relocation.command());
         }
 
         /// Until a migration has been cleaned up, the resource counts as active on its source, too.
@@ -412,9 +448,7 @@ public sealed interface Request
             List<String> parts = Names.parts(plan.before().document(), resource);
             var impact = plan.impact();
             for (Outage outage : impact.outages())
-                if (parts.contains(outage.resource()))
-                    return Optional.of(
-                            "%s can't migrate live: %s".formatted(resource, outage.because()));
+                if (parts.contains(outage.resource())) return Optional.of(notLive(plan, outage));
             boolean comes =
                     impact.live().stream()
                             .anyMatch(live ->

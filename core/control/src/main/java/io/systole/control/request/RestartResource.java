@@ -2,6 +2,7 @@ package io.systole.control.request;
 
 import io.systole.cib.document.Element;
 import io.systole.control.edit.ActiveOnHost;
+import io.systole.control.edit.RequestedStops;
 import io.systole.control.edit.ResourceSettings;
 import io.systole.control.view.ClusterView;
 import io.systole.control.view.Snapshot;
@@ -27,9 +28,7 @@ public record RestartResource(String resource) implements ResourceRequest {
         if (Restart.isStopping(document, resource))
             return Optional.of(resource + " is being restarted already.");
         return ActiveOnHost.hosts(document, resource).isEmpty()
-                ? Optional.of(
-                        "%s does not run. To start it: systole start %s"
-                                .formatted(resource, resource))
+                ? Optional.of(RequestedStops.explain(document, resource))
                 : Optional.empty();
     }
 

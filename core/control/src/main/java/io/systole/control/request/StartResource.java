@@ -2,6 +2,7 @@ package io.systole.control.request;
 
 import io.systole.cib.document.Element;
 import io.systole.control.edit.ActiveOnHost;
+import io.systole.control.edit.RequestedStops;
 import io.systole.control.edit.ResourceSettings;
 import io.systole.control.edit.TargetRole;
 import io.systole.control.text.Names;
@@ -18,9 +19,11 @@ public record StartResource(String resource) implements ResourceRequest {
 
     @Override
     public Optional<String> objection(Element document) {
-        return TargetRole.isStopped(document, resource)
-                ? Optional.empty()
-                : Optional.of(resource + " is not stopped by configuration.");
+        if (TargetRole.isStopped(document, resource)) return Optional.empty();
+        return Optional.of(
+                ActiveOnHost.hosts(document, resource).isEmpty()
+                        ? RequestedStops.explain(document, resource)
+                        : resource + " runs already.");
     }
 
     @Override

@@ -19,7 +19,7 @@ public record StopResource(String resource) implements ResourceRequest {
     @Override
     public Optional<String> objection(Element document) {
         return TargetRole.isStopped(document, resource)
-                ? Optional.of(resource + " is stopped by configuration already.")
+                ? Optional.of(resource + " is stopped on request already.")
                 : Optional.empty();
     }
 

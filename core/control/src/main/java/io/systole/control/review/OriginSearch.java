@@ -46,7 +46,7 @@ record OriginSearch(
                         .findFirst()
                         .orElse(outage.from());
         String name = InstanceName.base(root);
-        if (reasons.contains(new Reason.Disabled(name)))
+        if (reasons.contains(new Reason.Disabled(name, true)))
             return new Origin(Trigger.STOP_REQUESTED, name, host, rules);
 
         InterruptionCause cause = ofRoot.map(Outage::kind).orElse(InterruptionCause.REARRANGED);

@@ -25,6 +25,7 @@ public final class DomainRisk {
         if (byDocument.level().compareTo(Level.AT_RISK) >= 0)
             return new Protection(
                     byDocument.level(),
+                    byDocument.urgency(),
                     reason(worst) + "; besides, " + byDocument.reason(),
                     byDocument.remedy(),
                     byDocument.command(),
@@ -32,6 +33,7 @@ public final class DomainRisk {
                     byDocument.unknown());
         return new Protection(
                 Level.AT_RISK,
+                Protection.Urgency.USUAL,
                 reason(worst),
                 Optional.of("`systole why %s` suggests a fix.".formatted(worst.resource())),
                 Optional.empty(),

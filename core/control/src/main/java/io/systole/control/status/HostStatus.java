@@ -57,7 +57,13 @@ public record HostStatus(
     /// @param reason   without a subject
     /// @param remedies what would allow it to leave, as sentences
     /// @param kind equal for reasons of the same kind; only to be compared
-    public record Blocker(String resource, String reason, List<String> remedies, String kind) {}
+    /// @param retry the command that tries its live migration again, after a cancel or a failure
+    public record Blocker(
+            String resource,
+            String reason,
+            List<String> remedies,
+            String kind,
+            Optional<String> retry) {}
 
     /// Of all hosts.
     public static List<HostStatus> of(ClusterView view) {
@@ -104,7 +110,7 @@ public record HostStatus(
                 switch (state) {
                     case HostState.Refilling(var missing) -> missing;
                     case HostState.Draining(var there) -> there;
-                    case HostState.Blocked(var there, _, _) ->
+                    case HostState.Blocked(var there, _, _, _) ->
                             there.stream().map(HostState.Remaining::resource).toList();
                     case HostState.Active(),
                             HostState.ShuttingDown _,
@@ -118,17 +124,25 @@ public record HostStatus(
                 Drain.reason(document, host),
                 Drain.ran(document, host),
                 remaining,
-                state instanceof HostState.Blocked(var there, _, _)
-                        ? there.stream().map(HostStatus::blocker).toList()
+                state instanceof HostState.Blocked(var there, _, _, _)
+                        ? there.stream().map(it -> blocker(it, document, host)).toList()
                         : List.of(),
-                state instanceof HostState.Blocked(_, var nextTry, _) ? nextTry : Optional.empty());
+                state instanceof HostState.Blocked(_, var nextTry, _, _)
+                        ? nextTry
+                        : Optional.empty());
     }
 
-    private static Blocker blocker(HostState.Remaining remaining) {
+    private static Blocker blocker(HostState.Remaining remaining, Element document, NodeName host) {
+        Optional<String> retry =
+                Drain.cancelled(document, host).contains(remaining.resource())
+                        ? Optional.of("systole drain " + host)
+                        : Optional.of("systole cleanup " + remaining.resource())
+                                .filter(_ -> !remaining.failures().isEmpty());
         return new Blocker(
                 remaining.resource(),
                 HostStateText.because(remaining),
                 remaining.remedy().isEmpty() ? List.of() : List.of(remaining.remedy()),
-                remaining.kind());
+                remaining.kind(),
+                retry);
     }
 }

@@ -21,6 +21,10 @@ import java.util.OptionalLong;
 /// @param wishes the host to which it is pinned, and those that it avoids
 /// @param note   what its state does not show, without a subject
 /// @param changedSinceStart it kept running when its parameters were changed, and has not been started since
+/// @param twiceOn the hosts on which it runs at once, although only one copy may
+/// @param waitsFor what it needs in order to start, and is stopped on request
+/// @param managed whether the cluster may act on it
+/// @param check what shows that its service is up
 public record PlacedResource(
         String id,
         Kind kind,
@@ -34,7 +38,11 @@ public record PlacedResource(
         Optional<Migration> migration,
         List<Wish> wishes,
         Optional<String> note,
-        boolean changedSinceStart) {
+        boolean changedSinceStart,
+        List<NodeName> twiceOn,
+        Optional<String> waitsFor,
+        boolean managed,
+        Optional<String> check) {
 
     public enum Kind {
         VM,
@@ -54,7 +62,7 @@ public record PlacedResource(
         FAILED,
         /// It should run, but does not.
         DOWN,
-        /// It is stopped by configuration.
+        /// It is stopped on request.
         DISABLED,
         /// Its host is lost, or the hosts are still being asked.
         UNKNOWN

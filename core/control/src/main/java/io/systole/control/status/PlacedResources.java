@@ -1,6 +1,7 @@
 package io.systole.control.status;
 
 import io.systole.cib.config.Configuration;
+import io.systole.cib.config.NameValue;
 import io.systole.cib.config.ResourceDefinition;
 import io.systole.cib.config.ResourceDefinition.GroupDefinition;
 import io.systole.cib.config.ResourceDefinition.PrimitiveDefinition;
@@ -9,6 +10,7 @@ import io.systole.cib.document.Element;
 import io.systole.cib.status.FailedCheck;
 import io.systole.cib.status.OperationHistories;
 import io.systole.control.edit.Drain;
+import io.systole.control.edit.RequestedStops;
 import io.systole.control.edit.Wish;
 import io.systole.control.report.MigrationProgress;
 import io.systole.control.status.PlacedResource.Kind;
@@ -17,12 +19,15 @@ import io.systole.control.status.PlacedResource.State;
 import io.systole.control.text.HostStateText;
 import io.systole.control.view.ClusterView;
 import io.systole.control.view.Snapshot;
+import io.systole.control.workflow.ServiceCheck;
 import io.systole.model.NaturalOrder;
 import io.systole.model.NodeName;
 import io.systole.model.Task;
 import io.systole.scheduler.migrationhistory.BlockedMigration;
+import io.systole.scheduler.migrationhistory.Health;
 import io.systole.scheduler.migrationhistory.MigrationState;
 import io.systole.scheduler.migrationhistory.ServiceWait;
+import io.systole.scheduler.migrationhistory.StrayGuest;
 import io.systole.scheduler.observe.AlarmState;
 import io.systole.scheduler.observe.Observation;
 import io.systole.scheduler.observe.PrimitiveState;
@@ -35,6 +40,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /// Finds the state of all primitives.
 final class PlacedResources {
@@ -52,6 +58,8 @@ final class PlacedResources {
     private final ClusterView view;
     private final Map<String, NodeName> homes = new HashMap<>();
     private final PastOperations past;
+    private final RequestedStops stops;
+    private final List<StrayGuest> strays;
     private final List<PlacedResource> found = new ArrayList<>();
 
     /// @param lost hosts of which nothing is known
@@ -74,6 +82,8 @@ final class PlacedResources {
                         : Map.of();
         this.machines = new HashSet<>(observation.configured().machines());
         this.configuration = cib.configuration();
+        this.stops = new RequestedStops(cib);
+        this.strays = observation.strays();
         this.past = new PastOperations(new OperationHistories(cib.status()));
         for (AlarmState alarm : observation.alarms())
             if (alarm instanceof AlarmState.Open open) alarms.put(open.resource(), open);
@@ -130,6 +140,11 @@ final class PlacedResources {
                 state == State.MIGRATING ? migration(status) : Optional.empty();
         Optional<NodeName> home =
                 Optional.ofNullable(homes.get(group.orElse(id))).filter(it -> !hosts.contains(it));
+        Optional<String> awaited = state == State.DOWN ? stops.awaitedBy(id) : Optional.empty();
+        boolean isChanged =
+                status.keptAfterChange()
+                        && host.filter(it -> ServiceCheck.isOnlyChange(view.snapshot(), id, it))
+                                .isEmpty();
         found.add(
                 new PlacedResource(
                         id,
@@ -146,9 +161,32 @@ final class PlacedResources {
                         failedCheck
                                 .map(FailedCheck::because)
                                 .or(() -> note(status, state))
+                                .or(() ->
+                                        awaited.map(
+                                                "waits for %s, which is stopped on request"
+                                                        ::formatted))
                                 .or(() -> preference(id).filter(_ -> state == State.RUNNING))
-                                .or(() -> changeNote(states)),
-                        status.keptAfterChange()));
+                                .or(() -> changeNote(states).filter(_ -> isChanged)),
+                        isChanged,
+                        twiceOn(id),
+                        awaited,
+                        status.managed(),
+                        meta(primitive, Health.CHECK)));
+    }
+
+    private List<NodeName> twiceOn(String vm) {
+        return strays.stream()
+                .filter(it -> it.resource().equals(vm) && it.runsTwice())
+                .flatMap(it -> Stream.concat(it.hosts().stream(), it.recorded().stream()))
+                .toList();
+    }
+
+    private static Optional<String> meta(PrimitiveDefinition primitive, String name) {
+        return primitive.metaAttributes().stream()
+                .flatMap(block -> block.pairs().stream())
+                .filter(pair -> pair.name().equals(name))
+                .map(NameValue::value)
+                .findFirst();
     }
 
     private Optional<Migration> migration(PrimitiveState status) {
@@ -267,6 +305,10 @@ final class PlacedResources {
                         Optional.ofNullable(alarms.get(primitive.id()))
                                 .map(AlarmState.Open::describe)
                                 .or(() -> changeNote(copies)),
-                        changeNote(copies).isPresent()));
+                        changeNote(copies).isPresent(),
+                        List.of(),
+                        Optional.empty(),
+                        copies.stream().allMatch(PrimitiveState::managed),
+                        Optional.empty()));
     }
 }

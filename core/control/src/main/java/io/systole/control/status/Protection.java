@@ -14,11 +14,20 @@ import java.util.Optional;
 /// @param unknown what could not be found out, as clauses
 public record Protection(
         Level level,
+        Urgency urgency,
         String reason,
         Optional<String> remedy,
         Optional<String> command,
         List<NodeName> mayLose,
         List<String> unknown) {
+
+    public enum Urgency {
+        /// All that is down has been stopped on request, or waits for what has.
+        REQUESTED,
+        USUAL,
+        /// A VM runs twice, or VMs stay down until an operator acts.
+        EMERGENCY
+    }
 
     public enum Level {
         PROTECTED,
@@ -35,7 +44,13 @@ public record Protection(
 
     static Protection of(Level level, String reason, String remedy) {
         return new Protection(
-                level, reason, Optional.of(remedy), Optional.empty(), List.of(), List.of());
+                level,
+                Urgency.USUAL,
+                reason,
+                Optional.of(remedy),
+                Optional.empty(),
+                List.of(),
+                List.of());
     }
 
     /// @param lead the words before the command
@@ -44,11 +59,15 @@ public record Protection(
     }
 
     Protection by(NextStep next) {
-        return new Protection(level, reason, remedy, next.command(), mayLose, unknown);
+        return new Protection(level, urgency, reason, remedy, next.command(), mayLose, unknown);
+    }
+
+    Protection with(Urgency other) {
+        return new Protection(level, other, reason, remedy, command, mayLose, unknown);
     }
 
     Protection withMayLose(List<NodeName> hosts) {
-        return new Protection(level, reason, remedy, command, hosts, unknown);
+        return new Protection(level, urgency, reason, remedy, command, hosts, unknown);
     }
 
     /// `At risk: xen2 is lost. Repair it …`

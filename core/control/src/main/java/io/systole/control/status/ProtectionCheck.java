@@ -8,6 +8,7 @@ import io.systole.control.report.SchedulerNotice;
 import io.systole.control.report.VmFinding;
 import io.systole.control.status.PlacedResource.State;
 import io.systole.control.status.Protection.Level;
+import io.systole.control.status.Protection.Urgency;
 import io.systole.control.text.HostStateText;
 import io.systole.control.text.MaintenanceText;
 import io.systole.control.text.ShutdownText;
@@ -18,11 +19,13 @@ import io.systole.control.workflow.MaintenanceRun;
 import io.systole.control.workflow.RunTerms;
 import io.systole.model.NameList;
 import io.systole.model.NodeName;
+import io.systole.scheduler.explain.Reason;
 import io.systole.scheduler.migrationhistory.Doubt;
 import io.systole.scheduler.migrationhistory.StrayGuest;
 import io.systole.scheduler.observe.AlarmState;
 import io.systole.scheduler.observe.Observation;
 import io.systole.scheduler.observe.PrimitiveState;
+import io.systole.simulator.remedy.Advisor;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -60,6 +63,7 @@ final class ProtectionCheck {
         if (!CibDocument.isAnyHostOnline(snapshot.document()))
             return atRisk(HostStateText.NOT_JOINED, "Check again in a minute, or on another host.");
         return stray(StrayGuest::runsTwice)
+                .map(it -> it.with(Urgency.EMERGENCY))
                 .or(this::noRecovery)
                 .or(() -> DelayedRecovery.of(snapshot))
                 .or(this::lostHost)
@@ -102,15 +106,28 @@ final class ProtectionCheck {
                                 it.advice()));
     }
 
+    private String ifHostStaysOff() {
+        List<NodeName> hosts = snapshot.clusterNodes();
+        var missing =
+                hosts.stream()
+                        .filter(it -> !CibDocument.isOnline(snapshot.document(), it))
+                        .toList();
+        return new Reason.NoQuorum(missing, "")
+                .ifHostStaysOff(hosts.size())
+                .map(" "::concat)
+                .orElse("");
+    }
+
     private Optional<Protection> noRecovery() {
         if (!snapshot.cib().hasQuorum() && snapshot.quorumLoss() != QuorumLoss.IGNORE)
             return Optional.of(
                     Protection.of(
-                            Level.UNPROTECTED,
-                            snapshot.quorumLoss() == QuorumLoss.RESET
-                                    ? "the cluster has no quorum, so SBD resets each host that has lost it"
-                                    : "the cluster has no quorum, so it starts nothing",
-                            "Bring back the hosts that are missing."));
+                                    Level.UNPROTECTED,
+                                    snapshot.quorumLoss() == QuorumLoss.RESET
+                                            ? "the cluster has no quorum, so SBD resets each host that has lost it"
+                                            : "the cluster has no quorum, so it starts nothing",
+                                    "Bring back the hosts that are missing." + ifHostStaysOff())
+                            .with(Urgency.EMERGENCY));
         return observed.isInMaintenanceMode()
                 ? Optional.of(
                         Protection.of(
@@ -141,14 +158,15 @@ final class ProtectionCheck {
                             + (waiting.isEmpty()
                                     ? ""
                                     : "; " + subject(waiting, "waits", "wait") + " for it");
-            return Optional.of(atRisk(reason, HostStateText.confirmation(host)));
+            return Optional.of(
+                    atRisk(reason, HostStateText.confirmation(host)).with(Urgency.EMERGENCY));
         }
         return lost.isEmpty()
                 ? Optional.empty()
                 : Optional.of(
                         atRisk(
                                 subject(lost, "is", "are") + " lost",
-                                "Repair it, and start Pacemaker there (systemctl start pacemaker)."));
+                                HostStateText.afterLoss(snapshot, lost.getFirst())));
     }
 
     private Optional<Protection> schedulerNotice() {
@@ -178,7 +196,10 @@ final class ProtectionCheck {
                         .map(it ->
                                 atRisk(
                                         "%s is blocked: %s".formatted(state.id(), it.because()),
-                                        "Next step: " + it.remedy(state.id())));
+                                        "Check on both hosts where it runs and repair the cause, then",
+                                        NextStep.checked(() ->
+                                                Advisor.of(snapshot.schedule())
+                                                        .check(all -> all.cleanUp(state.id())))));
         List<String> failed = resources(it -> it.state() == State.FAILED);
         if (!failed.isEmpty())
             return Optional.of(atRisk(subject(failed, "has", "have") + " failed", why(failed)));
@@ -193,6 +214,8 @@ final class ProtectionCheck {
                         it.state() == State.DOWN
                                 || it.state() == State.STARTING
                                 || it.state() == State.STOPPING);
+        if (!down.isEmpty() && down.equals(resources(it -> it.waitsFor().isPresent())))
+            return Optional.of(stoppedOnRequest(down));
         if (!down.isEmpty())
             return Optional.of(
                     atRisk(
@@ -201,6 +224,24 @@ final class ProtectionCheck {
                                     + (view.isSettled() ? "" : ", and changes are under way"),
                             why(down)));
         return Optional.empty();
+    }
+
+    private Protection stoppedOnRequest(List<String> down) {
+        List<String> stopped =
+                resources.stream().flatMap(it -> it.waitsFor().stream()).distinct().toList();
+        return atRisk(
+                        "%s not run, because %s stopped on request"
+                                .formatted(
+                                        subject(down, "does", "do"), subject(stopped, "is", "are")),
+                        "To start " + stopped.getFirst(),
+                        NextStep.checked(() ->
+                                Advisor.of(snapshot.schedule())
+                                        .check(it ->
+                                                it.meta(
+                                                        stopped.getFirst(),
+                                                        "target-role",
+                                                        "Started"))))
+                .with(Urgency.REQUESTED);
     }
 
     private static String why(List<String> resources) {
@@ -281,9 +322,12 @@ final class ProtectionCheck {
         String reason =
                 (unknown.isEmpty() ? "" : "as far as is known, ")
                         + "all VMs run, and "
-                        + (view.isSettled() ? "each host may be lost" : "changes are under way");
+                        + (view.isSettled()
+                                ? "the cluster can lose any one host"
+                                : "changes are under way");
         return new Protection(
                 Level.PROTECTED,
+                Urgency.USUAL,
                 reason,
                 Optional.empty(),
                 Optional.empty(),
@@ -407,6 +451,10 @@ final class ProtectionCheck {
 
     private List<String> resources(Predicate<PlacedResource> which) {
         return resources.stream().filter(which).map(PlacedResource::id).toList();
+    }
+
+    private static Protection atRisk(String reason, String lead, NextStep next) {
+        return Protection.of(Level.AT_RISK, reason, lead, next);
     }
 
     private static Protection atRisk(String reason, String remedy) {

@@ -4,6 +4,7 @@ import io.systole.control.edit.Drain;
 import io.systole.control.report.PastFencing;
 import io.systole.control.view.ClusterView;
 import io.systole.control.view.HostState;
+import io.systole.control.view.Snapshot;
 import io.systole.control.workflow.MaintenanceRun;
 import io.systole.model.NameList;
 import io.systole.model.NodeName;
@@ -68,8 +69,17 @@ public final class HostStateText {
                             + " is lost: the other hosts can't reach it, or Pacemaker was never started there. "
                             + (view.snapshot().fencing(host).isPresent()
                                     ? "Its fencing has failed. " + confirmation(host)
-                                    : "Repair it, and start Pacemaker there.");
+                                    : afterLoss(view.snapshot(), host));
         };
+    }
+
+    /// What follows for a host that is lost, and that no attempt to fence has failed for.
+    public static String afterLoss(Snapshot cluster, NodeName host) {
+        if (!cluster.observe().isFencingEnabled() || cluster.observe().isInMaintenanceMode())
+            return "Repair it, and start Pacemaker there.";
+        return cluster.cib().hasQuorum()
+                ? "The cluster fences %s, and then starts its VMs elsewhere.".formatted(host)
+                : "Without quorum it can't be fenced. Bring it back, and start Pacemaker there.";
     }
 
     /// `xen1 is shutting down; web, db have yet to leave`
@@ -128,31 +138,46 @@ public final class HostStateText {
                                     .flatMap(it -> it.doubt().stream())
                                     .map(Doubt::describe)
                                     .collect(Collectors.joining(" ")));
-        var reasons = new ArrayList<String>();
-        for (HostState.Remaining remaining : blocked.remaining())
-            reasons.add("%s stays: %s".formatted(remaining.resource(), because(remaining)));
-        if (blocked.awaitsRetry() && !blocked.isWorthWaitingFor())
-            return "%s can NOT be emptied: %s. The cluster tries again at %s. To retry now after a repair: systole cleanup %s"
-                    .formatted(
-                            host,
-                            String.join("; ", reasons),
-                            blocked.nextTry().orElseThrow(),
-                            blocked.exhausted().getFirst());
-        if (blocked.awaitsRetry())
+        List<String> reasons = reasons(blocked);
+        if (blocked.awaitsRetry() && blocked.isWorthWaitingFor())
             return "%s is not empty yet: %s. Next attempt at %s."
                     .formatted(host, String.join("; ", reasons), blocked.nextTry().orElseThrow());
-        // Resources with one cause have the same fix.
-        var fixes = new LinkedHashMap<String, List<String>>();
-        for (HostState.Remaining it : blocked.remaining())
-            if (!it.remedy().isEmpty())
-                fixes.computeIfAbsent(it.remedy(), _ -> new ArrayList<>()).add(it.resource());
         var text =
                 new StringBuilder(
                         "%s can NOT be emptied: %s.".formatted(host, String.join("; ", reasons)));
+        if (blocked.awaitsRetry())
+            text.append(
+                    " The cluster tries again at %s. To retry now after a repair: `systole cleanup %s`."
+                            .formatted(
+                                    blocked.nextTry().orElseThrow(),
+                                    blocked.exhausted().getFirst()));
+        // Resources with one cause have the same fix.
+        var fixes = new LinkedHashMap<String, List<String>>();
+        for (HostState.Remaining it : blocked.causes())
+            if (!it.remedy().isEmpty())
+                fixes.computeIfAbsent(it.remedy(), _ -> new ArrayList<>()).add(it.resource());
         fixes.forEach((fix, names) ->
                 text.append(
                         " To move %s: %s."
-                                .formatted(reasons.size() == 1 ? "it" : NameList.and(names), fix)));
+                                .formatted(
+                                        blocked.causes().size() == 1 ? "it" : NameList.and(names),
+                                        fix)));
         return text.toString();
+    }
+
+    /// Each reason once, with the resources that have it.
+    private static List<String> reasons(HostState.Blocked blocked) {
+        var alike = new LinkedHashMap<String, List<String>>();
+        for (HostState.Remaining it : blocked.causes())
+            alike.computeIfAbsent(because(it), _ -> new ArrayList<>()).add(it.resource());
+        var reasons = new ArrayList<String>();
+        alike.forEach((because, names) -> reasons.add(staying(names) + ": " + because));
+        if (blocked.causes().size() < blocked.remaining().size())
+            reasons.add(staying(blocked.clones()) + " as well");
+        return reasons;
+    }
+
+    private static String staying(List<String> names) {
+        return NameList.and(names) + (names.size() == 1 ? " stays" : " stay");
     }
 }

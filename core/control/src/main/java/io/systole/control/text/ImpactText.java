@@ -1,11 +1,13 @@
 package io.systole.control.text;
 
+import io.systole.model.InstanceName;
 import io.systole.scheduler.migrationhistory.Doubt;
 import io.systole.scheduler.outage.HeldResource;
 import io.systole.scheduler.outage.ImpactReport;
 import io.systole.scheduler.outage.InterruptionCause;
 import io.systole.scheduler.outage.ResourceImpact;
 import io.systole.simulator.remedy.AdvisedImpact;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
@@ -60,7 +62,13 @@ public final class ImpactText {
         for (Doubt doubt : impact.doubts())
             text.paragraph("  ", "%s is in doubt: %s".formatted(doubt.resource(), doubt.because()))
                     .labelled("    next step: ", doubt.remedy());
-        for (HeldResource stay : impact.stays()) {
+        // Instances of clones stay only for the VMs that need them.
+        for (HeldResource stay :
+                impact.stays().stream()
+                        .sorted(
+                                Comparator.comparing(it ->
+                                        !InstanceName.base(it.resource()).equals(it.resource())))
+                        .toList()) {
             if (impact.doubts().stream().anyMatch(it -> it.resource().equals(stay.resource())))
                 continue;
             text.paragraph("  ", stay.describe());

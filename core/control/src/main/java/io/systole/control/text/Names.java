@@ -6,11 +6,14 @@ import io.systole.control.edit.ResourceSettings;
 import io.systole.model.NodeName;
 import io.systole.model.SpellingSuggestion;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Checks the names of hosts and VMs, and suggests corrections.
 public final class Names {
+    private static final int MOST_LISTED = 8;
+
     private Names() {}
 
     /// `There is no host 'xen3'. Maybe you mean 'xen2'.`
@@ -22,7 +25,40 @@ public final class Names {
 
     /// `There are xen1, xen2.`
     public static String all(List<String> known) {
-        return "There are " + String.join(", ", known) + ".";
+        return known.size() > MOST_LISTED
+                ? "`systole status` lists them."
+                : "There are " + String.join(", ", known) + ".";
+    }
+
+    /// For a name that is none of the known VMs or resources.
+    public static String unknownVm(Element document, String name, List<String> known) {
+        if (CibDocument.hosts(document).containsKey(new NodeName(name)))
+            return "%s is a host, not a VM. To empty it: systole drain %1$s".formatted(name);
+        if (!ResourceSettings.ids(document).contains(name)) return unknown("VM", name, known);
+        return known.stream()
+                .filter(it -> parts(document, it).contains(name))
+                .findFirst()
+                .map(it -> "%s is a part of %s. Name that instead.".formatted(name, it))
+                .orElse(
+                        "This command does not apply to %s. `systole why %1$s` shows its state."
+                                .formatted(name));
+    }
+
+    /// For a name that is no host.
+    public static String unknownHost(Element document, String name, List<String> known) {
+        return movable(document).contains(name)
+                ? "%s is no host. To move it: systole migrate %1$s".formatted(name)
+                : unknown("host", name, known);
+    }
+
+    /// The right order, if a command has got its VM and its host the wrong way round.
+    public static Optional<String> swapped(
+            Element document, String command, String vm, String host) {
+        return CibDocument.hosts(document).containsKey(new NodeName(vm))
+                        && ResourceSettings.ids(document).contains(host)
+                        && !ResourceSettings.ids(document).contains(vm)
+                ? Optional.of("%s is a host: systole %s %s %1$s".formatted(vm, command, host))
+                : Optional.empty();
     }
 
     /// A correction if there is one, else the other sentence.

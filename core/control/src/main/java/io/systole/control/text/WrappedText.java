@@ -7,9 +7,10 @@ import java.util.regex.Pattern;
 
 /// Collects paragraphs, and wraps them to a [Display]. Commands are never wrapped, so that they can be copied.
 public final class WrappedText {
-    /// A word. A command in backticks counts as one, and so does a date with its time.
+    /// A word. A command in backticks or after a colon counts as one, and so does a date with its time.
     private static final Pattern WORD =
-            Pattern.compile("(?:`[^`]*`|(?<=\\d{4}-\\d\\d-\\d\\d) (?=\\d\\d:)|\\S)+");
+            Pattern.compile(
+                    "(?<=: )systole (?:(?!\\. | \\(|; )[^\n])*+\\.?|(?:`[^`]*`|(?<=\\d{4}-\\d\\d-\\d\\d) (?=\\d\\d:)|\\S)+");
 
     private final Display display;
     private final StringBuilder text = new StringBuilder();
@@ -31,6 +32,15 @@ public final class WrappedText {
     /// Further lines begin below the text after the label.
     public WrappedText labelled(String label, String paragraph) {
         return wrap(label, paragraph, " ".repeat(label.length()));
+    }
+
+    /// Each line as a paragraph. One that is indented or fits is left as it is.
+    public WrappedText lines(String lines) {
+        for (String line : display.localized(lines).lines().toList()) {
+            if (line.startsWith(" ") || line.length() <= display.width()) verbatim(line + "\n");
+            else paragraph(line);
+        }
+        return this;
     }
 
     private WrappedText wrap(String first, String paragraph, String further) {

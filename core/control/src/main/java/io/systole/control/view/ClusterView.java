@@ -209,8 +209,7 @@ public record ClusterView(
                 remaining.add(remaining(resource, host, there));
         if (active.isEmpty())
             for (PrimitiveState state : there)
-                if (state.failed() && !state.managed())
-                    remaining.add(unrecovered(state.id(), host));
+                if (state.failed() && !state.managed()) remaining.add(unrecovered(state.id()));
         List<String> exhausted =
                 there.stream()
                         .filter(PrimitiveState::hasUsedUpAttempts)
@@ -218,7 +217,15 @@ public record ClusterView(
                         .toList();
         return remaining.isEmpty()
                 ? new HostState.Empty()
-                : new HostState.Blocked(remaining, nextTryAtRest(), exhausted);
+                : new HostState.Blocked(
+                        remaining,
+                        nextTryAtRest(),
+                        exhausted,
+                        remaining.stream()
+                                .map(HostState.Remaining::resource)
+                                .filter(it ->
+                                        snapshot.cib().resources().isCloned(InstanceName.base(it)))
+                                .toList());
     }
 
     /// The drain of a host is not over while a VM that has left it can't be found on its target.
@@ -256,14 +263,18 @@ public record ClusterView(
     }
 
     /// It is dead, but counts as running until its host leaves: only then would its dependents be stopped.
-    private static HostState.Remaining unrecovered(String resource, NodeName host) {
+    private HostState.Remaining unrecovered(String resource) {
         String because = "it has failed there, and the cluster may not recover it";
         return new HostState.Remaining(
-                resource,
-                because,
-                "systole cleanup %s %s".formatted(resource, host),
-                List.of(),
-                because);
+                resource, because, cleanUp("", resource), List.of(), because);
+    }
+
+    /// Empty if the clean-up would do harm.
+    private String cleanUp(String first, String resource) {
+        return Advisor.of(snapshot.schedule())
+                .check(it -> it.cleanUp(resource))
+                .map(it -> first + it.brief())
+                .orElse("");
     }
 
     private HostState.Remaining remaining(
@@ -281,7 +292,7 @@ public record ClusterView(
             return new HostState.Remaining(
                     resource,
                     blocked.get().because(),
-                    blocked.get().remedy(id),
+                    cleanUp("check on both hosts where it runs and repair the cause, then ", id),
                     List.of(),
                     "blocked");
         var failures = state.map(PrimitiveState::failedMigrations).orElse(List.of());

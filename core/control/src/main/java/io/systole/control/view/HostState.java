@@ -23,8 +23,19 @@ public sealed interface HostState {
     ///
     /// @param nextTry when the scheduler retries by itself
     /// @param exhausted the VMs among them that have used up their `migration-attempts`
-    record Blocked(List<Remaining> remaining, Optional<Instant> nextTry, List<String> exhausted)
+    /// @param clones those among them that are instances of clones
+    record Blocked(
+            List<Remaining> remaining,
+            Optional<Instant> nextTry,
+            List<String> exhausted,
+            List<String> clones)
             implements HostState {
+        /// Without the instances of clones, unless only such remain: they stay for the VMs that need them.
+        public List<Remaining> causes() {
+            var single = remaining.stream().filter(it -> !clones.contains(it.resource())).toList();
+            return single.isEmpty() ? remaining : single;
+        }
+
         /// Whether a command that waits for the host should keep waiting.
         public boolean isWorthWaitingFor() {
             return nextTry.isPresent() && exhausted.isEmpty();

@@ -10,6 +10,7 @@ import io.systole.control.view.Snapshot;
 import io.systole.model.AgentName;
 import io.systole.model.Interval;
 import io.systole.model.NodeName;
+import io.systole.model.ParameterDigest;
 import io.systole.model.Task;
 import io.systole.scheduler.migrationhistory.ArrivalCheck;
 import io.systole.scheduler.migrationhistory.Health;
@@ -32,6 +33,9 @@ public record ServiceCheck(String spec, Duration timeout) {
 
     private static final String TIMEOUT = "service-check-timeout";
     private static final String PARAMETER = "monitor_scripts";
+
+    /// The digest of the VM's parameters, if the script was the only change of them since its start.
+    private static final String DIGEST = "service-check-digest";
 
     /// What the timeout of the start must have beyond the wait: for the hypervisor, and the script's reserve.
     private static final Duration START_RESERVE = Duration.ofSeconds(90);
@@ -57,6 +61,14 @@ public record ServiceCheck(String spec, Duration timeout) {
                 .map(Integer::parseInt)
                 .filter(port -> port < 1 || port > 65_535)
                 .map("There is no port %d. Give one from 1 to 65535."::formatted);
+    }
+
+    /// Why the time is no timeout of a check.
+    public static Optional<String> mistake(Duration timeout) {
+        return timeout.toSeconds() < 1 || timeout.compareTo(Duration.ofHours(1)) > 0
+                ? Optional.of(
+                        "The timeout must be from 1s to 1h: dependants stay down while they wait.")
+                : Optional.empty();
     }
 
     public static Optional<ServiceCheck> of(Element document, String vm) {
@@ -87,9 +99,33 @@ public record ServiceCheck(String spec, Duration timeout) {
                             changed, vm, PARAMETER, String.join(" ", scripts));
             if (cluster.observe().metaAttribute(vm, "on-change").isEmpty())
                 changed = ResourceSettings.with(changed, vm, "on-change", "keep");
+            changed = withDigest(cluster, changed, vm);
         }
         Duration present = cluster.observe().timeout(vm, Task.START);
         return withStart(changed, vm, present, timeout.plus(START_RESERVE));
+    }
+
+    private static Element withDigest(Snapshot before, Element changed, String vm) {
+        return before.observe().primitives().stream()
+                .filter(it -> it.id().equals(vm) && !it.keptAfterChange())
+                .flatMap(it -> it.nodes().stream())
+                .findFirst()
+                .map(host ->
+                        ResourceSettings.with(
+                                changed, vm, DIGEST, digest(before.with(changed), vm, host)))
+                .orElse(changed);
+    }
+
+    private static String digest(Snapshot cluster, String vm, NodeName host) {
+        return ParameterDigest.of(
+                ParameterDigest.parametersAmong(cluster.observe().parameters(vm, host), false));
+    }
+
+    /// Whether the VM's parameters have changed only by the script, which needs no restart.
+    public static boolean isOnlyChange(Snapshot cluster, String vm, NodeName host) {
+        return ResourceSettings.value(cluster.document(), vm, DIGEST)
+                .filter(it -> it.equals(digest(cluster, vm, host)))
+                .isPresent();
     }
 
     /// The script can recognize a start only if that operation is configured.
@@ -120,7 +156,7 @@ public record ServiceCheck(String spec, Duration timeout) {
     /// The script stays for a `migration-check`.
     public static Element removed(Snapshot cluster, String vm) {
         Element changed = FailedChecks.without(cluster.document(), vm);
-        for (String name : List.of(Health.CHECK, TIMEOUT))
+        for (String name : List.of(Health.CHECK, TIMEOUT, DIGEST))
             changed = ResourceSettings.without(changed, vm, name);
         var scripts = new ArrayList<>(scripts(cluster, vm));
         if (cluster.observe().metaAttribute(vm, ArrivalCheck.NAME).isPresent()

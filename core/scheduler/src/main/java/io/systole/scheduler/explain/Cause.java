@@ -56,7 +56,7 @@ public record Cause(Reason reason, List<Cause> because) {
         var merged = new LinkedHashMap<String, List<Cause>>();
         var links =
                 causes.stream().filter(Cause::isLink).map(it -> words.apply(it.reason)).toList();
-        for (Cause cause : causes)
+        for (Cause cause : withoutMootScores(causes))
             for (Cause part : cause.isOnlyPoints() ? cause.because : List.of(cause)) {
                 List<NodeName> banned = part.bannedAlike(causes);
                 // One constraint that bans several nodes is explained once, for the first of them.
@@ -74,6 +74,19 @@ public record Cause(Reason reason, List<Cause> because) {
                             == null;
             collect(beneath, isNew ? depth + 1 : depth, words, lines);
         });
+    }
+
+    /// After a rule that excludes a node, only a preference that no request can outweigh is worth a word.
+    private static List<Cause> withoutMootScores(List<Cause> causes) {
+        return causes.stream()
+                .filter(cause ->
+                        !(cause.reason instanceof Reason.Outweighed it)
+                                || it.otherScore().isInfinity()
+                                || causes.stream()
+                                        .takeWhile(earlier -> !earlier.equals(cause))
+                                        .noneMatch(
+                                                earlier -> NodeObstacles.excludes(earlier.reason)))
+                .toList();
     }
 
     private boolean isLink() {

@@ -27,6 +27,7 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -187,6 +188,16 @@ final class CauseSearch {
         return List.of(kept(hold, why));
     }
 
+    /// Empty unless the state of its migration decides its node.
+    List<Cause> required(Primitive primitive) {
+        var activity = situation.of(primitive);
+        var reason = new HoldReason.Migration(activity.migration());
+        return activity.requiredNode().stream()
+                .map(node ->
+                        kept(new Hold(primitive, node, Hold.Strength.KEEP_NODE, reason), List.of()))
+                .toList();
+    }
+
     private Cause kept(Pin hold, List<Cause> why) {
         String name = hold.resource().plainName();
         return new Reason.Kept(
@@ -230,7 +241,7 @@ final class CauseSearch {
         Primitive resource = hold.resource();
         for (DecidedPlan earlier : decided.without(hold).stream().toList())
             for (Node target : earlier.place(resource).stream().toList()) {
-                var shortages = new NodeObstacles(this, decided).shortages(resource, target);
+                var shortages = new RoomCauses(decided).shortages(resource, target);
                 var leaving =
                         situation.runningOn(target).stream()
                                 .filter(it ->
@@ -287,7 +298,10 @@ final class CauseSearch {
     /// An interruption is not decided by the choice of the next node, or by an attempt that has only failed.
     private static List<Cause> decisiveFirst(List<Cause> causes, Outcome outcome) {
         if (!outcome.disturbed()) return causes;
-        if (causes.stream().anyMatch(it -> it.reason() instanceof Reason.ActiveTwice))
+        if (causes.stream()
+                .anyMatch(it ->
+                        it.reason() instanceof Reason.ActiveTwice
+                                || it.reason() instanceof Reason.ActiveOnBothEnds))
             causes.removeIf(it ->
                     NodeObstacles.isPreference(it.reason())
                             || it.reason() instanceof Reason.NotLive);
@@ -360,8 +374,10 @@ final class CauseSearch {
                     .orElse(kept);
         }
         var place = assignment.node(primitive);
+        List<Cause> required = required(primitive);
+        if (home.equals(place) && !required.isEmpty()) return required;
         var nodes = new LinkedHashSet<Node>();
-        var required = situation.of(primitive).requiredNode();
+
         var found = new ArrayList<Cause>();
         if (!home.equals(place) || outcome.change().isEmpty())
             home.ifPresent(node -> found.addAll(unfit(node)));
@@ -378,14 +394,18 @@ final class CauseSearch {
             boolean isMissed = home.isEmpty() || primitive.isUnique();
             if (isMissed) nodes.addAll(free.isEmpty() ? decided.nodesFor(primitive) : free);
         }
-        for (Node node : nodes) found.addAll(against(primitive, node));
+        // After its own node, the one that lacks the least decides.
+        nodes.stream()
+                .map(node -> Map.entry(node, against(primitive, node)))
+                .sorted(
+                        Comparator.comparingInt(it ->
+                                home.equals(Optional.of(it.getKey()))
+                                        ? 0
+                                        : it.getValue().size()
+                                                + (assignment.of(it.getKey()).isUsable() ? 0 : 1)))
+                .forEach(it -> found.addAll(it.getValue()));
         if (!found.stream().map(Cause::reason).allMatch(NodeObstacles::isPreference))
             found.removeIf(it -> NodeObstacles.isPreference(it.reason()));
-        if (required.isPresent() && home.equals(place)) {
-            var reason = new HoldReason.Migration(situation.of(primitive).migration());
-            var hold = new Hold(primitive, required.get(), Hold.Strength.KEEP_NODE, reason);
-            found.add(kept(hold, List.of()));
-        }
         return found;
     }
 

@@ -163,9 +163,8 @@ public final class Explanation {
                             .orElseGet(() -> new Reason.ChangeKept(name, false))
                             .end());
         else if (drift.isReplaced(primitive)) causes.add(new Reason.ChangeNotKept(name).end());
-        else if ((drift.needsCheck(primitive) || situation.of(primitive).change().isKept())
-                && !decided().outcome(primitive).disturbed())
-            causes.add(new Reason.ChangeKept(name, !drift.needsCheck(primitive)).end());
+        else if (drift.needsCheck(primitive) && !decided().outcome(primitive).disturbed())
+            causes.add(new Reason.ChangeKept(name, false).end());
         causes.addAll(new ApparentObstacles(decided()).of(primitive));
         for (Alarm alarm : situation.alarms())
             if (alarm.resource() == primitive

@@ -14,8 +14,6 @@ import io.systole.scheduler.inventory.Resource;
 import io.systole.scheduler.placement.Assignment;
 import io.systole.scheduler.placement.BanReason;
 import io.systole.scheduler.placement.Holds;
-import io.systole.scheduler.placement.Utilization;
-import io.systole.scheduler.placement.UtilizationLine;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -45,6 +43,20 @@ final class NodeObstacles {
                 || reason instanceof Reason.PlacedEarlier;
     }
 
+    static boolean excludes(Reason reason) {
+        return reason instanceof Reason.NodeUnfit
+                || reason instanceof Reason.HostUnfit
+                || reason instanceof Reason.Banned
+                || reason instanceof Reason.NotNamed
+                || reason instanceof Reason.Confined
+                || reason instanceof Reason.TooManyFailures
+                || reason instanceof Reason.NoRoom
+                || reason instanceof Reason.NoCapacity
+                || reason instanceof Reason.PartnerThere
+                || reason instanceof Reason.PartnerBarred
+                || reason instanceof Reason.Kept;
+    }
+
     /// All that would have to go.
     List<Cause> of(Primitive primitive, Node node) {
         var found = new ArrayList<>(own.of(primitive));
@@ -67,6 +79,15 @@ final class NodeObstacles {
             return found.isEmpty() ? search.kept(primitive) : found;
         var bans = bans(primitive, node);
         found.addAll(bans);
+        List<Cause> required = search.required(primitive);
+        if (!required.isEmpty()) {
+            if (found.isEmpty()) found.addAll(required);
+            if (bans.isEmpty())
+                found.addAll(
+                        own.failedMigrations(
+                                primitive, it -> it.target() == node && !it.hasMigratedSince()));
+            return found;
+        }
         if (bans.stream().noneMatch(it -> it.reason() instanceof Reason.PartnerElsewhere))
             compare(primitive, node, !found.isEmpty()).ifPresent(found::add);
         if (found.isEmpty())
@@ -129,10 +150,7 @@ final class NodeObstacles {
             case SHUTDOWN_LOCK ->
                     List.of(new Reason.LockedElsewhere(name, new NodeName(part.by())).end());
             case NOT_NAMED -> confined(resource, node);
-            case CAPACITY ->
-                    List.of(
-                            new Reason.NoRoom(name, node.name(), shortages(resource, node))
-                                    .from(newcomers(resource, node)));
+            case CAPACITY -> List.of(new RoomCauses(decided).of(resource, node));
             case COLOCATION, PARTNER -> isFit ? partners(resource, node, banned) : List.of();
             case HOLD -> isFit ? held(resource, node, banned) : List.of();
             case INSTANCE -> isFit ? instances(resource, node) : List.of();
@@ -172,7 +190,9 @@ final class NodeObstacles {
                 hasFailed
                         ? failures(resource, node)
                         : stopsOnDrain ? OwnCauses.setting(resource, "on-drain") : List.of();
-        return why.isEmpty() ? why : List.of(new Reason.Disabled(resource.plainName()).from(why));
+        return why.isEmpty()
+                ? why
+                : List.of(new Reason.Disabled(resource.plainName(), false).from(why));
     }
 
     private List<Cause> tooManyFailures(String id, Node node) {
@@ -190,36 +210,6 @@ final class NodeObstacles {
         int most = failed.options().migrationThreshold();
         return List.of(
                 new Reason.TooManyFailures(failed.plainName(), node.name(), count, most).from(why));
-    }
-
-    /// Those that take the room which the resource has had.
-    private List<Cause> newcomers(Resource resource, Node node) {
-        var found = new ArrayList<Cause>();
-        var there = decided.situation.runningOn(node);
-        if (!there.contains(resource)) return found;
-        for (UtilizationLine line : assignment.utilizationLines())
-            if (line instanceof UtilizationLine.Taken(Primitive it, _, var need)
-                    && decided.isPlaced(it, node)
-                    && !there.contains(it)
-                    && !need.byName().isEmpty())
-                found.add(
-                        decided.higherPriority(it, resource, node)
-                                .orElseGet(() -> new Reason.RoomTaken(node.name(), it.plainName()))
-                                .end());
-        return found;
-    }
-
-    List<Reason.Shortage> shortages(Resource resource, Node node) {
-        var found = new ArrayList<Reason.Shortage>();
-        for (UtilizationLine line : assignment.utilizationLines())
-            if (line instanceof UtilizationLine.Remaining(var where, var free)
-                    && where == node
-                    && resource instanceof Primitive primitive)
-                Utilization.read(primitive.utilization())
-                        .byName()
-                        .forEach((what, need) ->
-                                found.add(new Reason.Shortage(what, need, free.of(what))));
-        return found.stream().filter(it -> it.free() < it.needed()).toList();
     }
 
     private List<Cause> instances(Resource instance, Node node) {
@@ -253,7 +243,7 @@ final class NodeObstacles {
                                         disk.used())
                                 .end());
             if (ban.reason() instanceof BanReason.Displaced)
-                found.add(banned.from(newcomers(resource, node)));
+                found.add(banned.from(new RoomCauses(decided).newcomers(resource, node)));
             if (ban.reason() instanceof BanReason.Shutdown)
                 found.add(
                         new Reason.NotLive(resource.plainName(), ban.reason().describe(), false)
@@ -354,7 +344,9 @@ final class NodeObstacles {
             var contra = ScorePart.of(scores, other);
             var why = new ArrayList<>(pull(primitive, contra, other));
             why.addAll(
-                    origins.of(pro, node).stream()
+                    origins
+                            .of(pro.stream().filter(it -> isInferior(it, contra)).toList(), node)
+                            .stream()
                             .filter(it ->
                                     it.reason() instanceof Reason.Rule
                                             || it.reason() instanceof Reason.Attribute)
@@ -383,6 +375,15 @@ final class NodeObstacles {
                         && Score.of(primitive.options().stickiness()).isInfinity();
         List<Cause> why = isTied ? OwnCauses.setting(primitive, "resource-stickiness") : List.of();
         return Optional.of(new Reason.Tied(name, node.name(), other.name(), there, by).from(why));
+    }
+
+    /// Whether the part speaks against its node, or less for it than for the other one.
+    private static boolean isInferior(ScorePart part, List<ScorePart> ofOther) {
+        return part.points().isNegative()
+                || ofOther.stream()
+                        .anyMatch(it ->
+                                it.by().equals(part.by())
+                                        && it.points().compareTo(part.points()) > 0);
     }
 
     /// Where the points for a node come from, also those that dependents have handed on.

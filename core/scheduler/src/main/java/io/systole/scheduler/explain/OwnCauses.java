@@ -5,6 +5,7 @@ import io.systole.cib.status.NodeState;
 import io.systole.model.ExecutionStatus;
 import io.systole.model.ExitCode;
 import io.systole.model.LenientParser;
+import io.systole.model.NodeName;
 import io.systole.model.Role;
 import io.systole.model.Task;
 import io.systole.model.TaskName;
@@ -78,7 +79,7 @@ final class OwnCauses {
         if (!assignment.isManaged(primitive)) found.addAll(unmanaged(primitive));
         if (inventory.options().stopAll()) found.add(new Reason.EverythingStopped().end());
         if (primitive.targetRole() == Role.STOPPED)
-            found.add(new Reason.Disabled(name).from(setting(primitive, "target-role")));
+            found.add(new Reason.Disabled(name, true).from(setting(primitive, "target-role")));
         found.addAll(tickets(primitive));
         return found;
     }
@@ -219,9 +220,28 @@ final class OwnCauses {
         if (activity.failed() && found.isEmpty()) found.addAll(failures(primitive));
         var nodes = DecidedPlan.names(activity.active());
         boolean migrates = activity.halfDone().isPresent() || activity.requiredNode().isPresent();
-        if (nodes.size() > 1 && !migrates)
-            found.add(new Reason.ActiveTwice(primitive.plainName(), nodes, primitive.isVm()).end());
+        if (nodes.size() < 2 || migrates) return found;
+        Reason twice =
+                hasUnfinishedMigration(primitive, nodes)
+                        ? new Reason.ActiveOnBothEnds(primitive.plainName(), nodes)
+                        : new Reason.ActiveTwice(primitive.plainName(), nodes, primitive.isVm());
+        found.add(twice.end());
         return found;
+    }
+
+    /// Whether the latest operation on one of the two nodes is a migration between them, and no arrival.
+    private boolean hasUnfinishedMigration(Primitive primitive, List<NodeName> nodes) {
+        return nodes.size() == 2
+                && nodes.stream()
+                        .flatMap(node -> inventory.cib().status().node(node.value()).stream())
+                        .flatMap(node -> node.resource(primitive.id()).stream())
+                        .flatMap(history ->
+                                history.entries().stream()
+                                        .max(Comparator.comparingLong(HistoryEntry::callId))
+                                        .stream())
+                        .filter(it -> it.task().equals(Task.MIGRATE_TO) || !it.succeeded())
+                        .flatMap(it -> it.route().stream())
+                        .anyMatch(it -> nodes.contains(it.source()) && nodes.contains(it.target()));
     }
 
     List<Cause> failures(Resource resource) {
@@ -244,6 +264,8 @@ final class OwnCauses {
 
     private Cause failure(FailedOperation failed) {
         var entry = failed.entry();
+        if (lacksFencing(failed))
+            return new Reason.NeedsFencing(failed.resource().plainName()).end();
         String result =
                 ExecutionStatus.of(entry.status())
                         .filter(it -> it != ExecutionStatus.DONE)
@@ -256,11 +278,18 @@ final class OwnCauses {
                             + failed.resource().agent()
                             + ", or what it needs, is not installed";
         if (entry.exitCode() == ExitCode.NOT_CONFIGURED)
-            result = "its parameters are invalid, which bans it from all nodes";
+            result = "its agent reports a wrong configuration, which bans it from all nodes";
         var words = entry.attribute("exit-reason").filter(it -> !it.isBlank()).map(withoutSecrets);
         String name = failed.resource().plainName();
         var task = entry.isProbe() ? TaskName.of("probe") : entry.task();
         return new Reason.Failure(name, failed.node().name(), task, result, words).end();
+    }
+
+    /// The agent of dlm reports that as a wrong configuration, without any words.
+    private boolean lacksFencing(FailedOperation failed) {
+        return failed.resource().agent().type().equals("controld")
+                && failed.entry().exitCode() == ExitCode.NOT_CONFIGURED
+                && !inventory.options().fencingEnabled();
     }
 
     List<Cause> failedMigrations(Resource resource, Predicate<AvoidedTarget> wanted) {

@@ -60,6 +60,13 @@ public sealed interface Reason {
     /// @param shortages empty: it alone would find room, but not with all that must be with it
     record NoRoom(String resource, NodeName node, List<Shortage> shortages) implements Reason {}
 
+    /// A placement strategy is set, and the node has no utilization attributes of these names.
+    record NoCapacity(NodeName node, List<String> names) implements Reason {}
+
+    /// @param resource of the agent NodeUtilization, which overwrites a value that is set by hand
+    record CapacityWritten(NodeName node, String name, String value, String resource)
+            implements Reason {}
+
     // ---- Other resources.
 
     /// @param partnerNodes where the partner is going to be, in that role
@@ -113,7 +120,8 @@ public sealed interface Reason {
 
     record Removed(String resource) implements Reason {}
 
-    record Disabled(String resource) implements Reason {}
+    /// @param requested by its `target-role`; otherwise a failure or a drain keeps it stopped
+    record Disabled(String resource, boolean requested) implements Reason {}
 
     record Unmanaged(String resource, boolean maintenance, Optional<NodeName> otherNode)
             implements Reason {}
@@ -151,11 +159,17 @@ public sealed interface Reason {
 
     record ActiveTwice(String resource, List<NodeName> nodes, boolean vm) implements Reason {}
 
+    /// It counts as active on both ends of a migration that has not ended well.
+    record ActiveOnBothEnds(String resource, List<NodeName> nodes) implements Reason {}
+
+    /// Its agent refuses to start it while fencing is disabled.
+    record NeedsFencing(String resource) implements Reason {}
+
     record DefinitionChanged(String resource) implements Reason {}
 
     /// It keeps running although its parameters were changed (`on-change=keep`).
     ///
-    /// @param confirmed whether its host has found it running with the new ones
+    /// @param confirmed always false: a change that its host has confirmed decides nothing
     record ChangeKept(String resource, boolean confirmed) implements Reason {}
 
     /// In spite of `on-change=keep`, nothing shows that the new parameters name what runs.
@@ -188,7 +202,16 @@ public sealed interface Reason {
     record NoFenceDevice() implements Reason {}
 
     /// @param nodes those that are missing
-    record NoQuorum(List<NodeName> nodes, String value) implements Reason {}
+    record NoQuorum(List<NodeName> nodes, String value) implements Reason {
+        /// The way out for one of two hosts, as a sentence. No simulation can show it, because Corosync decides.
+        public Optional<String> ifHostStaysOff(int hosts) {
+            return hosts == 2 && nodes.size() == 1
+                    ? Optional.of(
+                            "After a start, one of two hosts waits for the other (wait_for_all). If %s stays down, make sure that it is powered off, and only then run `pcs quorum unblock`."
+                                    .formatted(nodes.getFirst()))
+                    : Optional.empty();
+        }
+    }
 
     // ---- Preferences.
 

@@ -3,6 +3,8 @@ package io.systole.scheduler.explain;
 import static java.util.stream.Collectors.joining;
 
 import io.systole.cib.status.OutdatedDisk;
+import io.systole.model.MemoryAttributes;
+import io.systole.model.NameList;
 import io.systole.model.Score;
 import io.systole.scheduler.migrationhistory.BlockedMigration;
 import io.systole.scheduler.observe.AlarmState;
@@ -44,6 +46,12 @@ final class ReasonText {
                     "%s has failed too often on %s (fail count %s, migration-threshold %s)"
                             .formatted(name, node, Score.of(count), Score.of(most));
             case Reason.NoRoom it -> it.node() + " has no room for " + it.resource() + needs(it);
+            case Reason.NoCapacity(var node, var names) ->
+                    "%s declares no capacity for %s, so by placement-strategy it has no room"
+                            .formatted(node, NameList.and(names));
+            case Reason.CapacityWritten(var node, var name, var value, var writer) ->
+                    "%s (the agent NodeUtilization) has set %s=%s on %s, and would undo a value that is set by hand, unless it has utilization_%2$s=false"
+                            .formatted(writer, name, value, node);
             case Reason.PartnerElsewhere it -> elsewhere(it);
             case Reason.PartnerThere(var name, var node, var partner, var bond) ->
                     "%s must not run where %s does (%s), which is on %s"
@@ -87,7 +95,8 @@ final class ReasonText {
                             + " requires unfencing, and its node has to be unfenced: a fence device is new there, or has changed";
             case Reason.Removed(var name) ->
                     name + " was removed from the configuration, or is one instance too many";
-            case Reason.Disabled(var name) -> name + " is disabled";
+            case Reason.Disabled(var name, var isRequested) ->
+                    name + (isRequested ? " is stopped on request" : " must stay stopped");
             case Reason.Unmanaged(var name, var maintenance, var node) ->
                     name
                             + (maintenance ? " is in maintenance" : " is unmanaged")
@@ -118,6 +127,12 @@ final class ReasonText {
                             + (it.vm()
                                     ? ". Its disk may be damaged. Usually the hypervisor's autostart has started the second copy"
                                     : "");
+            case Reason.ActiveOnBothEnds(var name, var nodes) ->
+                    "after its unfinished migration, %s counts as active on %s"
+                            .formatted(name, NameList.and(nodes));
+            case Reason.NeedsFencing(var name) ->
+                    "%s refuses to start while fencing is disabled (stonith-enabled=false): set up fencing, then clean it up"
+                            .formatted(name);
             case Reason.MayStillRun(var name, var node, var isInMaintenance) ->
                     isInMaintenance
                             ? "%s may still run on %s, which has left the cluster in maintenance"
@@ -136,12 +151,9 @@ final class ReasonText {
             case Reason.WaitsForRoom(var name, var node, var partners) ->
                     "%s and %s can't swap hosts: each needs the room that the other has, and %s has none to spare"
                             .formatted(name, list(partners), node);
-            case Reason.ChangeKept(var name, var confirmed) ->
-                    confirmed
-                            ? name
-                                    + " has not been started since its parameters were changed (on-change=keep)"
-                            : "the parameters of %s were changed, and it keeps running if its host finds it with them (on-change=keep)"
-                                    .formatted(name);
+            case Reason.ChangeKept(var name, _) ->
+                    "the parameters of %s were changed, and it keeps running if its host finds it with them (on-change=keep)"
+                            .formatted(name);
             case Reason.ChangeRejected(var name, var detail) ->
                     "the agent fails with the changed parameters of %s (%s), so it is not restarted or migrated. Correct the parameters or the file they name, without a clean-up"
                             .formatted(name, detail);
@@ -177,7 +189,7 @@ final class ReasonText {
                     "%s is as good for %s as %s (score %s), and %s"
                             .formatted(other, name, node, score, tieBreak(by));
             case Reason.PlacedEarlier(var name, var node) ->
-                    "%s was assigned to %s before the resources that determined the final scores"
+                    "%s was given %s first, and what was placed after it has changed the scores"
                             .formatted(name, node);
             case Reason.Prevented it ->
                     it.resource() + " is assigned to " + it.node() + ", but can't run there";
@@ -304,8 +316,12 @@ final class ReasonText {
         if (room.shortages().isEmpty()) return " and all that must run with it";
         return room.shortages().stream()
                 .map(it ->
-                        "%d of %s, and %d".formatted(it.needed(), it.what(), it.free())
-                                + (it.free() == 1 ? " is free" : " are free"))
+                        MemoryAttributes.amount(it.what(), it.needed())
+                                + ", and "
+                                + (it.free() <= 0
+                                        ? "none is"
+                                        : it.free() == 1 ? "1 is" : it.free() + " are")
+                                + " free")
                 .collect(joining("; ", ": it needs ", ""));
     }
 
@@ -330,6 +346,15 @@ final class ReasonText {
     }
 
     private static String outweighed(Reason.Outweighed it) {
+        var mandatory =
+                it.otherContributions().stream()
+                        .filter(part -> part.points().isInfinity())
+                        .map(ScorePart::name)
+                        .distinct()
+                        .toList();
+        if (!mandatory.isEmpty())
+            return "%s is bound to %s while it can run there: %s"
+                    .formatted(it.resource(), it.otherNode(), list(mandatory));
         var sums = new ArrayList<String>();
         if (!it.otherContributions().isEmpty())
             sums.add(

@@ -1,5 +1,6 @@
 package io.systole.scheduler.explain;
 
+import io.systole.cib.config.RequestedLocation;
 import io.systole.model.Score;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.placement.NodeScores;
@@ -46,6 +47,7 @@ public record ScorePart(Kind kind, String by, Score points) {
 
     /// `location 'loc1' +100`, `stickiness +1`.
     public String describe() {
+        if (isLeftByCommand()) return name();
         return name() + " " + (points.points() > 0 ? "+" : "") + points;
     }
 
@@ -54,10 +56,19 @@ public record ScorePart(Kind kind, String by, Score points) {
         if (by.equals(HEALTH)) return "node health";
         if (kind == Kind.PARTNER && by.equals(GROUP)) return "score of a later member of the group";
         if (kind == Kind.MIGRATION || kind == Kind.HOLD) return by;
+        if (isLeftByCommand())
+            return "location '%s', which a move, ban or pin has left".formatted(by);
         if (by.isEmpty() || kind == Kind.INSTANCE || kind == Kind.ROLE) return kind.words;
         return by.startsWith("#")
                 ? kind.words + " (" + by.substring(1).replace('-', ' ') + ")"
                 : kind.words + " '" + by + "'";
+    }
+
+    private boolean isLeftByCommand() {
+        return kind == Kind.LOCATION
+                && points.isMandatory()
+                && (by.startsWith(RequestedLocation.PREFER)
+                        || by.startsWith(RequestedLocation.BAN));
     }
 
     public boolean isHealth() {

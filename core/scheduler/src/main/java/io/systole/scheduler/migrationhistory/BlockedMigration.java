@@ -11,9 +11,4 @@ public record BlockedMigration(NodeName likely, NodeName other) {
         return "its migration has failed, and on-fail=block prevents a new attempt; it probably runs on %s, not on %s"
                 .formatted(likely, other);
     }
-
-    public String remedy(String resource) {
-        return "check on both hosts where it runs and repair the cause, then: systole cleanup "
-                + resource;
-    }
 }

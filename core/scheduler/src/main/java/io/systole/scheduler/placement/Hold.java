@@ -2,6 +2,7 @@ package io.systole.scheduler.placement;
 
 import static java.util.stream.Collectors.joining;
 
+import io.systole.model.MemoryAttributes;
 import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.migrationhistory.MigrationState;
@@ -47,8 +48,8 @@ public record Hold(Primitive resource, Node node, Strength strength, HoldReason 
                             + where
                             + " lacks "
                             + missing.entrySet().stream()
-                                    .map(Object::toString)
-                                    .collect(joining(" "));
+                                    .map(it -> MemoryAttributes.amount(it.getKey(), it.getValue()))
+                                    .collect(joining(" and "));
             case HoldReason.Migration(var state) -> state.describe();
             case HoldReason.CleanUp(var leftovers) ->
                     MigrationState.Arrived.describe(leftovers, true);
@@ -62,7 +63,7 @@ public record Hold(Primitive resource, Node node, Strength strength, HoldReason 
                     "it and others would wait for one another indefinitely";
             case HoldReason.Plain.BLOCKED_MOVE -> "its move would wait for what can't happen";
             case HoldReason.Plain.RETRY -> "migrating it has just failed, and will be retried";
-            case HoldReason.Plain.ROOM_TAKEN -> "others would take its room there";
+            case HoldReason.Plain.ROOM_TAKEN -> "it would be stopped for lack of room";
         };
     }
 }

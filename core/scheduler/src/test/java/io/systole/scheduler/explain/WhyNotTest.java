@@ -86,15 +86,13 @@ class WhyNotTest {
     }
 
     @Test
-    void aDrainedNodeIsToldAndWhatStillOutweighsItIsToldToo() {
+    void besideADrainNoScoresAreCompared() {
         var cluster = two();
         cluster.attribute("b", "standby", "on")
                 .resource(dummy("web"))
                 .constraint(location("home", "web", "a", "10"));
         var answer = ask(cluster, "web", "b");
-        assertEquals(
-                List.of("b is on standby", "web prefers a to b: a has location 'home' +10"),
-                obstacles(answer));
+        assertEquals(List.of("b is on standby"), obstacles(answer));
     }
 
     @Test
@@ -155,7 +153,7 @@ class WhyNotTest {
                 .resource(dummy("free", "is-managed", "false"))
                 .running("free", "a");
         assertEquals(
-                List.of("off is disabled", "target-role=Stopped is set on off"),
+                List.of("off is stopped on request", "target-role=Stopped is set on off"),
                 obstacles(ask(cluster, "off", "a")));
         assertEquals(
                 List.of("free is unmanaged, and is left on a", "is-managed=false is set on free"),

@@ -53,6 +53,14 @@ public record Audit(
     /// Runs independent tasks, one after the other or in parallel, and returns the results in the order of the
     /// tasks.
     public interface Workers {
+        Workers ONE_BY_ONE =
+                new Workers() {
+                    @Override
+                    public <T> List<T> all(Stage stage, List<Supplier<T>> work) {
+                        return work.stream().map(Supplier::get).toList();
+                    }
+                };
+
         <T> List<T> all(Stage stage, List<Supplier<T>> work);
     }
 
@@ -183,11 +191,19 @@ public record Audit(
                                         it.because(),
                                         List.of(),
                                         new Goal.Promoted(it.resource())));
-            for (HeldResource it : trial.stays()) {
+            // The instances of a clone stay only for the VMs that need them.
+            var stays =
+                    trial.stays().stream()
+                            .sorted(
+                                    Comparator.comparing(it ->
+                                            !InstanceName.base(it.resource())
+                                                    .equals(it.resource())))
+                            .toList();
+            for (HeldResource it : stays) {
                 var origin =
                         new Origin(
                                 trial.event(),
-                                InstanceName.base(trial.stays().getFirst().resource()),
+                                InstanceName.base(stays.getFirst().resource()),
                                 Effect.STAY);
                 harms.computeIfAbsent(origin, _ -> new ArrayList<>())
                         .add(

@@ -6,7 +6,7 @@ import java.util.stream.Stream;
 
 /// An answer, and what would change it.
 ///
-/// @param outlook for a resource in maintenance: what happens when that ends, as a sentence
+/// @param outlook what happens when a maintenance ends, or what to do if a host does not return, as sentences
 public record Advised<T>(T answer, Optional<Fix> fix, Optional<String> outlook) {
     public Advised(T answer, Optional<Fix> fix) {
         this(answer, fix, Optional.empty());

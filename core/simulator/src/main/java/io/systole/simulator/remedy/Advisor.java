@@ -85,7 +85,8 @@ public final class Advisor {
     }
 
     public Advised<Why> advised(Why why) {
-        return new Advised<>(why, goal(why).flatMap(this::fix), outlook(why));
+        return new Advised<>(
+                why, goal(why).flatMap(this::fix), outlook(why).or(() -> withoutOtherHost(why)));
     }
 
     /// Empty if there is no such resource or node.
@@ -206,6 +207,15 @@ public final class Advisor {
                 .map("When the maintenance ends, %s."::formatted);
     }
 
+    private Optional<String> withoutOtherHost(Why why) {
+        return Cause.reasons(why.causes()).stream()
+                .flatMap(it ->
+                        it instanceof Reason.NoQuorum quorum
+                                ? quorum.ifHostStaysOff(configured.clusterNodes().size()).stream()
+                                : Stream.empty())
+                .findFirst();
+    }
+
     private int left() {
         return GOALS * budget - trials.plans();
     }
@@ -221,6 +231,11 @@ public final class Advisor {
                 && (isRemoved || reasons.stream().anyMatch(Reason.Disabled.class::isInstance)))
             return Optional.of(new Goal.Stopped(name));
         if (isRemoved) return Optional.empty();
+        if (it.healthy()
+                && it.before().stream().noneMatch(plan::isDrained)
+                && Cause.reasons(why.causes()).stream()
+                        .anyMatch(Reason.NoCapacity.class::isInstance))
+            return Optional.of(new Goal.AsPreferred(name));
         var all = plan.outcomes(name);
         for (NodeName node : it.before())
             if (it.after().contains(node)

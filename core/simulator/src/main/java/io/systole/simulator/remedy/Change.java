@@ -3,6 +3,7 @@ package io.systole.simulator.remedy;
 import io.systole.model.NodeName;
 import io.systole.model.Role;
 import io.systole.model.Score;
+import io.systole.model.Task;
 import io.systole.simulator.Modification;
 import java.time.Instant;
 import java.util.List;
@@ -16,9 +17,11 @@ public sealed interface Change {
             case WithoutConstraint it -> Optional.of(it.id());
             case OptionalOrder it -> Optional.of(it.id());
             case FiniteScore it -> Optional.of(it.id());
+            case PromotedRole it -> Optional.of(it.id());
             case Meta _,
                     Parameter _,
-                    MigrationTimeout _,
+                    Timeout _,
+                    AmpleCapacity _,
                     WithoutOption _,
                     ResourceDefault _,
                     Option _,
@@ -40,7 +43,7 @@ public sealed interface Change {
     record Parameter(String resource, String name, String value) implements Change {}
 
     /// @param id of the operation, which is made if there is none
-    record MigrationTimeout(String resource, String id, String timeout) implements Change {}
+    record Timeout(String resource, Task task, String id, String timeout) implements Change {}
 
     record WithoutOption(String name) implements Change {}
 
@@ -54,6 +57,9 @@ public sealed interface Change {
 
     record OptionalOrder(String id) implements Change {}
 
+    /// A colocation gets `with-rsc-role=Promoted`.
+    record PromotedRole(String id) implements Change {}
+
     /// Replaces a constraint with the same id.
     record Location(String id, String resource, NodeName node, Score score, Role role)
             implements Change {}
@@ -62,11 +68,14 @@ public sealed interface Change {
     record Move(String resource, NodeName node, boolean isLive) implements Change {}
 
     /// Forgets failures. What has failed last is taken to be stopped.
-    record CleanUp(String resource, NodeName node) implements Change {}
+    record CleanUp(String resource, List<NodeName> nodes) implements Change {}
 
     record Attribute(NodeName node, String name, String value) implements Change {}
 
     record Capacity(NodeName node, String name, long amount) implements Change {}
+
+    /// Stands for values that only the administrator knows.
+    record AmpleCapacity(List<NodeName> nodes, List<String> names) implements Change {}
 
     record FenceDevice() implements Change {
         static final String ID = "new-fence-device";

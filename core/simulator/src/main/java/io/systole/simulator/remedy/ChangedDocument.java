@@ -33,8 +33,8 @@ final class ChangedDocument {
                             "resources",
                             it -> it.id().equals(resource),
                             it -> pair(it, "instance_attributes", name, value));
-            case Change.MigrationTimeout(var resource, var id, var timeout) -> {
-                var made = Element.of("op", "id", id, "name", "migrate_to", "interval", "0");
+            case Change.Timeout(var resource, var task, var id, var timeout) -> {
+                var made = Element.of("op", "id", id, "name", task.toString(), "interval", "0");
                 UnaryOperator<Element> set =
                         all -> Edit.childWithId(all, made, op -> op.with("timeout", timeout));
                 yield within(
@@ -73,17 +73,39 @@ final class ChangedDocument {
                             "constraints",
                             it -> it.id().equals(id),
                             it -> it.with("kind", "Optional"));
+            case Change.PromotedRole(var id) ->
+                    within(
+                            root,
+                            "constraints",
+                            it -> it.id().equals(id),
+                            it -> it.with("with-rsc-role", Role.PROMOTED.toString()));
+            case Change.AmpleCapacity(var nodes, var names) -> {
+                Element changed = root;
+                for (NodeName node : nodes)
+                    for (String name : names)
+                        changed = of(changed, new Change.Capacity(node, name, Integer.MAX_VALUE));
+                yield changed;
+            }
             case Change.Location it ->
                     section(
                             root,
                             "constraints",
                             all -> Edit.childWithId(all, location(it), _ -> location(it)));
             case Change.Move move -> moved(root, move);
-            case Change.CleanUp(var resource, var node) ->
-                    state(
-                            within(root, "nodes", isNode(node), it -> cleaned(it, resource)),
-                            node,
-                            it -> cleaned(it, resource));
+            case Change.CleanUp(var resource, var nodes) -> {
+                Element changed = root;
+                for (NodeName node : nodes)
+                    changed =
+                            state(
+                                    within(
+                                            changed,
+                                            "nodes",
+                                            isNode(node),
+                                            it -> cleaned(it, resource)),
+                                    node,
+                                    it -> cleaned(it, resource));
+                yield changed;
+            }
             case Change.Attribute(var node, var name, var value) ->
                     attribute(root, node, name, value);
             case Change.Capacity(var node, var name, var amount) ->
@@ -121,7 +143,12 @@ final class ChangedDocument {
                                 move.node(),
                                 score,
                                 Role.STARTED));
-        return section(root, "constraints", all -> Edit.childWithId(all, rule, it -> it));
+        Element moved = section(root, "constraints", all -> Edit.childWithId(all, rule, it -> it));
+        return move.isLive()
+                ? moved
+                : of(
+                        of(moved, new Change.Meta(move.resource(), "allow-migrate", "false")),
+                        new Change.Meta(move.resource(), "on-drain", "relocate"));
     }
 
     private static Element location(Change.Location it) {

@@ -5,6 +5,7 @@ import io.systole.cib.config.ConstraintDefinition;
 import io.systole.cib.config.RemoteNodes;
 import io.systole.cib.config.RequestedLocation;
 import io.systole.cib.config.ResourceDefinition.GroupDefinition;
+import io.systole.cib.config.ResourceDefinition.PrimitiveDefinition;
 import io.systole.cib.config.ResourceTree;
 import io.systole.cib.config.Sbd;
 import io.systole.cib.document.Element;
@@ -113,6 +114,18 @@ final class Configured {
 
     long capacity(NodeName node, String name) {
         return LenientParser.integer(value(node(node), "utilization", name).orElse("")).orElse(0);
+    }
+
+    boolean isCapacityWritten(String name) {
+        return resources()
+                .all()
+                .anyMatch(it ->
+                        it instanceof PrimitiveDefinition primitive
+                                && primitive.writesCapacity(name));
+    }
+
+    boolean hasCapacity(NodeName node, String name) {
+        return value(node(node), "utilization", name).isPresent();
     }
 
     long need(String resource, String name) {

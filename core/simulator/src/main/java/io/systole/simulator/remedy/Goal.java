@@ -41,7 +41,7 @@ public sealed interface Goal {
     /// It is gone from that node, and runs on another unless its `on-drain` is `stop`.
     record Leaves(String resource, NodeName node) implements Goal {}
 
-    /// It runs well, and no preference of it is left unmet.
+    /// It runs well, no preference of it is left unmet, and it is not held for lack of a declared capacity.
     record AsPreferred(String resource) implements Goal {}
 
     record Stopped(String resource) implements Goal {}
@@ -107,7 +107,9 @@ public sealed interface Goal {
             case AsPreferred _ ->
                     outcomes.stream().allMatch(Outcome::healthy)
                             && Cause.reasons(causes(plan)).stream()
-                                    .noneMatch(Reason.MerePreference.class::isInstance);
+                                    .noneMatch(it ->
+                                            it instanceof Reason.MerePreference
+                                                    || it instanceof Reason.NoCapacity);
             case All(var goals) -> goals.stream().allMatch(it -> it.isMet(plan));
         };
     }

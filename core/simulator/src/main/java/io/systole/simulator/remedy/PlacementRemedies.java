@@ -75,6 +75,19 @@ final class PlacementRemedies {
                 .orElse(moves);
     }
 
+    /// Waiting is no remedy when the attempts are used up.
+    Stream<Remedy> afterFailure(Reason.MigrationFailed failed) {
+        boolean isHopeless =
+                plan.observation().primitives().stream()
+                        .anyMatch(
+                                it -> it.id().equals(failed.resource()) && it.hasUsedUpAttempts());
+        return isHopeless
+                ? provided(
+                        "if it can't be made to migrate live",
+                        remedies.move(failed.resource(), failed.node(), false))
+                : Remedies.waitUntil(failed.until());
+    }
+
     private boolean canMigrate(String resource) {
         return plan.outcomes(configured.resources().movable(resource).orElse(resource)).stream()
                 .allMatch(Outcome::canMigrate);
@@ -115,6 +128,10 @@ final class PlacementRemedies {
                         .flatMap(it ->
                                 targets(it, node).max(byRoom).stream()
                                         .flatMap(target -> move(it, target)));
-        return Stream.concat(moves, remedies.capacity(node, lack.what(), missing));
+        return Stream.concat(
+                moves,
+                when(
+                        !configured.isCapacityWritten(lack.what()),
+                        remedies.capacity(node, lack.what(), missing)));
     }
 }

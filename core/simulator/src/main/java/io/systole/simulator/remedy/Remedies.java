@@ -9,9 +9,11 @@ import io.systole.cib.document.Edit;
 import io.systole.cib.document.Element;
 import io.systole.model.Commands;
 import io.systole.model.LenientParser;
+import io.systole.model.NameList;
 import io.systole.model.NodeName;
 import io.systole.model.Role;
 import io.systole.model.Score;
+import io.systole.model.Task;
 import io.systole.model.XmlText;
 import io.systole.scheduler.explain.Reason;
 import io.systole.simulator.Modification;
@@ -91,18 +93,18 @@ public final class Remedies {
                 new Change.Parameter(device, name, value));
     }
 
-    /// @param id of the operation `migrate_to`
-    public Stream<Remedy> migrationTimeout(String resource, String id, Duration limit) {
+    /// @param id of the operation
+    public Stream<Remedy> timeout(String resource, Task task, String id, Duration limit) {
         String timeout = limit.toSeconds() + "s";
         String xml =
-                "<primitive id=\"%s\"><operations><op id=\"%s\" name=\"migrate_to\" interval=\"0\" timeout=\"%s\"/></operations></primitive>"
-                        .formatted(XmlText.escaped(resource), XmlText.escaped(id), timeout);
+                "<primitive id=\"%s\"><operations><op id=\"%s\" name=\"%s\" interval=\"0\" timeout=\"%s\"/></operations></primitive>"
+                        .formatted(XmlText.escaped(resource), XmlText.escaped(id), task, timeout);
         return of(
                 "raise the timeout to " + timeout,
                 Harm.SETTING,
                 Commands.of("cibadmin --modify --allow-create --scope resources --xml-text {0}")
                         .with(xml),
-                new Change.MigrationTimeout(resource, id, timeout));
+                new Change.Timeout(resource, task, id, timeout));
     }
 
     public Stream<Remedy> option(String name, String value) {
@@ -181,6 +183,17 @@ public final class Remedies {
                                 new Commands("", "", "", "cibadmin --modify --xml-text {0}")
                                         .with(xml(it, " kind=\"Optional\"")),
                                 new Change.OptionalOrder(id)));
+    }
+
+    public Stream<Remedy> withPromotedRole(String id) {
+        return configured.constraint(id).stream()
+                .flatMap(it ->
+                        of(
+                                "add with-rsc-role=Promoted to the constraint '%s'".formatted(id),
+                                Harm.SETTING,
+                                Commands.of("cibadmin --modify --xml-text {0}")
+                                        .with(xml(it, " with-rsc-role=\"Promoted\"")),
+                                new Change.PromotedRole(id)));
     }
 
     /// Only for a constraint whose own score is infinite.
@@ -331,19 +344,31 @@ public final class Remedies {
                                 "crm resource cleanup {0} {1}",
                                 "crm_resource --cleanup --resource {0} --node {1}")
                         .with(resource, node),
-                new Change.CleanUp(resource, node));
+                new Change.CleanUp(resource, List.of(node)));
+    }
+
+    /// The command covers all nodes.
+    Stream<Remedy> cleanUp(String resource, List<NodeName> nodes, String first) {
+        return of(
+                "%s, then clean up %s".formatted(first, resource),
+                Harm.NONE,
+                new Commands(
+                                "systole cleanup {0}",
+                                "pcs resource cleanup {0}",
+                                "crm resource cleanup {0}",
+                                "crm_resource --cleanup --resource {0}")
+                        .with(resource),
+                new Change.CleanUp(resource, nodes));
     }
 
     /// On all nodes.
     public Stream<Remedy> cleanUp(String resource) {
         var commands = new Commands("systole cleanup {0}", "", "", "").with(resource);
-        return configured.hosts().stream()
-                .flatMap(node ->
-                        of(
-                                "clean up " + resource,
-                                Harm.NONE,
-                                commands,
-                                new Change.CleanUp(resource, node)));
+        return of(
+                "clean up " + resource,
+                Harm.NONE,
+                commands,
+                new Change.CleanUp(resource, configured.hosts()));
     }
 
     public Stream<Remedy> undrain(List<NodeName> hosts) {
@@ -454,6 +479,21 @@ public final class Remedies {
                         "if it has that much",
                         Commands.capacity(node, name, amount),
                         new Change.Capacity(node, name, amount)));
+    }
+
+    Stream<Remedy> declareCapacity(List<String> names) {
+        List<NodeName> hosts =
+                configured.hosts().stream()
+                        .filter(host ->
+                                names.stream().noneMatch(it -> configured.hasCapacity(host, it)))
+                        .toList();
+        return hosts.isEmpty()
+                ? Stream.empty()
+                : byHand(
+                        "declare the capacity of %s, as the utilization %s"
+                                .formatted(NameList.and(hosts), NameList.and(names)),
+                        Harm.NONE,
+                        new Change.AmpleCapacity(hosts, names));
     }
 
     /// An attribute belongs to the program that writes it, so there is no command to overwrite it.

@@ -15,6 +15,7 @@ import io.systole.scheduler.explain.Outcome;
 import io.systole.scheduler.explain.Reason;
 import io.systole.scheduler.explain.ResourceLink;
 import io.systole.scheduler.explain.ScorePart;
+import io.systole.scheduler.observe.PrimitiveState;
 import io.systole.simulator.remedy.Remedy.Harm;
 import java.util.Collections;
 import java.util.List;
@@ -115,6 +116,7 @@ final class RemedyFinder {
                             it.node(),
                             "check on both hosts that %s runs only on %s, and repair what made the migration fail"
                                     .formatted(it.resource(), it.node()));
+            case Reason.NoCapacity it -> remedies.declareCapacity(it.names());
             case Reason.NoRoom it ->
                     Stream.concat(
                             it.shortages().stream()
@@ -196,7 +198,7 @@ final class RemedyFinder {
                                     preferences(it.contributions(), cause))
                             .flatMap(Function.identity());
             case Reason.FewFailures it -> remedies.meta(it.resource(), "migration-threshold", "1");
-            case Reason.Disabled(var name) ->
+            case Reason.Disabled(var name, _) ->
                     when(
                             Cause.reasons(cause.because()).stream()
                                     .anyMatch(it ->
@@ -226,7 +228,7 @@ final class RemedyFinder {
                     when(
                             name.equals("maintenance-mode"),
                             Remedies.option(name, "false", Harm.NONE));
-            case Reason.MigrationFailed it -> Remedies.waitUntil(it.until());
+            case Reason.MigrationFailed it -> placement.afterFailure(it);
             case Reason.Requested it ->
                     when(
                             it.request().kind() != RequestedLocation.Kind.MOVE,
@@ -238,6 +240,9 @@ final class RemedyFinder {
                             .limit(MOST_VALUES)
                             .flatMap(value -> Remedies.repairBehind(it, value));
             case Reason.NoNodeForIt _,
+                    Reason.CapacityWritten _,
+                    Reason.ActiveOnBothEnds _,
+                    Reason.NeedsFencing _,
                     Reason.Confined _,
                     Reason.PartnerElsewhere _,
                     Reason.PartnerBarred _,
@@ -338,7 +343,20 @@ final class RemedyFinder {
                 failed.equals(Task.STOP)
                         ? " and make sure that " + resource + " is really stopped"
                         : "";
-        return remedies.cleanUp(resource, node, "repair what failed on " + node + more);
+        List<NodeName> nodes = failed.equals(Task.START) ? failedStarts(resource) : List.of();
+        return nodes.size() > 1
+                ? remedies.cleanUp(resource, nodes, "repair what failed on " + NameList.and(nodes))
+                : remedies.cleanUp(resource, node, "repair what failed on " + node + more);
+    }
+
+    private List<NodeName> failedStarts(String resource) {
+        return plan.observation().primitives().stream()
+                .filter(it -> it.id().equals(resource))
+                .flatMap(it -> it.failures().stream())
+                .filter(it -> it.task().equals(Task.START))
+                .map(PrimitiveState.Failure::node)
+                .distinct()
+                .toList();
     }
 
     private Stream<Remedy> ofSetting(Reason.Setting setting) {

@@ -28,19 +28,21 @@ public final class Api {
             Supplier<Optional<NodeName>> host,
             Function<User, OperatedCluster> operated) {
         var changes = new Changes(operated, feed, questions);
+        var former = new PastConfigurationRoutes(feed, past, questions, changes);
         var routes = new ArrayList<Route>();
         routes.addAll(StateRoutes.of(feed));
         routes.addAll(SessionRoutes.of(users, host));
-        routes.addAll(new QuestionRoutes(cluster, feed, questions).routes());
+        routes.addAll(new QuestionRoutes(cluster, feed, questions, former::restoring).routes());
         routes.add(OutputRoutes.of(operated, questions));
         routes.addAll(new DrainRoutes(feed, changes).routes());
         routes.addAll(BalanceRoutes.of(feed, changes, questions));
         routes.addAll(new MaintenanceRoutes(feed, changes, operated).routes());
         routes.addAll(new ResourceRoutes(cluster, feed, changes, questions).routes());
+        routes.addAll(new ServiceCheckRoutes(feed, changes).routes());
         routes.addAll(new DependencyRoutes(feed, changes).routes());
         routes.addAll(new FencingRoutes(cluster, feed).routes());
         routes.addAll(new HistoryRoutes(feed, past, questions).routes());
-        var former = new PastConfigurationRoutes(feed, past, questions);
+
         routes.addAll(new ConfigurationRoutes(cluster, feed, questions, former::document).routes());
         routes.addAll(former.routes());
         routes.add(

@@ -106,11 +106,17 @@ final class Changes {
     }
 
     /// Refuses a maintenance run that would get stuck at one of its hosts.
-    void checkRun(Call call, List<NodeName> hosts) throws InterruptedException {
+    RunPlan checkRun(Call call, List<NodeName> hosts) throws InterruptedException {
         Cluster cluster = operated.apply(call.user()).cluster();
         cluster.repeatChecks();
         Snapshot now = feed.present().with(cluster.reports());
-        check(questions.work(() -> RunPlan.of(now, hosts, call.isSet(Route.FORCE)).obstacle()));
+        RunPlan plan = questions.work(() -> RunPlan.of(now, hosts, call.isSet(Route.FORCE)));
+        check(questions.work(plan::obstacle));
+        return plan;
+    }
+
+    RunPlan planRest(Snapshot now) throws InterruptedException {
+        return questions.work(() -> RunPlan.ofRest(now));
     }
 
     /// Whether nothing is left to change.

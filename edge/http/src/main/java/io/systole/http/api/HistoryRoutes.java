@@ -7,12 +7,14 @@ import io.systole.control.edit.ActiveOnHost;
 import io.systole.control.edit.CibDocument;
 import io.systole.control.history.ClusterHistory;
 import io.systole.control.history.ClusterHistory.Gap;
+import io.systole.control.history.Downtime;
 import io.systole.control.history.ExplainedDecision;
 import io.systole.control.history.FalseAlarm;
 import io.systole.control.history.FollowedDisks;
 import io.systole.control.history.HostEvent;
 import io.systole.control.history.PastDecision;
 import io.systole.control.history.PastDocuments;
+import io.systole.control.history.PastDrain;
 import io.systole.control.secret.Disclosure;
 import io.systole.http.api.Answer.Data;
 import io.systole.http.feed.ClusterFeed;
@@ -47,7 +49,9 @@ record HistoryRoutes(ClusterFeed feed, PastDocuments past, Questions questions) 
             Instant until,
             Map<String, NodeName> start,
             List<Move> moves,
-            List<Gap> gaps) {}
+            List<Gap> gaps,
+            List<Downtime> downtimes,
+            List<PastDrain> drains) {}
 
     /// @param decisions the newest first
     /// @param hosts     how hosts went and came in the time that was searched, the oldest first
@@ -57,7 +61,9 @@ record HistoryRoutes(ClusterFeed feed, PastDocuments past, Questions questions) 
             List<FalseAlarm> alarms,
             List<FailedCheck> failedChecks,
             List<FollowedDisks> followedDisks,
-            List<Gap> gaps) {}
+            List<Gap> gaps,
+            List<Downtime> downtimes,
+            List<PastDrain> drains) {}
 
     /// @param configuration what had changed since the decision before, line by line
     public record Explained(
@@ -124,7 +130,9 @@ record HistoryRoutes(ClusterFeed feed, PastDocuments past, Questions questions) 
                             history.decisions().stream()
                                     .flatMap(decision -> Decision.of(decision).moves().stream())
                                     .toList(),
-                            history.gaps());
+                            history.gaps(),
+                            history.timeline().downtimes(),
+                            history.timeline().drains());
                 });
     }
 
@@ -160,7 +168,9 @@ record HistoryRoutes(ClusterFeed feed, PastDocuments past, Questions questions) 
                 history.alarms(),
                 history.failedChecks(),
                 history.followedDisks(),
-                history.gaps());
+                history.gaps(),
+                history.timeline().downtimes(),
+                history.timeline().drains());
     }
 
     private Data<Explained> decision(Call call) throws InterruptedException {
@@ -195,9 +205,7 @@ record HistoryRoutes(ClusterFeed feed, PastDocuments past, Questions questions) 
 
     /// Looks back further and further, until enough is found.
     private ClusterHistory search(Instant until, Predicate<ClusterHistory> isEnough) {
-        var history =
-                new ClusterHistory(
-                        List.of(), List.of(), List.of(), List.of(), List.of(), List.of());
+        var history = ClusterHistory.of(List.of());
         for (Duration reach : REACHES) {
             history = read(until.minus(reach), until);
             if (isEnough.test(history) || at(until.minus(reach)).isEmpty()) break;

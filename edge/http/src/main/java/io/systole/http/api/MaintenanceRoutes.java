@@ -5,6 +5,7 @@ import io.systole.control.Cluster;
 import io.systole.control.execution.MaintenanceRequests;
 import io.systole.control.execution.MaintenanceRequests.Action;
 import io.systole.control.execution.OperatedCluster;
+import io.systole.control.plan.RunPlan;
 import io.systole.control.report.RunCommand;
 import io.systole.control.request.Request;
 import io.systole.control.text.MaintenanceText;
@@ -28,8 +29,11 @@ import java.util.function.Function;
 record MaintenanceRoutes(
         ClusterFeed feed, Changes changes, Function<User, OperatedCluster> operated) {
     private static final String PATH = "/v1/maintenance";
+    private static final String ACCEPT = "acceptOutages";
+    private static final RunTerms NO_TERMS = new RunTerms(false, false, false);
 
-    public record NewRun(List<String> hosts) {}
+    /// @param asPlanned the run pauses before an interruption that its plan does not have now
+    public record NewRun(List<String> hosts, boolean asPlanned) {}
 
     public record Lease(boolean held) {}
 
@@ -116,7 +120,8 @@ record MaintenanceRoutes(
                                 this::begin)
                         .with(Route.FORCE),
                 control("pause", "Begin with no further host", it -> it.make(Action.PAUSE)),
-                control("resume", "Go on after a pause", MaintenanceRequests::resume),
+                Route.change(Verb.POST, PATH + "/resume", "Go on after a pause", this::resume)
+                        .with(ACCEPT),
                 control("skip", "Leave out the present host", it -> it.make(Action.SKIP)),
                 control("abort", "Leave out all hosts that remain", it -> it.make(Action.ABORT)),
                 Route.change(
@@ -144,11 +149,26 @@ record MaintenanceRoutes(
         List<NodeName> hosts = Known.hosts(feed.latest().document(), wanted.hosts());
         if (hosts.isEmpty())
             throw Refusal.of(422, "No host", "'hosts' is empty.", "Name at least one host.");
-        changes.checkRun(call, hosts);
+        RunPlan plan = changes.checkRun(call, hosts);
         request(
                 call,
                 "run " + String.join(" ", wanted.hosts()),
-                requests -> requests.run(hosts, call.isSet(Route.FORCE)));
+                requests ->
+                        wanted.asPlanned()
+                                ? requests.run(plan, NO_TERMS)
+                                : requests.run(hosts, call.isSet(Route.FORCE)));
+        return new Accepted(PATH);
+    }
+
+    private Answer resume(Call call) throws InterruptedException {
+        Optional<RunPlan> accepted =
+                call.isSet(ACCEPT)
+                        ? Optional.of(changes.planRest(present(call)))
+                        : Optional.empty();
+        request(
+                call,
+                "resume",
+                it -> accepted.map(plan -> it.resume(plan, NO_TERMS)).orElseGet(it::resume));
         return new Accepted(PATH);
     }
 

@@ -23,7 +23,7 @@ final class Metrics {
         var metrics = new Metrics();
         metrics.add(
                 "protected",
-                "1 if all VMs run and each host may be lost",
+                "1 if all VMs run and the cluster can lose any one host",
                 number(status.protection().level() == Level.PROTECTED));
         metrics.add(
                 "protection_unknowns",

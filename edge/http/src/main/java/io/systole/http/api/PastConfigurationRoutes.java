@@ -6,6 +6,8 @@ import io.systole.cib.xml.CibWriter;
 import io.systole.control.history.ConfigurationHistory;
 import io.systole.control.history.ConfigurationHistory.Change;
 import io.systole.control.history.PastDocuments;
+import io.systole.control.request.Request;
+import io.systole.control.request.RestoreConfiguration;
 import io.systole.control.secret.Disclosure;
 import io.systole.control.secret.MaskedDocument;
 import io.systole.http.api.Answer.Data;
@@ -20,9 +22,11 @@ import java.util.Map;
 import java.util.Optional;
 
 /// How the configuration has changed.
-record PastConfigurationRoutes(ClusterFeed feed, PastDocuments past, Questions questions) {
+record PastConfigurationRoutes(
+        ClusterFeed feed, PastDocuments past, Questions questions, Changes changes) {
     private static final String PATH = "/v1/configurations";
     private static final String XML = "application/xml";
+    private static final String ACCEPT = "acceptOutages";
 
     /// The history is kept for 90 days.
     private static final Duration REACH = Duration.ofDays(91);
@@ -43,7 +47,34 @@ record PastConfigurationRoutes(ClusterFeed feed, PastDocuments past, Questions q
                                 XML,
                                 "A past configuration, as Pacemaker had it",
                                 this::configuration)
-                        .with(Route.SECRETS));
+                        .with(Route.SECRETS),
+                Route.change(
+                                Route.Verb.POST,
+                                PATH + "/{number}/rollback",
+                                "Go back to it. Drains and what else is under way stay as they are",
+                                this::rollBack)
+                        .with(ACCEPT));
+    }
+
+    private Answer rollBack(Call call) throws InterruptedException {
+        String number = call.part("number");
+        Request request = questions.work(() -> restoring(number, feed.present().document()));
+        changes.make(call, request, Changes.Outages.accepted(call.isSet(ACCEPT)));
+        return new Answer.Accepted(PATH);
+    }
+
+    Request restoring(String number, Element present) {
+        return new RestoreConfiguration(number, known(number), present);
+    }
+
+    private Element known(String number) {
+        return document(number)
+                .orElseThrow(() ->
+                        Refusal.of(
+                                404,
+                                "Unknown configuration",
+                                "There is no configuration '%s'.".formatted(number),
+                                PATH + " lists them."));
     }
 
     private Data<Configurations> configurations(Call call) throws InterruptedException {
@@ -57,15 +88,7 @@ record PastConfigurationRoutes(ClusterFeed feed, PastDocuments past, Questions q
 
     private Answer configuration(Call call) throws InterruptedException {
         String number = call.part("number");
-        Element document =
-                questions
-                        .work(() -> document(number))
-                        .orElseThrow(() ->
-                                Refusal.of(
-                                        404,
-                                        "Unknown configuration",
-                                        "There is no configuration '%s'.".formatted(number),
-                                        PATH + " lists them."));
+        Element document = questions.work(() -> known(number));
         return new Text(XML, xml(document, feed.present().document(), call.disclosure()), Map.of());
     }
 

@@ -1,15 +1,24 @@
 package io.systole.http.api;
 
 import io.systole.cib.document.Element;
+import io.systole.control.plan.PlanReport;
+import io.systole.control.plan.RunPlan;
 import io.systole.control.plan.Supposition;
+import io.systole.control.request.AvoidResource;
+import io.systole.control.request.CancelMigration;
 import io.systole.control.request.Depend;
+import io.systole.control.request.ManageResource;
+import io.systole.control.request.PinResource;
 import io.systole.control.request.RelocateResource;
 import io.systole.control.request.Request;
 import io.systole.control.request.RestartResource;
 import io.systole.control.request.Separate;
 import io.systole.control.request.StartResource;
 import io.systole.control.request.StopResource;
+import io.systole.control.request.UnpinResource;
 import io.systole.control.text.Names;
+import io.systole.control.view.Snapshot;
+import io.systole.http.feed.Picture;
 import io.systole.model.NodeName;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,10 +30,13 @@ import java.util.function.Function;
 /// Changes and failures that are only supposed.
 ///
 /// @param stay           leaves the resources where they are when a drain ends
-/// @param migrate        resources, and the host to which each migrates
+/// @param migrate        resources, and the host to which each migrates; an empty one for the best
 /// @param relocate       the same, by stop and start
 /// @param lose           hosts that are lost
 /// @param failMigrations resources whose first live migration fails
+/// @param rollback       the number of a past configuration
+/// @param maintain       the hosts of a maintenance run. It is planned alone
+/// @param resume         the rest of the present maintenance run, likewise
 public record PlanQuestion(
         List<String> drain,
         List<String> undrain,
@@ -37,14 +49,37 @@ public record PlanQuestion(
         List<String> lose,
         List<String> failMigrations,
         List<DependencyChange> depend,
-        List<SeparationChange> separate) {
+        List<SeparationChange> separate,
+        Map<String, String> pin,
+        Map<String, String> avoid,
+        List<String> unpin,
+        List<String> cancel,
+        List<String> manage,
+        List<String> unmanage,
+        List<CheckChange> check,
+        Optional<String> rollback,
+        List<String> maintain,
+        boolean resume) {
 
     public record DependencyChange(String vm, String on, boolean startOnly, boolean remove) {}
 
     public record SeparationChange(List<String> vms, boolean always, boolean remove) {}
 
-    Supposition in(Element document) {
-        var requests = new ArrayList<Request>();
+    /// @param spec none to remove the check
+    public record CheckChange(String vm, Optional<String> spec) {}
+
+    /// @param restore makes the request for the number of a past configuration
+    PlanReport answer(Picture now, Snapshot cluster, Function<String, Request> restore) {
+        if (resume) return RunPlan.ofRest(cluster).report(cluster);
+        if (!maintain.isEmpty())
+            return RunPlan.of(cluster, Known.hosts(cluster.document(), maintain), false)
+                    .report(cluster);
+        return PlanReport.of(cluster, supposition(now, restore));
+    }
+
+    private Supposition supposition(Picture now, Function<String, Request> restore) {
+        Element document = now.document();
+        var requests = new ArrayList<>(rollback.map(restore).stream().toList());
         for (DependencyChange it : depend)
             requests.add(
                     DependencyRoutes.dependency(
@@ -64,11 +99,21 @@ public record PlanQuestion(
         if (!drained.isEmpty()) requests.add(new Request.DrainHosts(drained, Optional.empty()));
         List<NodeName> returning = Known.hosts(document, undrain);
         if (!returning.isEmpty()) requests.add(new Request.UndrainHosts(returning, stay));
-        requests.addAll(moves(document, migrate, Request.MigrateResource::new));
-        requests.addAll(moves(document, relocate, RelocateResource::new));
+        requests.addAll(moves(now, migrate, Request.MigrateResource::new));
+        requests.addAll(moves(now, relocate, RelocateResource::new));
         requests.addAll(changes(document, start, StartResource::new));
         requests.addAll(changes(document, stop, StopResource::new));
         requests.addAll(changes(document, restart, RestartResource::new));
+        requests.addAll(moves(now, pin, (vm, host) -> new PinResource(vm, host, Optional.empty())));
+        requests.addAll(
+                moves(now, avoid, (vm, host) -> new AvoidResource(vm, host, Optional.empty())));
+        requests.addAll(changes(document, unpin, UnpinResource::new));
+        requests.addAll(changes(document, cancel, CancelMigration::new));
+        requests.addAll(changes(document, manage, it -> new ManageResource(it, true)));
+        requests.addAll(changes(document, unmanage, it -> new ManageResource(it, false)));
+        for (CheckChange it : check)
+            requests.add(
+                    ServiceCheckRoutes.request(422, now, it.vm(), it.spec(), Optional.empty()));
         return new Supposition(
                 List.copyOf(requests),
                 Known.hosts(document, lose),
@@ -76,14 +121,17 @@ public record PlanQuestion(
     }
 
     private static List<Request> moves(
-            Element document,
-            Map<String, String> moves,
-            BiFunction<String, NodeName, Request> request) {
+            Picture now, Map<String, String> moves, BiFunction<String, NodeName, Request> request) {
         return moves.entrySet().stream()
-                .map(move ->
-                        request.apply(
-                                movable(document, move.getKey()),
-                                Known.hosts(document, List.of(move.getValue())).getFirst()))
+                .map(move -> {
+                    String vm = movable(now.document(), move.getKey());
+                    return move.getValue().isEmpty()
+                            ? ResourceRoutes.toBestHost(now, vm, host -> request.apply(vm, host))
+                            : request.apply(
+                                    vm,
+                                    Known.hosts(now.document(), List.of(move.getValue()))
+                                            .getFirst());
+                })
                 .toList();
     }
 

@@ -1,20 +1,35 @@
 package io.systole.http.api;
 
+import io.systole.cib.document.Element;
 import io.systole.control.Cluster;
+import io.systole.control.checkup.Checkup;
+import io.systole.control.checkup.Finding;
 import io.systole.control.edit.Drain;
 import io.systole.control.plan.PlanReport;
 import io.systole.control.report.DaemonReports;
 import io.systole.control.report.HostChecks;
+import io.systole.control.request.Request;
 import io.systole.control.why.WhyReport;
 import io.systole.http.api.Answer.Data;
 import io.systole.http.feed.ClusterFeed;
 import io.systole.http.feed.Picture;
 import io.systole.model.NodeName;
 import java.util.List;
+import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 
 /// What would happen, and why it is as it is.
-record QuestionRoutes(Cluster cluster, ClusterFeed feed, Questions questions) {
+///
+/// @param restore makes the request for the number of a past configuration
+record QuestionRoutes(
+        Cluster cluster,
+        ClusterFeed feed,
+        Questions questions,
+        BiFunction<String, Element, Request> restore) {
+
+    /// @param findings the worst first
+    public record Findings(List<Finding.Data> findings) {}
+
     List<Route> routes() {
         return List.of(
                 Route.ask(
@@ -30,6 +45,11 @@ record QuestionRoutes(Cluster cluster, ClusterFeed feed, Questions questions) {
                                 this::checks)
                         .with("repeat"),
                 Route.get(
+                        "/v1/doctor",
+                        Findings.class,
+                        "The risks that `systole doctor` finds",
+                        _ -> doctor()),
+                Route.get(
                         "/v1/why/{thing}",
                         WhyReport.class,
                         "Why a host or a resource is as it is",
@@ -43,14 +63,31 @@ record QuestionRoutes(Cluster cluster, ClusterFeed feed, Questions questions) {
 
     private Data<PlanReport> plan(PlanQuestion question) throws InterruptedException {
         Picture now = feed.latest();
-        var supposition = question.in(now.document());
-        if (Known.hosts(now.document(), question.drain()).stream()
-                .anyMatch(it -> !Drain.isOn(now.document(), it))) cluster.repeatChecks();
+
+        if (!question.maintain().isEmpty()
+                || Known.hosts(now.document(), question.drain()).stream()
+                        .anyMatch(it -> !Drain.isOn(now.document(), it))) cluster.repeatChecks();
         DaemonReports reports = cluster.reports();
         return questions.ask(
                 now.document(),
                 "plan " + question + reports.checks().problems() + reports.checks().missed(),
-                () -> PlanReport.of(now.snapshot().with(reports), supposition));
+                () ->
+                        question.answer(
+                                now,
+                                now.snapshot().with(reports),
+                                number -> restore.apply(number, now.document())));
+    }
+
+    private Data<Findings> doctor() throws InterruptedException {
+        Picture now = feed.latest();
+        return questions.ask(
+                now.document(),
+                "doctor " + now.batch(),
+                () ->
+                        new Findings(
+                                Checkup.of(cluster, now.snapshot(), now.status()).stream()
+                                        .map(Finding::data)
+                                        .toList()));
     }
 
     private Data<HostChecks> checks(Call call) throws InterruptedException {

@@ -8,6 +8,7 @@ import io.systole.control.request.AvoidResource;
 import io.systole.control.request.BestHost;
 import io.systole.control.request.CancelMigration;
 import io.systole.control.request.CleanUpRisk;
+import io.systole.control.request.ManageResource;
 import io.systole.control.request.PinResource;
 import io.systole.control.request.RelocateResource;
 import io.systole.control.request.Request;
@@ -58,6 +59,14 @@ record ResourceRoutes(Cluster cluster, ClusterFeed feed, Changes changes, Questi
                 action("restart", "Stop a resource, and start it", RestartResource::new)
                         .with(Route.FORCE),
                 action("cancel", "Abort the live migration of a VM", CancelMigration::new),
+                action(
+                        "unmanage",
+                        "Let the cluster only observe a resource",
+                        it -> new ManageResource(it, false)),
+                action(
+                        "manage",
+                        "Let the cluster act on it again",
+                        it -> new ManageResource(it, true)),
                 Route.change(
                                 Verb.POST,
                                 RESOURCE + "{id}/cleanup",
@@ -65,12 +74,14 @@ record ResourceRoutes(Cluster cluster, ClusterFeed feed, Changes changes, Questi
                                 this::cleanUp)
                         .with(ACCEPT),
                 Route.change(
-                        Verb.PUT,
-                        WISH,
-                        NewWish.class,
-                        "Keep a VM on a host, or away from it",
-                        this::wish),
-                Route.change(Verb.DELETE, WISH, "End all wishes for a VM", this::endWishes));
+                                Verb.PUT,
+                                WISH,
+                                NewWish.class,
+                                "Keep a VM on a host, or away from it",
+                                this::wish)
+                        .with(ACCEPT),
+                Route.change(Verb.DELETE, WISH, "End all wishes for a VM", this::endWishes)
+                        .with(ACCEPT));
     }
 
     private static String movable(int status, Element document, String name) {
@@ -93,17 +104,14 @@ record ResourceRoutes(Cluster cluster, ClusterFeed feed, Changes changes, Questi
                         ? move.apply(
                                 Known.hosts(now.document(), wanted.to().stream().toList())
                                         .getFirst())
-                        : anywhere(vm, move);
+                        : questions.work(() -> toBestHost(now, vm, move));
         boolean isAccepted = wanted.acceptOutages() || wanted.how() == Manner.RELOCATE;
         changes.make(call, request, Outages.accepted(isAccepted));
         return new Accepted(RESOURCE + vm);
     }
 
-    private Request anywhere(String vm, Function<NodeName, Request> move)
-            throws InterruptedException {
-        Picture now = feed.latest();
-        return questions
-                .work(() -> BestHost.of(now.snapshot(), now.view(), move))
+    static Request toBestHost(Picture now, String vm, Function<NodeName, Request> move) {
+        return BestHost.of(now.snapshot(), now.view(), move)
                 .orElseThrow(
                         () -> Changes.refusal("No other host is available for %s.".formatted(vm)));
     }
@@ -118,12 +126,14 @@ record ResourceRoutes(Cluster cluster, ClusterFeed feed, Changes changes, Questi
                         summary,
                         call -> {
                             String id = startable(call);
-                            boolean isAccepted =
-                                    call.query(ACCEPT).filter("false"::equals).isEmpty();
-                            changes.make(call, request.apply(id), Outages.accepted(isAccepted));
+                            changes.make(call, request.apply(id), unlessRefused(call));
                             return new Accepted(RESOURCE + id);
                         })
                 .with(ACCEPT);
+    }
+
+    private static Outages unlessRefused(Call call) {
+        return Outages.accepted(call.query(ACCEPT).filter("false"::equals).isEmpty());
     }
 
     private String startable(Call call) {
@@ -158,13 +168,13 @@ record ResourceRoutes(Cluster cluster, ClusterFeed feed, Changes changes, Questi
                     case PIN -> new PinResource(vm, host, wanted.until());
                     case AVOID -> new AvoidResource(vm, host, wanted.until());
                 },
-                Outages.ACCEPTED);
+                unlessRefused(call));
         return new Accepted(RESOURCE + vm);
     }
 
     private Answer endWishes(Call call) throws InterruptedException {
         String vm = movable(404, feed.latest().document(), call.part("vm"));
-        changes.make(call, new UnpinResource(vm), Outages.ACCEPTED);
+        changes.make(call, new UnpinResource(vm), unlessRefused(call));
         return new Accepted(RESOURCE + vm);
     }
 }

@@ -16,6 +16,7 @@ import io.systole.control.report.RunCommand;
 import io.systole.control.report.TaskFailure;
 import io.systole.control.report.TaskStatus;
 import io.systole.control.status.ClusterStatus;
+import io.systole.control.text.Display;
 import io.systole.control.view.ClusterView;
 import io.systole.control.view.Snapshot;
 import io.systole.model.NodeName;
@@ -125,7 +126,7 @@ class FailingTasksTest {
         var snapshot = new Snapshot(DOCUMENT, Instant.EPOCH, _ -> Policy.CONTINUITY, reports);
         var view = ClusterView.of(snapshot);
         var status = ClusterStatus.of(snapshot, view, Map.of());
-        String text = StatusTable.of(status, view, AnsiColors.NONE);
+        String text = StatusTable.of(status, view, AnsiColors.NONE, Display.PORTABLE);
         assertTrue(text.contains("systoled on kvm1: The disk is full. See df."), text);
         var examined =
                 new Examined(

@@ -1,0 +1,49 @@
+package io.systole.control.edit;
+
+import io.systole.cib.Cib;
+import io.systole.cib.config.ResourceDefinition;
+import io.systole.cib.document.Element;
+import io.systole.cib.xml.CibReader;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/// Finds the resources that stay down because an operator has stopped what they need.
+public final class RequestedStops {
+    private final Cib cib;
+    private final Map<String, Optional<String>> known = new HashMap<>();
+    private @Nullable DependencyGraph graph;
+
+    public RequestedStops(Cib cib) {
+        this.cib = cib;
+    }
+
+    /// What has to be started first, by the name that `systole start` takes.
+    public Optional<String> awaitedBy(String resource) {
+        if (graph == null) graph = new DependencyGraph(cib);
+        return graph.needs(resource)
+                .flatMap(it -> known.computeIfAbsent(it, this::stopped).stream())
+                .findFirst();
+    }
+
+    private Optional<String> stopped(String primitive) {
+        String top = cib.resources().top(primitive).map(ResourceDefinition::id).orElse(primitive);
+        return Optional.of(cib.resources().isCloned(primitive) ? top : primitive)
+                .filter(it -> TargetRole.isStopped(cib.root(), it));
+    }
+
+    /// Why a resource does not run, with the next step.
+    public static String explain(Element document, String resource) {
+        if (TargetRole.isStopped(document, resource))
+            return "%s is stopped on request. To start it: systole start %1$s".formatted(resource);
+        return new RequestedStops(CibReader.understand(document))
+                .awaitedBy(resource)
+                .map(it ->
+                        "%s does not run, because it needs %s, which is stopped on request. To start both: systole start %2$s"
+                                .formatted(resource, it))
+                .orElse(
+                        "%s does not run, although it is not stopped on request. `systole why %1$s` shows the cause."
+                                .formatted(resource));
+    }
+}

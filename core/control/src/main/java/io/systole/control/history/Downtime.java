@@ -1,0 +1,38 @@
+package io.systole.control.history;
+
+import io.systole.model.NodeName;
+import java.time.Instant;
+import java.util.Optional;
+
+/// A time in which a resource, of which only one copy runs, ran nowhere.
+///
+/// @param host      where it ran before
+/// @param from      for a crash, when the cluster found out
+/// @param until     the end of its next start; none while it is down
+/// @param startedOn the host of that start
+public record Downtime(
+        String resource,
+        Cause cause,
+        NodeName host,
+        Instant from,
+        Optional<Instant> until,
+        Optional<NodeName> startedOn) {
+
+    public enum Cause {
+        /// By the cluster.
+        STOPPED,
+        /// It was found dead.
+        CRASHED,
+        /// It went down with its host.
+        LOST
+    }
+
+    static Downtime open(String resource, Cause cause, NodeName host, Instant from) {
+        return new Downtime(resource, cause, host, from, Optional.empty(), Optional.empty());
+    }
+
+    Downtime endedBy(PastOperation start) {
+        return new Downtime(
+                resource, cause, host, from, Optional.of(start.ended()), Optional.of(start.host()));
+    }
+}

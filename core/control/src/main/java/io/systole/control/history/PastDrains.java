@@ -1,0 +1,68 @@
+package io.systole.control.history;
+
+import io.systole.cib.document.Element;
+import io.systole.cib.status.ResourceHistory;
+import io.systole.control.edit.ActiveOnHost;
+import io.systole.control.edit.CibDocument;
+import io.systole.control.edit.Drain;
+import io.systole.model.NodeName;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/// Follows the drains through a series of documents.
+final class PastDrains {
+    private final List<PastDrain> ended = new ArrayList<>();
+    private final Map<NodeName, PastDrain> open = new LinkedHashMap<>();
+
+    /// The drained hosts that were lost before they were empty.
+    private final Set<NodeName> lost = new HashSet<>();
+
+    void follow(HostEvent event) {
+        if (!event.resources().isEmpty() && open.containsKey(event.host())) lost.add(event.host());
+    }
+
+    void follow(Element document, Instant at) {
+        for (NodeName host : CibDocument.hosts(document).keySet()) {
+            PastDrain drain = open.get(host);
+            if (Drain.isOn(document, host)) {
+                if (drain == null)
+                    drain = new PastDrain(host, at, Optional.empty(), Optional.empty());
+                if (drain.emptied().isEmpty() && isEmptied(document, host))
+                    drain = new PastDrain(host, drain.from(), Optional.of(at), Optional.empty());
+                // After a restart of its controller, the host's resources are found one by one.
+                if (drain.emptied().isPresent() && !ActiveOnHost.on(document, host).isEmpty())
+                    drain = new PastDrain(host, drain.from(), Optional.empty(), Optional.empty());
+                open.put(host, drain);
+            } else if (drain != null) {
+                ended.add(new PastDrain(host, drain.from(), drain.emptied(), Optional.of(at)));
+                open.remove(host);
+                lost.remove(host);
+            }
+        }
+    }
+
+    /// For a moment after an election, a host has no histories.
+    private boolean isEmptied(Element document, NodeName host) {
+        return !lost.contains(host)
+                && CibDocument.hasJoined(document, host)
+                && CibDocument.nodeState(document, host)
+                        .filter(it -> !ResourceHistory.elementsIn(it).isEmpty())
+                        .isPresent()
+                && ActiveOnHost.on(document, host).isEmpty();
+    }
+
+    /// The oldest first.
+    List<PastDrain> all() {
+        return Stream.concat(ended.stream(), open.values().stream())
+                .sorted(Comparator.comparing(PastDrain::from))
+                .toList();
+    }
+}

@@ -1,0 +1,8 @@
+package io.systole.control.history;
+
+import java.util.List;
+
+/// When resources were down, and when hosts were drained. Each list has the oldest first.
+public record Timeline(List<Downtime> downtimes, List<PastDrain> drains) {
+    public static final Timeline EMPTY = new Timeline(List.of(), List.of());
+}

@@ -1,0 +1,70 @@
+package io.systole.scheduler.explain;
+
+import io.systole.scheduler.inventory.Node;
+import io.systole.scheduler.inventory.Primitive;
+import io.systole.scheduler.inventory.Resource;
+import io.systole.scheduler.placement.Utilization;
+import io.systole.scheduler.placement.UtilizationLine;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/// The part of a [CauseSearch] that explains why a node has no room for a resource.
+record RoomCauses(DecidedPlan decided) {
+    Cause of(Resource resource, Node node) {
+        List<Reason.Shortage> shortages = shortages(resource, node);
+        List<String> undeclared =
+                shortages.stream()
+                        .map(Reason.Shortage::what)
+                        .filter(it -> !node.utilization().containsKey(it))
+                        .toList();
+        if (!undeclared.isEmpty()) return new Reason.NoCapacity(node.name(), undeclared).end();
+        var why = new ArrayList<>(newcomers(resource, node));
+        for (Reason.Shortage it : shortages) written(node, it).ifPresent(why::add);
+        return new Reason.NoRoom(resource.plainName(), node.name(), shortages).from(why);
+    }
+
+    /// Present if even the empty node would be too small by the agent's value.
+    private Optional<Cause> written(Node node, Reason.Shortage shortage) {
+        String name = shortage.what();
+        int capacity = Utilization.read(node.utilization()).of(name);
+        if (capacity >= shortage.needed()) return Optional.empty();
+        return decided.situation.runningOn(node).stream()
+                .filter(it -> it.definition().writesCapacity(name))
+                .findFirst()
+                .map(it ->
+                        new Reason.CapacityWritten(
+                                        node.name(), name, Integer.toString(capacity), it.baseId())
+                                .end());
+    }
+
+    /// Those that take the room which the resource has had.
+    List<Cause> newcomers(Resource resource, Node node) {
+        var found = new ArrayList<Cause>();
+        var there = decided.situation.runningOn(node);
+        if (!there.contains(resource)) return found;
+        for (UtilizationLine line : decided.assignment.utilizationLines())
+            if (line instanceof UtilizationLine.Taken(Primitive it, _, var need)
+                    && decided.isPlaced(it, node)
+                    && !there.contains(it)
+                    && !need.byName().isEmpty())
+                found.add(
+                        decided.higherPriority(it, resource, node)
+                                .orElseGet(() -> new Reason.RoomTaken(node.name(), it.plainName()))
+                                .end());
+        return found;
+    }
+
+    List<Reason.Shortage> shortages(Resource resource, Node node) {
+        var found = new ArrayList<Reason.Shortage>();
+        for (UtilizationLine line : decided.assignment.utilizationLines())
+            if (line instanceof UtilizationLine.Remaining(var where, var free)
+                    && where == node
+                    && resource instanceof Primitive primitive)
+                Utilization.read(primitive.utilization())
+                        .byName()
+                        .forEach((what, need) ->
+                                found.add(new Reason.Shortage(what, need, free.of(what))));
+        return found.stream().filter(it -> it.free() < it.needed()).toList();
+    }
+}

@@ -1,0 +1,65 @@
+package io.systole.http.api;
+
+import io.systole.control.request.CheckService;
+import io.systole.control.status.PlacedResource;
+import io.systole.control.workflow.ServiceCheck;
+import io.systole.http.api.Answer.Accepted;
+import io.systole.http.api.Changes.Outages;
+import io.systole.http.api.Route.Verb;
+import io.systole.http.feed.ClusterFeed;
+import io.systole.http.feed.Picture;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/// The checks of the services in VMs.
+record ServiceCheckRoutes(ClusterFeed feed, Changes changes) {
+    private static final String PATH = "/v1/service-checks/{vm}";
+    private static final String ACCEPT = "acceptOutages";
+
+    /// @param timeout seconds for which dependants wait for the service
+    public record NewCheck(String spec, Optional<Long> timeout) {}
+
+    List<Route> routes() {
+        return List.of(
+                Route.change(
+                                Verb.PUT,
+                                PATH,
+                                NewCheck.class,
+                                "Say when the service in a VM is up",
+                                (call, it) -> make(call, Optional.of(it.spec()), it.timeout()))
+                        .with(ACCEPT),
+                Route.change(
+                                Verb.DELETE,
+                                PATH,
+                                "Remove that check",
+                                call -> make(call, Optional.empty(), Optional.empty()))
+                        .with(ACCEPT));
+    }
+
+    private Answer make(Call call, Optional<String> spec, Optional<Long> timeout)
+            throws InterruptedException {
+        CheckService request = request(404, feed.latest(), call.part("vm"), spec, timeout);
+        changes.make(call, request, Outages.accepted(call.isSet(ACCEPT)));
+        return new Accepted("/v1/resources/" + request.resource());
+    }
+
+    /// @param status of the answer if the VM is not known
+    static CheckService request(
+            int status, Picture now, String vm, Optional<String> spec, Optional<Long> seconds) {
+        Known.name(
+                status,
+                "VM",
+                vm,
+                now.status().machines().stream().map(PlacedResource::id).toList());
+        Optional<String> mistake =
+                spec.flatMap(ServiceCheck::mistake)
+                        .or(() -> seconds.map(Duration::ofSeconds).flatMap(ServiceCheck::mistake));
+        if (mistake.isPresent()) throw Refusal.of(422, "No such check", mistake.get());
+        Duration timeout =
+                seconds.map(Duration::ofSeconds)
+                        .or(() -> ServiceCheck.of(now.document(), vm).map(ServiceCheck::timeout))
+                        .orElse(ServiceCheck.USUAL_TIMEOUT);
+        return new CheckService(vm, spec.map(it -> new ServiceCheck(it, timeout)));
+    }
+}
