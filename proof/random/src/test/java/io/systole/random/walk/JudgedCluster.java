@@ -55,6 +55,7 @@ final class JudgedCluster {
     private final OperationJudge operations;
     private final EventJudge events;
     private final StatusJudge status;
+    private final TimelineJudge timeline;
     private final CheckJudge checks;
     private final DependencyJudge dependencies;
     private final DelayJudge delays;
@@ -84,6 +85,7 @@ final class JudgedCluster {
         operations = new OperationJudge(layout, cluster.running(), health, this::broken);
         events = new EventJudge(cluster, health, this::broken);
         status = new StatusJudge(cluster, layout, health, this::pass, this::broken);
+        timeline = new TimelineJudge(cluster, layout, health, this::broken);
         dependencies = new DependencyJudge(cluster, layout, health, this::broken);
         delays = new DelayJudge(cluster, layout, health, this::broken);
         requests = new RequestJudge(cluster, layout, health, this::broken);
@@ -206,6 +208,7 @@ final class JudgedCluster {
     /// The judgement costs several plans, so a random walk leaves it out at times.
     void judgeAtRest() {
         events.atRest();
+        timeline.atRest();
         status.atRest();
         if (!health.drained.isEmpty())
             requests.checkReport(
