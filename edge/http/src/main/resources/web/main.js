@@ -6,6 +6,7 @@ import {parse} from './model/route.js';
 import {app, rememberHosts} from './view/app.js';
 import {followFocus, onKey} from './view/keys.js';
 import {glide} from './view/places.js';
+import {showPlan} from './view/plan.js';
 import {fitPicture} from './view/timeline.js';
 import {drawWires} from './view/wires.js';
 
@@ -19,6 +20,7 @@ drawnBy(() => {
     glide(() => render(app(), root));
     drawWires();
     fitPicture();
+    showPlan();
     const {cluster, link} = page;
     if (!cluster) return;
     document.title = `${cluster.name} · Systole`;
@@ -30,7 +32,6 @@ addEventListener('hashchange', (event) => {
     const before = new URL(event.oldURL).hash;
     const {view} = page.route;
     page.route = parse(location.hash);
-    page.problem = null;
     draw();
     requestAnimationFrame(() => {
         if (view !== page.route.view) scrollTo(0, 0);

@@ -6,7 +6,9 @@ import {NINE, at, moved} from './examples.js';
 import {promise, same} from './promise.js';
 
 const HOSTS = ['xen1', 'xen2'];
-const past = (moves) => ({from: at(0), until: at(100), start: {db: 'xen1', web: 'xen2'}, moves, gaps: []});
+const past = (moves, downtimes = [], drains = []) =>
+    ({from: at(0), until: at(100), start: {db: 'xen1', web: 'xen2'}, moves, downtimes, drains, gaps: []});
+const down = (cause, from, until) => ({resource: 'db', cause, host: 'xen1', from: at(from), until: at(until), startedOn: 'xen2'});
 const kinds = (picture, vm) => picture.threads.find((thread) => thread.vm === vm).pieces.map((piece) => piece.kind);
 const there = moved('db', 'xen1', 'xen2', 10, 10);
 const back = moved('db', 'xen2', 'xen1', 50, 10);
@@ -33,35 +35,29 @@ promise('a failed migration is an attempt beside a line that goes on', () => {
 });
 
 promise('a restart is an outage in the line', () => {
-    const picture = weave(past([{...there, how: 'restarted'}]), ['db', 'web'], HOSTS);
+    const picture = weave(past([{...there, how: 'restarted'}], [down('stopped', 10, 20)]), ['db', 'web'], HOSTS);
     same(['stay', 'outage', 'stay'], kinds(picture, 'db'));
 });
 
-promise('a stopped VM has no line until it is started', () => {
-    const stop = {resource: 'db', how: 'stopped', from: 'xen1', began: at(10), took: 1};
+promise('the line of a VM that dies with its host ends then, and not at its next start', () => {
     const start = {resource: 'db', how: 'started', to: 'xen2', began: at(50), took: 1};
-    const {pieces} = weave(past([stop, start]), ['db'], HOSTS).threads[0];
-    same([['xen1', at(0), at(10)], ['xen2', at(51), at(100)]],
-        pieces.map((piece) => [piece.to.host, new Date(piece.start).toISOString(), new Date(piece.end).toISOString()]));
-});
-
-promise('an emptied host is told with its time', () => {
-    const {vacancies} = weave(past([there, back]), ['db', 'web'], HOSTS);
-    same([{host: 'xen1', start: NINE + 20e3, end: NINE + 50e3}], vacancies);
+    const {pieces} = weave(past([start], [down('lost', 10, 51)]), ['db'], HOSTS).threads[0];
+    same([['stay', at(0), at(10)], ['outage', at(10), at(51)], ['stay', at(51), at(100)]],
+        pieces.map((piece) => [piece.kind, new Date(piece.start).toISOString(), new Date(piece.end).toISOString()]));
 });
 
 promise('the title counts emptied hosts and names what was interrupted', () => {
-    const vacancies = [{host: 'xen1', start: NINE + 20e3, end: NINE + 50e3}];
-    same('Today: one host emptied, no VM stopped', title([there, back], vacancies, NINE, NINE + 60e3));
-    const restart = {...there, how: 'restarted'};
-    same('Today: one host emptied, db was interrupted', title([restart, moved('web', 'xen1', 'xen2', 10, 10)], vacancies, NINE, NINE + 60e3));
-    same('Today: db was interrupted', title([restart], vacancies, NINE, NINE + 60e3));
+    const say = (...history) => title(past(...history), NINE + 60e3);
+    const drain = {host: 'xen1', from: at(5), emptied: at(20)};
+    same('Today: one host emptied, no VM stopped', say([there, back], [], [drain]));
+    same('Today: one host emptied, db was stopped', say([], [down('stopped', 10, 20)], [drain]));
+    same('Today: db went down with its host', say([], [down('lost', 10, 20)], [{host: 'xen1', from: at(5)}]));
 });
 
 promise('moves with a long pause between them are two episodes', () => {
     const late = moved('db', 'xen1', 'xen2', 7200, 10);
-    const found = episodes([{number: '2', at: at(7200), moves: [late]}, {number: '1', at: at(0), moves: [there, back]}]);
-    same([1, 2], found.map((episode) => episode.moves.length));
+    const found = episodes([{number: '2', at: at(7200), moves: [late]}, {number: '1', at: at(0), moves: [there, back]}], []);
+    same([['2'], ['1']], found.map((episode) => episode.decisions));
 });
 
 promise('many moves are summed up, and few are told as the server does', () => {

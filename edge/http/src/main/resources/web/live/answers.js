@@ -27,23 +27,24 @@ const entries = new Map();
  *
  * @param {string} path below `/v1/`; `{now}` stands for the cluster's time
  * @param {*=} body makes it a POST
+ * @param {number=} pace for an answer that costs much
  * @return {!Answer}
  */
-export function ask(path, body) {
-    const key = body === undefined ? path : path + JSON.stringify(body);
+export function ask(path, body, pace = PACE) {
+    const key = keyOf(path, body);
     const here = performance.now();
     const entry = entries.get(key) ?? {
         answer: {value: null, problem: null, at: 0},
         changes: -1,
-        asked: -PACE,
+        asked: -pace,
         isAsking: false,
         used: here,
     };
     entries.set(key, entry);
     entry.used = here;
     if (entry.changes === page.changes || entry.isAsking || page.link !== 'live') return entry.answer;
-    const pause = entry.asked + PACE - here;
-    if (pause > 0) drawSoon(pause);
+    const pause = entry.asked + pace - here;
+    if (pause > 0) drawSoon(Math.min(pause, PACE));
     else fetchAnswer(entry, path, body);
     return entry.answer;
 }
@@ -72,6 +73,25 @@ async function fetchAnswer(entry, path, body) {
     entry.isAsking = false;
     forgetUnused();
     draw();
+}
+
+/**
+ * So that the next answer is a new one.
+ *
+ * @param {string} path
+ * @param {*} body
+ */
+export function forget(path, body) {
+    entries.delete(keyOf(path, body));
+}
+
+/**
+ * @param {string} path
+ * @param {*} body
+ * @return {string}
+ */
+function keyOf(path, body) {
+    return body === undefined ? path : path + JSON.stringify(body);
 }
 
 function forgetUnused() {

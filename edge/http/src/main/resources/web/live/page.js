@@ -1,3 +1,4 @@
+import {Action} from '../model/actions.js';
 import * as api from '../model/api.js';
 import {Clock} from '../model/clock.js';
 import {Cluster} from '../model/cluster.js';
@@ -7,7 +8,7 @@ import {Supposition} from '../model/whatif.js';
 /**
  * All that the page knows. Views only read it; events and actions change it, and then ask for a new picture.
  *
- * `insist` repeats what was refused because of an outage, and accepts the outage.
+ * `considered` is the action whose plan is shown, and `problem` why the server has refused it.
  *
  * `link` is `opening`, `live`, `lost` or `signed-out`. `changes` counts the changes of the cluster.
  *
@@ -22,7 +23,8 @@ import {Supposition} from '../model/whatif.js';
  *   find: string,
  *   supposed: ?Supposition,
  *   problem: ?api.Problem,
- *   insist: ?function(),
+ *   considered: ?{action: !Action, done: ?function()},
+ *   isSending: boolean,
  *   note: string
  * }}
  */
@@ -37,7 +39,8 @@ export const page = {
     find: '',
     supposed: null,
     problem: null,
-    insist: null,
+    considered: null,
+    isSending: false,
     note: '',
 };
 

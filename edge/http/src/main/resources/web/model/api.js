@@ -2,7 +2,7 @@
  * What the server says, as in /v1/openapi.json. Times are ISO 8601, durations seconds, memory MB.
  */
 
-/** @typedef {{resource: string, reason: string, remedies: !Array<string>, kind: string}} */
+/** @typedef {{resource: string, reason: string, remedies: !Array<string>, kind: string, retry: (string|undefined)}} */
 export let Remaining;
 
 /**
@@ -67,7 +67,11 @@ export let Wish;
  *   group: (string|undefined),
  *   migration: (!Migration|undefined),
  *   wishes: !Array<!Wish>,
- *   note: (string|undefined)
+ *   note: (string|undefined),
+ *   twiceOn: (!Array<string>|undefined),
+ *   waitsFor: (string|undefined),
+ *   managed: (boolean|undefined),
+ *   check: (string|undefined)
  * }}
  */
 export let Resource;
@@ -75,6 +79,7 @@ export let Resource;
 /**
  * @typedef {{
  *   level: string,
+ *   urgency: (string|undefined),
  *   reason: string,
  *   remedy: (string|undefined),
  *   command: (string|undefined),
@@ -111,6 +116,15 @@ export let TaskFailure;
  * @typedef {{host: string, cpu: number, memory: number}}
  */
 export let HostLoad;
+
+/** @typedef {{host: string, vms: !Array<{resource: string, demand: {cores: number}}>}} */
+export let LoadReport;
+
+/** @typedef {{severity: string, what: string, why: string, command: (string|undefined)}} */
+export let Finding;
+
+/** @typedef {{number: string, at: string, by: (string|undefined), edits: !Array<string>}} */
+export let ConfigurationChange;
 
 /** @typedef {{host: string, cpuBefore: number, cpuAfter: number, memoryBefore: number, memoryAfter: number}} */
 export let LoadChange;
@@ -162,6 +176,7 @@ export let Blocker;
  *   cancelled: !Array<string>,
  *   pinned: !Array<string>,
  *   notes: !Array<string>,
+ *   changes: (!Array<string>|undefined),
  *   command: (string|undefined),
  *   after: !State
  * }}
@@ -193,12 +208,24 @@ export let Move;
 export let Gap;
 
 /**
+ * `cause` is `stopped`, `crashed`, or `lost` with its host. `until` is missing while it lasts.
+ *
+ * @typedef {{resource: string, cause: string, host: string, from: string, until: (string|undefined), startedOn: (string|undefined)}}
+ */
+export let Downtime;
+
+/** @typedef {{host: string, from: string, emptied: (string|undefined), until: (string|undefined)}} */
+export let PastDrain;
+
+/**
  * @typedef {{
  *   from: string,
  *   until: string,
  *   start: !Object<string, string>,
  *   moves: !Array<!Move>,
- *   gaps: !Array<!Gap>
+ *   gaps: !Array<!Gap>,
+ *   downtimes: !Array<!Downtime>,
+ *   drains: !Array<!PastDrain>
  * }}
  */
 export let Moves;

@@ -181,7 +181,7 @@ function counted({resources}) {
     const all = vms.length ? vms : every.filter((resource) => resource.kind === 'service');
     const on = new Map();
     for (const vm of all)
-        for (const host of new Set([vm.host, vm.migration?.from, vm.migration?.to]))
+        for (const host of new Set([vm.host, vm.migration?.from, vm.migration?.to, ...(vm.twiceOn ?? [])]))
             if (host) on.has(host) ? on.get(host).push(vm) : on.set(host, [vm]);
     const found = {all, on, moving: every.filter((resource) => resource.migration)};
     known.set(resources, found);
@@ -288,4 +288,21 @@ export function drainProgress(cluster, name) {
         Boolean(it.host) && !it.migration && it.state !== 'starting' && (it.host === name) === isReturn;
     const all = [...cluster.resources.values()].filter((it) => isIn(ran, it) && (!isReturn || hasMoved(it) || isIn(remaining, it)));
     return {all: all.map((it) => it.id), moved: all.filter(hasMoved).length};
+}
+
+/**
+ * @param {!Cluster} cluster
+ * @return {!Array<!api.Resource>}
+ */
+export function runningTwice(cluster) {
+    return machines(cluster).filter((vm) => vm.twiceOn?.length);
+}
+
+/**
+ * @param {!Array<!api.HostLoad>} loads not empty
+ * @return {string} `kvm2 is the busiest, at 98 % of its memory`
+ */
+export function busiest(loads) {
+    const {host, cpu, memory} = loads.reduce((a, b) => (Math.max(b.cpu, b.memory) > Math.max(a.cpu, a.memory) ? b : a));
+    return `${host} is the busiest, at ${memory > cpu ? `${memory} % of its memory` : `${cpu} % CPU`}`;
 }

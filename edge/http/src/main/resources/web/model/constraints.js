@@ -1,4 +1,5 @@
 import * as api from './api.js';
+import {command} from './commands.js';
 import {list} from './words.js';
 
 /**
@@ -36,12 +37,12 @@ export function described({kind, vms}) {
 
 /**
  * @param {!Constraint} constraint
- * @return {!Object} for `POST /v1/plan`
+ * @return {string} the command that adds or removes it
  */
-export function question(constraint) {
+export function commandFor(constraint) {
     const {kind, vms, remove} = constraint;
-    return isSeparation(constraint) ? {separate: [{vms, always: kind === 'always-apart', remove}]}
-        : {depend: [{vm: vms[0], on: vms[1], startOnly: kind === 'start-only', remove}]};
+    const options = remove ? ['--remove'] : kind === 'always-apart' ? ['--always'] : kind === 'start-only' ? ['--start-only'] : [];
+    return isSeparation(constraint) ? command('separate', ...vms, ...options) : command('depend', vms[0], '--on', vms[1], ...options);
 }
 
 /**

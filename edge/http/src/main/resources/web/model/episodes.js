@@ -1,9 +1,9 @@
 import * as api from './api.js';
 
 /**
- * Moves close in time. What was only started or stopped does not count.
+ * Migrations and interruptions that are close in time. `decisions` has the numbers of those that belong to it, the newest first.
  *
- * @typedef {{from: number, until: number, moves: !Array<!api.Move>}}
+ * @typedef {{from: number, until: number, decisions: !Array<string>}}
  */
 export let Episode;
 
@@ -14,25 +14,27 @@ const UNTOLD = 30;
 const QUIET = 40 * 60e3;
 
 /**
- * @param {!Array<!api.Decision>} decisions
+ * @param {!Array<!api.Decision>} decisions the newest first
+ * @param {!Array<!api.Downtime>} downtimes
  * @return {!Array<!Episode>} the newest first
  */
-export function episodes(decisions) {
-    const moves = decisions.flatMap((decision) => decision.moves)
-        .filter((move) => move.began && (move.how === 'migrated' || move.how === 'restarted'));
-    moves.sort((a, b) => Date.parse(b.began) - Date.parse(a.began));
+export function episodes(decisions, downtimes) {
+    const span = (/** string */ time, /** number= */ seconds = UNTOLD) => ({from: Date.parse(time), until: Date.parse(time) + seconds * 1000});
+    // A VM may be down for weeks, so only the ends of that time count.
+    const spans = [
+        ...decisions.flatMap((it) => it.moves).filter((move) => move.how === 'migrated').map((move) => span(move.began, move.took)),
+        ...downtimes.flatMap(({from, until}) => (until ? [span(from, 0), span(until, 0)] : [span(from)])),
+    ].sort((a, b) => b.from - a.from);
     const found = [];
-    for (const move of moves) {
-        const from = Date.parse(move.began);
-        const until = from + (move.took ?? UNTOLD) * 1000;
+    for (const {from, until} of spans) {
         const latest = found.at(-1);
         if (latest && latest.from - until < QUIET) {
             latest.from = from;
             latest.until = Math.max(latest.until, until);
-            latest.moves.push(move);
-        } else found.push({from, until, moves: [move]});
+        } else found.push({from, until});
     }
-    return found;
+    const isIn = (/** {from: number, until: number} */ it, /** string */ time) => Date.parse(time) > it.from - QUIET / 2 && Date.parse(time) < it.until + QUIET / 2;
+    return found.map((it) => ({from: it.from, until: it.until, decisions: decisions.filter(({at}) => isIn(it, at)).map(({number}) => number)}));
 }
 
 /**
@@ -40,5 +42,5 @@ export function episodes(decisions) {
  * @return {boolean} whether it interrupted what ran
  */
 export function isOutage(move) {
-    return move.how === 'restarted' && !move.failure;
+    return move.how === 'restarted' || move.how === 'stopped';
 }

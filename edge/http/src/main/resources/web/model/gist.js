@@ -4,6 +4,8 @@ import {list, many} from './words.js';
 /** The `failure` of a migration that an operator has cancelled. */
 const CANCELLED = 'it was cancelled';
 
+const ATTEMPTS = {migrated: 'migrate', restarted: 'restart', started: 'start', stopped: 'stop'};
+
 /** Fewer moves are told one by one, as the server does. */
 const LEAST = 3;
 
@@ -22,10 +24,11 @@ export function gist({summary = '', moves}, vms) {
     const said = [];
     if (of('migrated').length) said.push(`${many(of('migrated').length, 'VM')} ${direction(of('migrated'))} live`);
     if (of('restarted').length) said.push(`${names(of('restarted'))} ${of('restarted').length === 1 ? 'restarts' : 'restart'}`);
-    if (of('started').length) said.push(`${many(of('started').length, 'VM')} start`);
-    if (of('stopped').length) said.push(`${many(of('stopped').length, 'VM')} stop`);
+    if (of('started').length) said.push(many(of('started').length, 'VM starts', 'VMs start'));
+    if (of('stopped').length) said.push(`${names(of('stopped'))} ${of('stopped').length === 1 ? 'stops' : 'stop'}`);
     if (cancelled.length) said.push(`the migration of ${names(cancelled)} was cancelled`);
-    if (failed.length) said.push(`${names(failed)} could not move`);
+    for (const [how, verb] of Object.entries(ATTEMPTS))
+        if (failed.some((move) => move.how === how)) said.push(`${names(failed.filter((move) => move.how === how))} could not ${verb}`);
     return said.join(', ');
 }
 

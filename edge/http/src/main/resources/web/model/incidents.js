@@ -1,9 +1,9 @@
 import * as api from './api.js';
 
 /**
- * Something that happened without a decision.
+ * Something that happened without a decision. `kinds` are those of the timeline’s filters.
  *
- * @typedef {{at: string, text: string}}
+ * @typedef {{at: string, text: string, kinds: !Array<string>}}
  */
 export let Incident;
 
@@ -18,21 +18,27 @@ const WORDS = new Map([
 ]);
 
 /**
- * @param {!Array<!api.HostEvent>} hosts
- * @param {!Array<!api.FalseAlarm>} alarms
- * @param {!Array<!api.FailedCheck>=} checks
+ * @param {{hosts: !Array<!api.HostEvent>, alarms: !Array<!api.FalseAlarm>, failedChecks: !Array<!api.FailedCheck>,
+ *     downtimes: !Array<!api.Downtime>, drains: !Array<!api.PastDrain>}} history
  * @return {!Array<!Incident>}
  */
-export function incidents(hosts, alarms, checks = []) {
+export function incidents({hosts = [], alarms = [], failedChecks = [], downtimes = [], drains = []}) {
+    const ofHost = (/** string|undefined */ at, /** string */ text) => (at ? [{at, text, kinds: ['hosts']}] : []);
     return [
         ...hosts.map((it) => ({
             at: it.at,
             text: `${it.host} ${WORDS.get(it.what) ?? it.what}${it.resources.length ? `; ${it.resources.join(', ')} went down with it` : ''}`,
+            kinds: it.resources.length ? ['hosts', 'interruptions'] : ['hosts'],
         })),
-        ...alarms.map((it) => ({at: it.at, text: `${it.resource} kept running on ${it.host} after a false alarm (${it.failure})`})),
-        ...checks.map((it) => ({
+        ...drains.flatMap(({host, from, emptied, until}) =>
+            [...ofHost(from, `the drain of ${host} began`), ...ofHost(emptied, `${host} was empty`), ...ofHost(until, `the drain of ${host} ended`)]),
+        ...downtimes.filter((it) => it.cause === 'crashed')
+            .map((it) => ({at: it.from, text: `${it.resource} was found dead on ${it.host}`, kinds: ['interruptions', 'failures']})),
+        ...alarms.map((it) => ({at: it.at, text: `${it.resource} kept running on ${it.host} after a false alarm (${it.failure})`, kinds: ['failures']})),
+        ...failedChecks.map((it) => ({
             at: it.at,
             text: `${it.resource} became unhealthy on ${it.host}: its check ${it.hasRun ? 'has failed' : 'could not run'}${it.output ? ` (${it.output})` : ''}`,
+            kinds: ['failures'],
         })),
     ];
 }

@@ -5,7 +5,7 @@
  */
 export let Route;
 
-export const VIEWS = ['overview', 'dependencies', 'timeline', 'fencing'];
+export const VIEWS = ['overview', 'vms', 'dependencies', 'timeline', 'fencing', 'doctor', 'configuration'];
 
 /**
  * @param {string} hash

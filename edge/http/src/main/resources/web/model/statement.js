@@ -18,8 +18,10 @@ export let Statement;
  * @return {!Statement}
  */
 export function statement(cluster) {
-    const {level, reason, remedy, mayLose, unknown = []} = cluster.protection;
+    const {level, urgency, reason, remedy, mayLose, unknown = []} = cluster.protection;
     const facts = remedy && level !== 'in-maintenance' ? [remedy] : [];
+    if (urgency === 'emergency') return {tone: 'emergency', parts: [['Emergency.', 'strong'], [sentence(reason)]], facts};
+    if (urgency === 'requested') return {tone: 'kept', parts: [['Stopped on request.', 'strong'], [sentence(reason)]], facts: []};
     switch (level) {
         case 'protected':
             if (unknown.length)

@@ -1,5 +1,5 @@
 import * as api from './api.js';
-import {isOutage} from './episodes.js';
+import {changed} from './changed.js';
 
 /**
  * The way of each VM over the hosts, as a line. Every host is a band of seats, and a line keeps its seat while
@@ -21,19 +21,11 @@ export let Piece;
 export let Thread;
 
 /**
- * A time when nothing ran on a host.
- *
- * @typedef {{host: string, start: number, end: number}}
- */
-export let Vacancy;
-
-/**
  * @typedef {{
  *   from: number,
  *   until: number,
  *   threads: !Array<!Thread>,
- *   seats: !Map<string, number>,
- *   vacancies: !Array<!Vacancy>
+ *   seats: !Map<string, number>
  * }}
  */
 export let Weave;
@@ -47,12 +39,12 @@ export let Weave;
 export function weave(history, vms, hosts) {
     const from = Date.parse(history.from);
     const until = Date.parse(history.until);
-    const seating = new Seating(hosts, from);
+    const seating = new Seating(hosts);
     const threads = new Map();
     for (const vm of vms) threads.set(vm, {vm, pieces: [], since: from, place: null});
     for (const vm of vms) {
         const host = history.start[vm];
-        if (host && hosts.includes(host)) threads.get(vm).place = seating.take(vm, host, from);
+        if (host && hosts.includes(host)) threads.get(vm).place = seating.take(vm, host);
     }
     for (const event of events(history, until)) {
         const thread = threads.get(event.move.resource);
@@ -60,13 +52,12 @@ export function weave(history, vms, hosts) {
         if (event.isEnd) arrive(thread, event, seating);
         else leave(thread, event, seating);
     }
-    for (const thread of threads.values()) if (thread.place) stay(thread, until);
+    for (const thread of threads.values()) if (thread.place && thread.since < until) stay(thread, until);
     return {
         from,
         until,
         threads: [...threads.values()].map(({vm, pieces}) => ({vm, pieces})),
         seats: new Map(hosts.map((host) => [host, seating.size(host)])),
-        vacancies: seating.vacancies(until),
     };
 }
 
@@ -91,7 +82,7 @@ let Event;
  * @return {!Array<!Event>} beginnings and ends of all moves, in their order
  */
 function events(history, until) {
-    const all = withArrivals(history.moves).flatMap((move) => {
+    const all = changesOfPlace(history).flatMap((move) => {
         const start = Date.parse(move.began);
         const end = Math.min(until, start + (move.took ?? Infinity) * 1000);
         return [{time: start, isEnd: false, move}, {time: end, isEnd: true, move}];
@@ -107,9 +98,8 @@ function events(history, until) {
  * @param {!Seating} seating
  */
 function leave(thread, {time, move}, seating) {
-    if (move.how === 'promoted' || move.how === 'demoted') return;
     thread.left = time;
-    thread.next = move.to && move.how !== 'stopped' ? seating.take(thread.vm, move.to, time) : null;
+    thread.next = move.to ? seating.take(thread.vm, move.to) : null;
 }
 
 /**
@@ -123,16 +113,16 @@ function arrive(thread, {time, move}, seating) {
     thread.left = undefined;
     if (move.failure) {
         if (place && next) thread.pieces.push({kind: 'attempt', from: place, to: next, start: left, end: time});
-        if (next && next !== place) seating.free(thread.vm, next, time);
+        if (next && next.host !== place?.host) seating.free(thread.vm, next);
         return;
     }
     if (place) {
         stay(thread, left);
         if (next) {
-            const kind = isOutage(move) ? 'outage' : 'move';
+            const kind = move.how === 'migrated' ? 'move' : 'outage';
             thread.pieces.push({kind, from: place, to: next, start: left, end: time});
         }
-        if (next?.host !== place.host) seating.free(thread.vm, place, time);
+        if (next?.host !== place.host) seating.free(thread.vm, place);
     }
     thread.place = next ?? null;
     thread.since = time;
@@ -149,30 +139,22 @@ function stay(thread, end) {
 
 /** The seats of all hosts. A VM that comes back gets its old seat. */
 class Seating {
-    /**
-     * @param {!Array<string>} hosts
-     * @param {number} from
-     */
-    constructor(hosts, from) {
+    /** @param {!Array<string>} hosts */
+    constructor(hosts) {
         /** @private {!Map<string, string>} where each VM was first */
         this.homes = new Map();
         /** @private {!Map<string, !Array<string>>} the VM that first had each seat */
         this.owners = new Map(hosts.map((host) => [host, []]));
         /** @private {!Map<string, !Set<number>>} */
         this.taken = new Map(hosts.map((host) => [host, new Set()]));
-        /** @private {!Map<string, number>} hosts that are empty now, and since when */
-        this.emptySince = new Map(hosts.map((host) => [host, from]));
-        /** @private {!Array<!Vacancy>} */
-        this.past = [];
     }
 
     /**
      * @param {string} vm
      * @param {string} host
-     * @param {number} time
      * @return {?Place}
      */
-    take(vm, host, time) {
+    take(vm, host) {
         if (!this.homes.has(vm)) this.homes.set(vm, host);
         const owners = this.owners.get(host);
         const taken = this.taken.get(host);
@@ -182,23 +164,17 @@ class Seating {
         if (seat < 0) seat = owners.length;
         owners[seat] = vm;
         taken.add(seat);
-        if (this.emptySince.has(host)) {
-            this.past.push({host, start: this.emptySince.get(host), end: time});
-            this.emptySince.delete(host);
-        }
         return {host, seat};
     }
 
     /**
      * @param {string} vm
      * @param {!Place} place
-     * @param {number} time
      */
-    free(vm, {host, seat}, time) {
+    free(vm, {host, seat}) {
         this.taken.get(host).delete(seat);
         // A seat is kept for the VM that was there first, and given to the next guest after any other.
         if (this.homes.get(vm) !== host) this.owners.get(host)[seat] = '';
-        if (!this.taken.get(host).size) this.emptySince.set(host, time);
     }
 
     /**
@@ -207,15 +183,6 @@ class Seating {
      */
     size(host) {
         return this.owners.get(host).length;
-    }
-
-    /**
-     * @param {number} until
-     * @return {!Array<!Vacancy>}
-     */
-    vacancies(until) {
-        const open = [...this.emptySince].map(([host, start]) => ({host, start, end: until}));
-        return [...this.past, ...open].filter(({start, end}) => end > start);
     }
 }
 
@@ -230,4 +197,21 @@ function withArrivals(moves) {
         if (move.from) following.set(move.resource, move.from);
         return hasArrived ? /** @type {!api.Move} */ (Object.assign({}, move, {failure: undefined})) : move;
     }).reverse();
+}
+
+/**
+ * @param {!api.Moves} history
+ * @return {!Array<!api.Move>} the migrations, each downtime as one restart, and the starts of VMs that were down before the beginning
+ */
+function changesOfPlace({moves, downtimes}) {
+    const seconds = (/** string */ from, /** string */ until) => (Date.parse(until) - Date.parse(from)) / 1000;
+    const of = (/** !api.Move */ move) => downtimes.filter((it) => it.resource === move.resource);
+    const migrations = withArrivals(moves).filter((move) => move.how === 'migrated').map((move) => {
+        const cut = of(move).map((it) => seconds(move.began, it.from)).find((after) => after >= 0 && after < (move.took ?? Infinity));
+        return cut === undefined ? move : changed(move, {took: cut, failure: 'it went down'});
+    });
+    const starts = moves.filter((move) => move.how === 'started' && !move.failure && !of(move).some((it) => seconds(it.from, move.began) >= 0));
+    const restarts = downtimes.map(({resource, host, from, until, startedOn}) => /** @type {!api.Move} */ (
+        {resource, how: 'restarted', from: host, to: startedOn ?? host, began: from, took: until ? seconds(from, until) : undefined}));
+    return [...migrations, ...starts, ...restarts];
 }

@@ -5,7 +5,7 @@ import {clock, gigabytes, memory, many, rate, when} from './words.js';
 
 /**
  * How a VM looks on a host. `place` tells its two tiles apart while it migrates. `more` stands before the note and
- * `tail` after it, where there is room. `look`: `rests`, `leaves`, `arrives`, `stuck`, `busy`, `failed`, `unknown`; in a what-if
+ * `tail` after it, where there is room. `look`: `rests`, `leaves`, `arrives`, `stuck`, `busy`, `failed`, `twice`, `unknown`; in a what-if
  * `would` and `gone`.
  *
  * @typedef {{
@@ -51,7 +51,8 @@ export function tilesOn(host, cluster, {now, stuck, changes}) {
             ? supposedTile(change, host.name)
             : vm.migration && [vm.migration.from, vm.migration.to].includes(host.name)
                 ? movingTile(vm.migration, host.name, now)
-                : vm.host !== host.name ? null
+                : vm.twiceOn?.includes(host.name) ? {look: 'twice', note: 'runs twice'}
+                    : vm.host !== host.name ? null
                     : stuck.has(vm.id) ? STUCK : restingTile(vm, host, now);
         if (!tile) continue;
         const isGuest = tile.look === 'would'
@@ -104,6 +105,7 @@ function restingTile(vm, host, now) {
     if (vm.state === 'starting' || vm.state === 'stopping') return {look: 'busy', note: vm.state};
     if (host.drain?.blockers.some((blocker) => blocker.resource === vm.id))
         return STUCK;
+    if (vm.managed === false) return {look: 'stuck', note: 'unmanaged'};
     const away = vm.home && vm.home !== host.name ? `from ${vm.home}` : '';
     const size = vm.memory === undefined ? '' : memory(vm.memory);
     return {look: 'rests', more: away && size ? `${away} · ` : away, note: size};

@@ -36,9 +36,9 @@ export let Row;
 export let Timetable;
 
 /**
- * A step of the plan with its absolute time.
+ * A step of a plan with its absolute time. It is due if the latest plan has it.
  *
- * @typedef {{step: !api.Step, outage: number, start: number}}
+ * @typedef {{step: !api.Step, outage: number, start: number, isDue: boolean}}
  */
 export let Expected;
 
@@ -58,14 +58,14 @@ export let Run;
  */
 export function withPlan(run, plan, at) {
     const outages = new Map(plan.outages.map((outage) => [outage.vm, outage.seconds]));
-    const expected = new Map(run.since ? run.expected : []);
+    const expected = new Map([...(run.since ? run.expected : [])].map(([vm, it]) => [vm, changed(it, {isDue: false})]));
     const steps = [...plan.steps].sort((a, b) => a.starts - b.starts || b.takes - a.takes);
     for (const step of steps)
-        expected.set(step.vm, {step, outage: outages.get(step.vm) ?? 0, start: at + step.starts * 1000});
+        expected.set(step.vm, {step, outage: outages.get(step.vm) ?? 0, start: at + step.starts * 1000, isDue: true});
     for (const {vm, from, to, seconds, reason} of plan.outages)
         if (!plan.steps.some((step) => step.vm === vm)) {
             const step = {vm, from, to, how: 'restart', starts: 0, takes: seconds, fails: false, reason: [reason]};
-            expected.set(vm, {step, outage: seconds, start: at});
+            expected.set(vm, {step, outage: seconds, start: at, isDue: true});
         }
     return changed(run, {expected});
 }
@@ -117,7 +117,7 @@ function row(id, run, cluster, moves, stuck, now) {
         to: (isThere ? resource?.host : migration?.to ?? expected?.step.to) ?? '',
         how: last && isThere ? (last.how === 'migrated' ? 'live' : 'restart') : expected?.step.how ?? 'live',
         outage: last && last.how !== 'migrated' ? last.took ?? 0 : expected?.outage ?? 0,
-        reason: expected?.step.reason.at(-1) ?? '',
+        reason: (expected?.isDue && !isThere && expected.step.reason.at(-1)) || '',
     };
     if (migration) {
         const began = Date.parse(migration.began);
@@ -131,7 +131,7 @@ function row(id, run, cluster, moves, stuck, now) {
     if (isThere && !last && expected)
         bars.push({start: Math.max(run.since, now - expected.step.takes * 1000), end: now, phase: 'there', share: 1});
     if (isThere) return changed(shown, {phase: 'there', takes: last?.took ?? expected?.step.takes ?? 0});
-    if (stuck.has(id) || !expected) return changed(shown, {phase: stuck.has(id) ? 'stays' : 'waits'});
+    if (stuck.has(id) || !expected?.isDue) return changed(shown, {phase: stuck.has(id) ? 'stays' : 'waits'});
     bars.push(planned(expected));
     return changed(shown, {takes: expected.step.takes});
 }
@@ -187,4 +187,12 @@ function byTime(a, b) {
     const stays = Number(a.phase === 'stays') - Number(b.phase === 'stays');
     const start = (/** !Row */ row) => row.bars[0]?.start ?? Number.MAX_VALUE;
     return stays || start(a) - start(b) || (b.bars[0]?.end ?? 0) - (a.bars[0]?.end ?? 0);
+}
+
+/**
+ * @param {!Timetable} table
+ * @return {boolean} whether its end is that of the whole run: each VM has moved, or is planned to
+ */
+export function isComplete({rows}) {
+    return rows.every((it) => it.phase === 'there' || it.phase === 'moves' || it.bars.at(-1)?.phase === 'waits');
 }

@@ -1,29 +1,30 @@
 import * as api from './api.js';
-import {isOutage} from './episodes.js';
-import {Vacancy} from './threads.js';
 import {day, list, many} from './words.js';
 
 const NUMBERS = ['no', 'one', 'two', 'three', 'four', 'five', 'six'];
 
+/** By the cause of a downtime: of one VM, and of several. */
+const INTERRUPTIONS = {
+    lost: ['went down with its host', 'went down with their host'],
+    crashed: ['crashed', 'crashed'],
+    stopped: ['was stopped', 'were stopped'],
+};
+
 /**
- * @param {!Array<!api.Move>} moves
- * @param {!Array<!Vacancy>} vacancies
- * @param {number} from
+ * @param {!api.Moves} history of the VMs
  * @param {number} now
  * @return {string} `Last night: three hosts emptied, no VM stopped`
  */
-export function title(moves, vacancies, from, now) {
-    const emptied = new Set(vacancies.filter((vacancy) => vacancy.start > from).map((vacancy) => vacancy.host)).size;
-    const arrived = moves.filter((move) => move.how === 'migrated' && !move.failure).length;
-    const outages = [...new Set(moves.filter(isOutage).map((move) => move.resource))];
-    const done = emptied
-        ? `${NUMBERS[emptied] ?? emptied} ${emptied === 1 ? 'host' : 'hosts'} emptied`
-        : many(arrived, 'live move');
-    const price = outages.length
-        ? `${list(outages, 2)} ${outages.length === 1 ? 'was' : 'were'} interrupted`
-        : 'no VM stopped';
-    // A host that was lost is empty, too.
-    return `${daytime(from, now)}: ${outages.length && !arrived ? '' : `${done}, `}${price}`;
+export function title({from, moves, downtimes, drains}, now) {
+    const emptied = new Set(drains.filter((it) => it.emptied && Date.parse(it.emptied) > Date.parse(from)).map((it) => it.host)).size;
+    const arrived = moves.filter((move) => move.how === 'migrated' && !move.failure && move.took !== undefined).length;
+    const said = emptied ? [`${NUMBERS[emptied] ?? emptied} ${emptied === 1 ? 'host' : 'hosts'} emptied`]
+        : arrived || !downtimes.length ? [many(arrived, 'live move')] : [];
+    for (const [cause, verbs] of Object.entries(INTERRUPTIONS)) {
+        const names = [...new Set(downtimes.filter((it) => it.cause === cause).map((it) => it.resource))];
+        if (names.length) said.push(`${names.length > 2 ? many(names.length, 'VM') : list(names)} ${verbs[names.length === 1 ? 0 : 1]}`);
+    }
+    return `${daytime(Date.parse(from), now)}: ${[...said, ...(downtimes.length ? [] : ['no VM stopped'])].join(', ')}`;
 }
 
 /**

@@ -128,7 +128,7 @@ export function sentence(text) {
     const first = text.split(/[\s,]/, 1)[0];
     const isWord = /^[a-z]+$/.test(first) && WORDS.has(first);
     const begun = isWord ? text[0].toUpperCase() + text.slice(1) : text;
-    return /[.!?:`]$/.test(begun) ? begun : begun + '.';
+    return /[.!?:`]$|: systole [^.]*$/.test(begun) ? begun : begun + '.';
 }
 
 /** First words of the server's reasons that are not names. */

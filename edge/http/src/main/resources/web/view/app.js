@@ -1,21 +1,24 @@
 import {html, nothing} from '../lib/lit-html/lit-html.js';
-import * as api from '../model/api.js';
 import {ask} from '../live/answers.js';
 import {page} from '../live/page.js';
+import * as api from '../model/api.js';
 import {Needs} from '../model/needs.js';
 import {isPanel} from '../model/route.js';
+import {configuration} from './configuration.js';
 import {dependencies} from './dependencies.js';
+import {doctor} from './doctor.js';
 import {fencing} from './fencing.js';
 import {help} from './keys.js';
 import {overview} from './overview.js';
 import {panel} from './panel.js';
-import {refusal} from './parts.js';
+import {planDialog} from './plan.js';
 import {signInPage} from './sign-in.js';
 import {timeline} from './timeline.js';
 import {strips, topLine} from './top.js';
 import {vars} from './vars.js';
+import {vms} from './vms.js';
 
-const VIEWS = {overview, dependencies, timeline, fencing};
+const VIEWS = {overview, vms, dependencies, timeline, fencing, doctor, configuration};
 
 /** @return {!Object} the whole page */
 export function app() {
@@ -25,10 +28,10 @@ export function app() {
     const needs = needsNow();
     const isOpen = isPanel(route);
     return html`${topLine()}${strips(cluster)}<div class="page ${isOpen ? 'open' : ''}">
-        <main id="main" tabindex="-1">${isOpen ? nothing : refusal()}${VIEWS[route.view](cluster, needs)}</main>
+        <main id="main" tabindex="-1">${VIEWS[route.view](cluster, needs)}</main>
         ${isOpen ? panel(cluster, needs) : nothing}</div>
         ${page.supposed ? html`<div class="frame" aria-hidden="true"></div>` : nothing}
-        ${page.note ? html`<div class="note" aria-hidden="true">${page.note}</div>` : nothing}${help()}`;
+        ${page.note ? html`<div class="note" aria-hidden="true">${page.note}</div>` : nothing}${help()}${planDialog()}`;
 }
 
 /** As it is stored, for the next visit. */

@@ -1,11 +1,10 @@
 import {html, nothing} from '../lib/lit-html/lit-html.js';
-import * as api from '../model/api.js';
-import {change} from '../live/actions.js';
 import {ask} from '../live/answers.js';
+import {balancing} from '../model/actions.js';
+import * as api from '../model/api.js';
 import {Cluster} from '../model/cluster.js';
-import {command as commandLine} from '../model/commands.js';
 import {list, many} from '../model/words.js';
-import {action, panelHeader, prose, refusal, way} from './parts.js';
+import {action, panelHeader, prose, way} from './parts.js';
 
 /**
  * The measured load of the hosts, and the moves that would relieve the fullest. They are made one at a time.
@@ -32,8 +31,8 @@ export function balancePanel(cluster) {
 function proposal({moves, notes}, isIdle) {
     const lead = !isIdle ? 'Waiting until the cluster is idle.'
         : moves.length ? `${many(moves.length, 'move')} would relieve the fullest hosts. Nothing is interrupted.` : 'Nothing to move.';
-    return html`<p class="lead">${lead}</p>${refusal()}
-        ${isIdle && moves.length ? html`${action(`Move ${moves[0].resource}`, () => change('POST', 'balance'), commandLine('balance'), true)}
+    return html`<p class="lead">${lead}</p>
+        ${isIdle && moves.length ? html`${action(`Move ${moves[0].resource}`, balancing(moves[0]), true)}
             <section><h3>Moves</h3><table class="facts"><tbody>${moves.map(move)}</tbody></table></section>` : nothing}
         ${isIdle ? notes.map((note) => html`<p class="dim">${prose(note)}</p>`) : nothing}`;
 }

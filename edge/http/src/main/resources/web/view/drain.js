@@ -1,18 +1,19 @@
 import {html, nothing} from '../lib/lit-html/lit-html.js';
 import {repeat} from '../lib/lit-html/directives/repeat.js';
-import * as api from '../model/api.js';
-import {action, command, panelHeader, prose, refusal, smallAction} from './parts.js';
-import {drain, move, undrain, forgetWish} from '../live/actions.js';
+import {confirm} from '../live/actions.js';
 import {ask} from '../live/answers.js';
 import {draw, now, page} from '../live/page.js';
+import {Action, actionOf, confirmation} from '../model/actions.js';
+import * as api from '../model/api.js';
 import {changed} from '../model/changed.js';
 import {Cluster, drainProgress, permission} from '../model/cluster.js';
 import {command as commandLine, quoted} from '../model/commands.js';
 import {address} from '../model/route.js';
-import {Run, Timetable, timetable, withPlan} from '../model/timetable.js';
+import {Run, Timetable, isComplete, timetable, withPlan} from '../model/timetable.js';
 import {supposing} from '../model/whatif.js';
 import {clock, list, many, range, sentence, span, when} from '../model/words.js';
 import {icon} from './icons.js';
+import {action, command, confirmButton, panelHeader, prose, smallAction} from './parts.js';
 import {timetablePart} from './timetable.js';
 import {suppose} from './whatif.js';
 
@@ -35,10 +36,11 @@ export function drainPanel(kind, host, cluster) {
     const {name} = host;
     follow(kind, host);
     const phase = phaseOf(kind, host);
-    const answer = phase === 'done' ? {value: null, problem: null, at: 0} : ask('plan', {[kind]: [name]});
+    // Once it has begun, the plan is what the cluster does by itself. To ask for the drain again would revive what was cancelled.
+    const answer = phase === 'done' ? {value: null, problem: null, at: 0} : ask('plan', phase === 'planned' ? {[kind]: [name]} : {});
     const plan = /** @type {?api.Plan} */ (answer.value);
     if (plan && answer.at !== plannedAt) {
-        run = withPlan(run, plan, answer.at);
+        run = withPlan(run, phase === 'planned' ? plan : concerning(plan, kind, name), answer.at);
         plannedAt = answer.at;
     }
     const title = `${kind === 'drain' ? 'Drain' : 'Undrain'} ${name}`;
@@ -51,8 +53,8 @@ export function drainPanel(kind, host, cluster) {
     const movable = blockers.filter((it) => isMovable(it.vm, cluster));
     const causes = movable.length ? movable : blockers;
     const concerned = (moves ?? []).filter((/** !api.Move */ it) => (kind === 'drain' ? it.from : it.to) === name);
-    const table = timetable(run, cluster, concerned, phase === 'running' ? [] : blockers, now());
-    return html`${panelHeader(title)}<p class="lead">${lead(kind, phase, host, table, plan, cluster)}</p>${refusal()}
+    const table = timetable(run, cluster, concerned, blockers, now());
+    return html`${panelHeader(title)}<p class="lead">${lead(kind, phase, host, table, plan, cluster)}</p>
         ${repeat(causes.length && isLastInService(name, cluster) ? [causes] : alike(causes), (some) => some[0].kind, (some) => blockerPart(some, cluster))}
         ${causes.length < blockers.length ? html`<p class="dim">${list(blockers.filter((it) => !causes.includes(it)).map((it) => it.vm))}
             must stay as long as these VMs do.</p>` : nothing}
@@ -61,6 +63,17 @@ export function drainPanel(kind, host, cluster) {
         ${verdict(kind, phase, host, table, plan?.takes ?? 0)}
         ${(phase === 'done' ? [host.quorumNote] : plan?.notes ?? []).filter(Boolean).map((note) => html`<p class="lead">${note}</p>`)}
         ${actions(kind, phase, host, plan)}`;
+}
+
+/**
+ * @param {!api.Plan} plan of the whole cluster
+ * @param {string} kind
+ * @param {string} host
+ * @return {!api.Plan} with what leaves the host, or returns to it
+ */
+function concerning(plan, kind, host) {
+    const isOurs = (/** {from: (string|undefined), to: (string|undefined)} */ it) => (kind === 'drain' ? it.from : it.to) === host;
+    return changed(plan, {steps: plan.steps.filter(isOurs), outages: plan.outages.filter(isOurs)});
 }
 
 /**
@@ -172,17 +185,26 @@ function blockerPart(blockers, cluster) {
     const others = [...cluster.hosts.values()].filter((it) => it.name !== host);
     const drained = others.filter((it) => it.state === 'empty').map((it) => it.name);
     const isAlone = isLastInService(host, cluster);
-    const pinned = vms.filter((vm) => cluster.resources.get(vm)?.wishes.length);
+    const retries = (cluster.hosts.get(host)?.drain?.blockers ?? []).filter((it) => vms.includes(it.resource)).map((it) => it.retry);
+    const retry = [...new Set(retries.filter(Boolean))].join(' && ');
+    const advice = (/** !api.Blocker */ it) => (retry ? nothing : it.remedies.slice(0, 1).map((remedy) => prose(`Next step: ${remedy}`)));
     return html`<section class="blocker"><p><b>${list(vms)} can’t leave yet:</b> ${isAlone ? 'No other host is in service.' : prose(reason)}</p>
-        ${isAlone ? nothing : remedies.slice(0, 1).map((remedy) => html`<p>${prose(`Next step: ${remedy}`)}</p>`)}
+        ${isAlone || retry || !remedies.length ? nothing : html`<p>${advice(blockers[0])}</p>`}
         ${isAlone || vms.length === 1 ? nothing : html`<details><summary>Likewise ${list(vms.slice(1))}</summary>
-            ${blockers.slice(1).map((it) => html`<p><b>${it.vm}:</b> ${prose(it.reason)} ${it.remedies.slice(0, 1).map((remedy) => prose(`Next step: ${remedy}`))}</p>`)}</details>`}
-        ${pinned.map((vm) => html`<div class="actions"><button class="button main" type="button" @click=${() => forgetWish(vm)}
-            >Unpin ${vm}</button>${command(commandLine('unpin', vm))}</div>`)}
+            ${blockers.slice(1).map((it) => html`<p><b>${it.vm}:</b> ${prose(it.reason)} ${advice(it)}</p>`)}</details>`}
+        ${retry ? action('Try again live', retry, true) : nothing}
         ${isAlone ? drained.map((name) => html`<div class="actions"><a class="button main" href=${address('overview', 'undrain', name)}
             >Undrain ${name} first</a>${command(commandLine('undrain', name))}</div>`)
-            : vms.filter((vm) => isMovable(vm, cluster)).map((vm) => html`<div class="actions">${smallAction(`Relocate ${vm}, with an outage`, () => move(vm, undefined, 'relocate'))}
-                ${command(commandLine('relocate', vm))}</div>`)}</section>`;
+            : vms.filter((vm) => isMovable(vm, cluster)).map((vm) => relocation(cluster.resources.get(vm)?.group ?? vm))}</section>`;
+}
+
+/**
+ * @param {string} vm
+ * @return {!Object}
+ */
+function relocation(vm) {
+    const line = commandLine('relocate', vm);
+    return html`<div class="actions">${smallAction(`Relocate ${vm}, with an outage`, line)}${command(line)}</div>`;
 }
 
 /**
@@ -208,22 +230,22 @@ function alike(blockers) {
  * @param {number} takes until all is done, by the plan
  * @return {!Object}
  */
-function verdict(kind, phase, host, {rows, end, start}, takes) {
+function verdict(kind, phase, host, table, takes) {
+    const {rows, end, start} = table;
     const isDone = phase === 'done';
     const left = phase === 'running' ? (end - now()) / 1000 : Math.max(takes, (end - start) / 1000);
+    const time = !isComplete(table) || phase === 'blocked' ? '' : phase === 'running' ? `in about ${clock(left)}` : `${clock(left)} after the start`;
     if (kind === 'undrain') {
         const there = rows.filter((row) => row.phase === 'there').length;
         return html`<p class="verdict ${isDone ? 'yes' : ''}">${icon('check')}${isDone
             ? html`<b>Everything is back</b>` : html`<span>Back again: ${there} of ${rows.length}</span>
-            <span class="side">${phase === 'running' ? `in about ${clock(left)}` : `${clock(left)} after the start`}</span>`}</p>`;
+            <span class="side">${time}</span>`}</p>`;
     }
     if (isDone)
         return html`<p class="verdict ${host.mayShutDown ? 'yes' : ''}">${icon('power')}<b>${permission(host)}</b>
             <span class="side">${rows.length ? `since ${when(end, now())}` : ''}</span></p>`;
     const stay = rows.filter((row) => row.phase === 'stays').map((row) => row.vm);
-    const side = stay.length
-        ? `not before ${list(stay, 2)} can leave`
-        : phase === 'running' ? `in about ${clock(left)}` : `${clock(left)} after the start`;
+    const side = stay.length ? `not before ${list(stay, 2)} can leave` : time;
     return html`<p class="verdict">${icon('power')}<span>Safe to power off: <b>no</b></span><span class="side">${side}</span></p>`;
 }
 
@@ -235,33 +257,40 @@ function verdict(kind, phase, host, {rows, end, start}, takes) {
  * @return {!Object}
  */
 function actions(kind, phase, {name}, plan) {
-    const outages = plan?.outages.length ?? 0;
-    const price = outages ? `, with ${many(outages, 'outage')}` : '';
+    const undrain = commandLine('undrain', name);
     if (kind === 'undrain') {
         if (phase === 'done') return html``;
         if (phase === 'running') return html`<p class="dim">The VMs come back by themselves.</p>`;
-        return html`${action(`Undrain ${name}${price}`, () => undrain(name, outages > 0), plan?.command ?? commandLine('undrain', name), true)}
-            <div class="foot"><h3>Leave the VMs where they are?</h3>
-            <div class="actions">${smallAction(`Undrain only ${name}`, () => undrain(name, false, true))}
-            ${command(commandLine('undrain', name, '--stay'))}</div></div>`;
+        return html`${confirmed(undrain, plan)}<div class="foot"><h3>Leave the VMs where they are?</h3>
+            <div class="actions">${smallAction(`Undrain only ${name}`, `${undrain} --stay`)}${command(`${undrain} --stay`)}</div></div>`;
     }
-    if (phase === 'running')
-        return action('Cancel and go back', () => undrain(name, false), commandLine('undrain', name));
+    if (phase === 'running') return action('Cancel and go back', undrain);
     if (phase !== 'planned')
         return html`<div class="actions"><a class="button" href=${address('overview', 'undrain', name)}>Undrain ${name}</a>
-            ${command(commandLine('undrain', name))}</div>`;
+            ${command(undrain)}</div>`;
     const longest = plan?.steps.filter((step) => step.how === 'live').sort((a, b) => b.takes - a.takes)[0];
     const partly = Boolean(plan?.blockers.length);
-    const pinned = plan?.pinned ?? [];
-    const label = `Drain ${name}${partly ? ' partly' : ''}${price}${pinned.length ? `, against the pin of ${list(pinned, 2)}` : ''}`;
     const line = partly ? commandLine('drain', name, '--partly') : commandLine('drain', name);
     const told = reason ? `${line} --reason ${quoted(reason)}` : line;
-    return html`<label class="reason-field">Reason<input .value=${reason} placeholder="optional"
+    return html`<label class="field">Reason<input .value=${reason} placeholder="optional"
             autocomplete="off" @input=${noteReason}></label>
-        ${action(label, () => drain([name], reason, outages + pinned.length > 0, partly), told, true)}
+        ${confirmed(told, plan)}
         <div class="foot">${longest ? html`<p><button class="link" type="button" @click=${() =>
             suppose(supposing({drain: [name], failMigrations: [longest.vm]}))}>What if ${longest.vm} fails to migrate?</button></p>` : nothing}
         <p><a class="link" href=${address('overview', 'maintenance')}>Several hosts need the same work?</a></p></div>`;
+}
+
+/**
+ * The panel is the plan, so its button needs no dialog.
+ *
+ * @param {string} line
+ * @param {?api.Plan} plan
+ * @return {!Object}
+ */
+function confirmed(line, plan) {
+    const chosen = /** @type {!Action} */ (actionOf(line));
+    return html`<div class="actions">${confirmButton(confirmation(chosen.title, plan), () => confirm(chosen, plan), Boolean(plan?.outages.length))}
+        ${command(line)}</div>`;
 }
 
 /** @param {!Event} event */

@@ -1,8 +1,8 @@
 import {html, nothing, svg} from '../lib/lit-html/lit-html.js';
-import * as api from '../model/api.js';
 import {ask} from '../live/answers.js';
 import {draw, now} from '../live/page.js';
-import {Cluster} from '../model/cluster.js';
+import * as api from '../model/api.js';
+import {Cluster, runningTwice} from '../model/cluster.js';
 import {command as commandLine} from '../model/commands.js';
 import {address} from '../model/route.js';
 import {supposing} from '../model/whatif.js';
@@ -21,8 +21,11 @@ let silent = '';
 export function fencing(cluster) {
     const {value, problem} = ask('fencings');
     const fencings = /** @type {?api.Fencings} */ (value);
-    return html`<header class="head"><h1>Nothing starts twice</h1>
-            <p>A VM is recovered only when its old host is known to be off.</p>${command(commandLine('fence', 'status'))}</header>
+    const twice = runningTwice(cluster).map((vm) => vm.id);
+    return html`<header class="head"><h1>${twice.length
+            ? html`<span class="bad">${list(twice, 3)} ${twice.length === 1 ? 'runs' : 'run'} twice</span>` : 'Fencing and quorum'}</h1>
+            <p>${twice.length ? 'Fencing does not prevent a start from outside the cluster.'
+                : fencings?.enabled ? 'A VM is recovered only when its old host is known to be off.' : ''}</p>${command(commandLine('fence', 'status'))}</header>
         ${problem ? html`<p class="warn">${problem.detail}</p>` : nothing}
         <div class="halves">${quorum(cluster)}${fencings ? devices(fencings) : nothing}
             ${loss(cluster)}${fencings ? past(fencings) : nothing}</div>`;
@@ -53,7 +56,8 @@ function devices({enabled, hosts, historyUnknown}) {
     const without = hosts.filter((it) => !it.devices.length).map((it) => it.host);
     const untried = !historyUnknown && hosts.find((it) => it.devices.length && !it.proof);
     const heading = !enabled ? html`<span class="bad">Fencing is disabled</span>`
-        : without.length ? html`<span class="warn">${list(without, 3)} can’t be switched off</span>` : 'Every host can be switched off';
+        : without.length ? html`<span class="warn">${list(without, 3)} can’t be switched off</span>` 
+            : hosts.every((it) => it.proof) ? 'Every host has been switched off by its device' : 'Every host has a fence device, but not all are proven';
     return html`<section><h2>${heading}</h2>
         <p>${enabled && !without.length ? 'An unreachable host is fenced before its VMs start elsewhere.'
             : 'The VMs of such a host stay down when it fails, or may run twice.'}</p>

@@ -1,8 +1,8 @@
 import {html, nothing} from '../lib/lit-html/lit-html.js';
-import * as api from '../model/api.js';
-import {change} from '../live/actions.js';
 import {ask} from '../live/answers.js';
-import {draw, page} from '../live/page.js';
+import {Action, actionOf} from '../model/actions.js';
+import * as api from '../model/api.js';
+import {changed} from '../model/changed.js';
 import {Cluster, machines, measuredLoad, permission} from '../model/cluster.js';
 import {command as commandLine} from '../model/commands.js';
 import {Needs} from '../model/needs.js';
@@ -10,11 +10,8 @@ import {address} from '../model/route.js';
 import {load} from '../model/tiles.js';
 import {changes, consequences, supposing} from '../model/whatif.js';
 import {list, many, memory, range} from '../model/words.js';
-import {action, because, command, panelHeader, refusal, smallAction} from './parts.js';
+import {action, because, command, panelHeader, smallAction} from './parts.js';
 import {suppose} from './whatif.js';
-
-/** The host that is about to be fenced, if somebody asked for it. */
-let isFencing = '';
 
 /**
  * The state of a host, what would happen without it, and what runs there.
@@ -32,7 +29,7 @@ export function hostPanel(host, cluster, needs) {
     const isAway = state === 'empty' || state === 'off';
     const kind = isAway ? 'undrain' : 'drain';
     const isGone = state === 'off' && !host.drain;
-    return html`${panelHeader(name)}<p class="lead">${lead(host, vms.length, cluster)}</p>${refusal()}
+    return html`${panelHeader(name)}<p class="lead">${lead(host, vms.length, cluster)}</p>
         ${measured ? html`<p>Measured load: ${measured}.</p>` : nothing}
         ${state === 'lost' ? recovery(name) : isGone ? html`<p>Switch it on, and start Pacemaker there.</p>` : html`<div class="actions"><a class="button main"
             href=${address('overview', kind, name)}>${isAway ? 'Undrain' : 'Drain'} ${name}</a>${command(commandLine(kind, name))}</div>`}
@@ -91,22 +88,7 @@ function failure(name, cluster) {
     const more = [...(down.length ? [`${list(down)} would stay down`] : []), ...consequences(found, cluster)];
     return html`<section><h3>If it fails</h3>${because(answer, more)}
         <div class="actions"><button class="link" type="button" @click=${() => suppose(supposed)}>See where they would go</button>
-        ${isFencing === name ? nothing : smallAction('Fence it now…', () => setFencing(name))}</div>
-        ${isFencing === name ? html`<div class="blocker"><p><b>Fencing switches ${name} off at once.</b> ${answer}.</p>
-            ${action(`Fence ${name}`, () => fence(name), commandLine('fence', name), true)}
-            <div><button class="link" type="button" @click=${() => setFencing('')}>Leave it on</button></div></div>` : nothing}</section>`;
-}
-
-/** @param {string} name */
-function setFencing(name) {
-    isFencing = name;
-    draw();
-}
-
-/** @param {string} host */
-function fence(host) {
-    isFencing = '';
-    change('POST', 'fencings', {host, action: 'reboot'});
+        ${smallAction('Fence it now', commandLine('fence', name))}</div></section>`;
 }
 
 /**
@@ -115,11 +97,12 @@ function fence(host) {
  */
 function recovery(name) {
     const fencings = /** @type {?api.Fencings} */ (ask('fencings').value);
+    // Its VMs are down already.
+    const fence = changed(/** @type {!Action} */ (actionOf(commandLine('fence', name))), {question: null});
     const isReached = fencings?.devices.some((device) => device.hosts.includes(name));
     return html`<section class="blocker"><p><b>Its VMs start elsewhere as soon as it is known to be off.</b> ${isReached
             ? 'Fencing makes sure of that.' : fencings ? 'No fence device can switch it off.' : 'Its fence devices are not known yet.'}</p>
-        ${isReached ? action(`Fence ${name}`, () => fence(name), commandLine('fence', name), true) : nothing}
+        ${isReached ? action(`Fence ${name}`, fence, true) : nothing}
         <p>${isReached ? 'If that fails, look' : 'Look'} at the machine yourself. A VM that still runs there would run twice.</p>
-        ${action(`I have seen that ${name} is off`, () => change('POST', `fencings/${encodeURIComponent(name)}/confirm`),
-            commandLine('fence', 'confirm', name))}</section>`;
+        ${action(`I have seen that ${name} is off`, commandLine('fence', 'confirm', name))}</section>`;
 }

@@ -1,9 +1,10 @@
 import {html, nothing, svg} from '../lib/lit-html/lit-html.js';
 import {repeat} from '../lib/lit-html/directives/repeat.js';
-import * as api from '../model/api.js';
 import {page} from '../live/page.js';
+import * as api from '../model/api.js';
 import {Cluster, carriers, machines, measuredLoad, permission} from '../model/cluster.js';
 import {address} from '../model/route.js';
+import {isDeliberate, stateWords} from '../model/states.js';
 import {Outlook, load, room, tilesOn} from '../model/tiles.js';
 import {gigabytes, many} from '../model/words.js';
 import {icon} from './icons.js';
@@ -114,7 +115,7 @@ export function stopped(cluster) {
     const vms = machines(cluster).filter((vm) => !vm.host && !vm.migration);
     if (!vms.length) return html``;
     return html`<section class="stopped"><h2>Not running</h2><ul>${repeat(vms, (vm) => vm.id, (vm) => html`<li>
-        <a class="vm ${vm.state === 'disabled' || !cluster.settled ? 'disabled' : 'failed'}" href=${address('overview', 'vm', vm.id)}
-            data-place=${vm.id}><span class="name">${vm.id}</span><small>${vm.state === 'disabled'
-                ? 'stopped on request' : cluster.settled ? vm.state : 'not started yet'}</small></a></li>`)}</ul></section>`;
+        <a class="vm ${isDeliberate(vm) || !cluster.settled ? 'disabled' : 'failed'}" href=${address('overview', 'vm', vm.id)}
+            data-place=${vm.id}><span class="name">${vm.id}</span><small>${isDeliberate(vm) || cluster.settled
+                ? stateWords(vm).text : 'not started yet'}</small></a></li>`)}</ul></section>`;
 }

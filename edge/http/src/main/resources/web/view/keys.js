@@ -3,11 +3,11 @@ import {page} from '../live/page.js';
 import {address, isPanel} from '../model/route.js';
 import {suppose} from './whatif.js';
 
-const VIEWS = {o: 'overview', d: 'dependencies', t: 'timeline', f: 'fencing'};
+const VIEWS = {o: 'overview', v: 'vms', d: 'dependencies', t: 'timeline', f: 'fencing', r: 'doctor', c: 'configuration'};
 
 const HELP = [
     ['/', 'find a VM, Enter opens it'],
-    ['g, then o d t f', 'overview, dependencies, timeline, fencing'],
+    ['g, then o v d t f r c', 'overview, VMs, dependencies, timeline, fencing, doctor, configuration'],
     ['arrows', 'from VM to VM, from host to host'],
     ['Enter', 'why is it there'],
     ['D', 'drain the host you are on'],
@@ -42,6 +42,7 @@ export function onKey(event) {
     else if (event.key === '?') /** @type {!HTMLDialogElement} */ (document.getElementById('help')).showModal();
     else if (event.key === 'Escape') leave();
     else if (event.key === 'D') drainHere(target);
+    else if (target.closest('.vm-table tbody')) stepInTable(target, event);
     else if (event.key.startsWith('Arrow')) step(target, event);
 }
 
@@ -84,6 +85,19 @@ function step(target, event) {
     if (!all[to]) return;
     event.preventDefault();
     /** @type {!HTMLElement} */ (all[to]).focus();
+}
+
+/**
+ * @param {!HTMLElement} target
+ * @param {!KeyboardEvent} event
+ */
+function stepInTable(target, event) {
+    const rows = [...target.closest('tbody').children];
+    const index = rows.indexOf(target.closest('tr'));
+    const next = rows[{ArrowUp: index - 1, ArrowDown: index + 1, Home: 0, End: rows.length - 1}[event.key]];
+    if (!next) return;
+    event.preventDefault();
+    /** @type {!HTMLElement} */ (next.querySelector('a')).focus();
 }
 
 /**

@@ -1,7 +1,7 @@
-import {html, nothing, svg} from '../lib/lit-html/lit-html.js';
-import * as api from '../model/api.js';
+import {html, svg} from '../lib/lit-html/lit-html.js';
 import {ask} from '../live/answers.js';
 import {now} from '../live/page.js';
+import * as api from '../model/api.js';
 import {changed} from '../model/changed.js';
 import {Cluster} from '../model/cluster.js';
 import {weave} from '../model/threads.js';
@@ -24,13 +24,14 @@ export function lifeLine(id, cluster) {
     const {value} = ask(`moves?from=${first}&until={now}&resource=${encodeURIComponent(id)}`);
     const history = /** @type {?api.Moves} */ (value);
     const moves = (history?.moves ?? []).filter((move) => move.resource === id);
+    const downtimes = (history?.downtimes ?? []).filter((it) => it.resource === id);
     if (!history || !moves.length) return html``;
     // Old quiet weeks would press the moves together.
     const start = Date.parse(moves[0].began);
     const from = Math.max(Date.parse(history.from), start - Math.max(60e3, (now() - start) * 0.08));
     const visited = new Set(moves.flatMap((move) => [move.from, move.to]));
     const hosts = [...cluster.hosts.keys()].filter((host) => visited.has(host));
-    const past = changed(history, {moves, from: new Date(from).toISOString()});
+    const past = changed(history, {moves, downtimes, from: new Date(from).toISOString()});
     const {threads, until} = weave(past, [id], hosts);
     const width = Math.min(576, innerWidth - 32);
     const x = (/** number */ time) => LEFT + ((time - from) / (until - from)) * (width - LEFT);

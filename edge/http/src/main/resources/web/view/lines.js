@@ -1,4 +1,4 @@
-import {html, nothing, svg} from '../lib/lit-html/lit-html.js';
+import {nothing, svg} from '../lib/lit-html/lit-html.js';
 import {Piece, Place, Thread} from '../model/threads.js';
 
 /** Half the width of a curve that would be too steep to see, in pixels. */

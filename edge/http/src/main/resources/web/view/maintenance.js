@@ -1,14 +1,14 @@
 import {html, nothing} from '../lib/lit-html/lit-html.js';
-import * as api from '../model/api.js';
-import {change} from '../live/actions.js';
 import {ask} from '../live/answers.js';
 import {draw, now} from '../live/page.js';
+import {workDone} from '../model/actions.js';
+import * as api from '../model/api.js';
 import {Cluster, permission} from '../model/cluster.js';
 import {command as commandLine} from '../model/commands.js';
 import {address} from '../model/route.js';
 import {many, when} from '../model/words.js';
 import {icon} from './icons.js';
-import {action, command, panelHeader, prose, refusal, smallAction} from './parts.js';
+import {action, command, panelHeader, prose, smallAction} from './parts.js';
 
 /**
  * The hosts of the next run, in its order.
@@ -39,7 +39,7 @@ export function maintenancePanel(cluster) {
     const run = /** @type {?api.Maintenance} */ (ask('maintenance').value);
     const isOpen = run && (run.state === 'running' || run.state === 'paused');
     return html`${panelHeader('Maintenance run')}
-        <p class="lead">Drains a host, waits for your work, and refills it. Then the next one.</p>${refusal()}
+        <p class="lead">Drains a host, waits for your work, and refills it. Then the next one.</p>
         ${!run ? html`<p class="dim">Asking the cluster.</p>` : isOpen ? progress(run, cluster) : preparation(cluster, run)}`;
 }
 
@@ -59,8 +59,7 @@ function preparation(cluster, last) {
         <fieldset class="order"><legend>Choose the hosts in the order of the work</legend>
             ${names.map((name) => html`<label><input type="checkbox" .checked=${chosen.includes(name)} @change=${() => toggle(name)}>
                 <span>${name}</span><b>${chosen.includes(name) ? `${chosen.indexOf(name) + 1}.` : ''}</b></label>`)}</fieldset>
-        ${chosen.length ? action(`Begin with ${chosen[0]}`, () => change('POST', 'maintenance', {hosts: chosen}),
-            commandLine('maintenance', 'run', ...chosen), true)
+        ${chosen.length ? action(`Begin with ${chosen[0]}`, commandLine('maintenance', 'run', ...chosen), true)
             : html`<div class="actions"><button class="button" type="button" @click=${() => {
                 chosen = names;
                 draw();
@@ -75,9 +74,8 @@ function preparation(cluster, last) {
 function progress({state, hosts, reboots, interrupted, next, resume}, cluster) {
     const current = hosts.find((host) => ['draining', 'working', 'returning'].includes(host.state));
     const emptied = cluster.hosts.get(current?.name ?? '');
-    const step = (/** string */ name) => () => change('POST', `maintenance/${name}`);
     const more = (/** string */ label, /** string */ name) =>
-        html`<tr><td>${smallAction(label, step(name))}</td><td>${command(commandLine('maintenance', name))}</td></tr>`;
+        html`<tr><td>${smallAction(label, commandLine('maintenance', name))}</td><td>${command(commandLine('maintenance', name))}</td></tr>`;
     return html`<ol class="run">${hosts.map((host) => html`<li class=${host.state}><a href=${address('overview', 'host', host.name)}
             >${host.name}</a><span>${host.remarks.map((it) => REMARKS[it]).join(', ') || (host.rebootBegan
                 ? `is rebooting since ${when(Date.parse(host.rebootBegan), now())}`
@@ -88,7 +86,7 @@ function progress({state, hosts, reboots, interrupted, next, resume}, cluster) {
         ${emptied?.quorumNote ? html`<section class="blocker"><p><b>${emptied.name}: ${permission(emptied)}.</b> ${emptied.quorumNote}</p></section>` : nothing}
         ${current?.state === 'working' && !reboots ? html`<section class="blocker calm"><p><b>${current.name} is empty.</b> Do your work, and
             say so when ${current.name} is in the cluster again.</p>
-            ${action(`The work on ${current.name} is done`, step('worked'), resume, true)}</section>` : nothing}
+            ${action(`The work on ${current.name} is done`, workDone(current.name, resume), true)}</section>` : nothing}
         <table class="acts"><tbody>${state === 'paused' ? more('Resume the run', 'resume') : more('Pause after this host', 'pause')}
             ${current ? more(`Leave out ${current.name}`, 'skip') : nothing}${more('Skip all remaining hosts', 'abort')}</tbody></table>`;
 }

@@ -1,25 +1,29 @@
 import {html, nothing, svg} from '../lib/lit-html/lit-html.js';
-import * as api from '../model/api.js';
 import {ask} from '../live/answers.js';
 import {now, page} from '../live/page.js';
-import {Cluster, cutOff, machines, migrating} from '../model/cluster.js';
+import * as api from '../model/api.js';
+import {Cluster, busiest, cutOff, machines, migrating} from '../model/cluster.js';
 import {command as commandLine} from '../model/commands.js';
 import {Needs} from '../model/needs.js';
 import {address, isPanel} from '../model/route.js';
 import {statement, supposedStatement, toUndrain} from '../model/statement.js';
 import {title} from '../model/titles.js';
 import {besides, changes, supposing} from '../model/whatif.js';
-import {clock, many, rate, sentence, when} from '../model/words.js';
+import {clock, list, many, rate, sentence, when} from '../model/words.js';
 import {hostColumns, stopped} from './hosts.js';
 import {threadLines} from './lines.js';
-import {command, statementPart} from './parts.js';
+import {command, statementPart, suggestion} from './parts.js';
 import {skyline} from './skyline.js';
 import {decisions, pastEpisodes, story} from './story.js';
-import {suppose} from './whatif.js';
 import {vars} from './vars.js';
+import {suppose} from './whatif.js';
 
-/** More hosts than this have no room for names on their VMs. */
-const MOST_COLUMNS = 6;
+/** More hosts, or more VMs, have no room for names on their tiles. */
+const MOST_COLUMNS = 8;
+const MOST_TILES = 200;
+
+/** More hosts leave no room for the news beside them. */
+const MOST_BESIDE = 6;
 
 /** On a phone. */
 const MOST_NARROW = 3;
@@ -36,7 +40,7 @@ export function overview(cluster, needs) {
     const plan = supposed ? ask('plan', supposed).value : null;
     const found = plan && supposed ? changes(plan, cluster) : null;
     const outlook = {now: now(), stuck: stuckInPlan(cluster), supposed, changes: found};
-    const isLarge = cluster.hosts.size > (NARROW.matches ? MOST_NARROW : MOST_COLUMNS);
+    const isLarge = cluster.hosts.size > (NARROW.matches ? MOST_NARROW : MOST_COLUMNS) || machines(cluster).length > MOST_TILES;
     const isOpen = isPanel(route);
     const isBusy = isOpen || Boolean(supposed) || [...cluster.hosts.values()].some((host) => host.drain);
     const said = supposed && found
@@ -46,7 +50,7 @@ export function overview(cluster, needs) {
     if (!supposed && cluster.protection.level === 'protected') said.facts.push(...facts(cluster, isLarge));
     const hosts = isLarge ? skyline(cluster, needs, outlook) : hostColumns(cluster, outlook, isBusy);
     return html`${statementPart(said, supposed ? nothing : remedy(cluster, isOpen))}${cluster.failures.map(taskFailure)}
-        <div class="overview ${isLarge ? 'large' : ''}"><div>${hosts}${stopped(cluster)}
+        <div class="overview ${isLarge || cluster.hosts.size > MOST_BESIDE ? 'large' : ''}"><div>${hosts}${stopped(cluster)}
             ${isBusy || isLarge ? nothing : lately()}</div>${isOpen && !isLarge ? nothing : rail(cluster)}</div>`;
 }
 
@@ -101,8 +105,9 @@ function remedy(cluster, isOpen) {
     if (state)
         return isOpen ? nothing : html`<a class="button main" href=${address('overview', 'undrain', drained)}
             >Undrain ${drained}</a>${command(commandLine('undrain', drained))}`;
-    if (protection.command) return command(protection.command);
-    const tried = busiest(cluster, protection.mayLose);
+    // Otherwise the sentence of the remedy has it.
+    if (protection.command) return protection.urgency === 'requested' || !protection.remedy?.includes(protection.command) ? suggestion(protection.command) : nothing;
+    const tried = fullest(cluster, protection.mayLose);
     return tried && !isOpen ? html`<button class="button" type="button"
         @click=${() => suppose(supposing({lose: [tried]}))}>Try it: what if ${tried} fails?</button>` : nothing;
 }
@@ -112,7 +117,7 @@ function remedy(cluster, isOpen) {
  * @param {!Array<string>} hosts
  * @return {string|undefined} the one with most VMs
  */
-function busiest(cluster, hosts) {
+function fullest(cluster, hosts) {
     const count = (/** string */ host) => machines(cluster).filter((vm) => vm.host === host).length;
     return [...hosts].sort((a, b) => count(b) - count(a))[0];
 }
@@ -129,10 +134,25 @@ function rail(cluster) {
             ${run && ['running', 'paused'].includes(run.state) ? maintenanceLink(run) : nothing}
             ${moving.length ? html`<ul>${moving.slice(0, 8).map(moveUnderWay)}
                 ${moving.length > 8 ? html`<li>and ${moving.length - 8} more</li>` : nothing}</ul>`
-                : html`<p class="dim">Nothing is moving.</p>`}</section>
+                : nothing}${otherWork(cluster).map((it) => html`<p>${it}</p>`)}
+            ${cluster.settled && !moving.length ? html`<p class="dim">Nothing is under way.</p>` : nothing}</section>
         ${cluster.loads.length > 1 ? busiestHost(cluster.loads) : nothing}
         <section><h2>Decided lately</h2>${latest.length ? html`<ul>${latest.map(decided)}</ul>`
             : html`<p class="dim">Nothing yet.</p>`}</section></aside>`;
+}
+
+/**
+ * @param {!Cluster} cluster
+ * @return {!Array<string>} what it does or waits for, besides migrations
+ */
+function otherWork(cluster) {
+    const lost = [...cluster.hosts.values()].filter((host) => host.state === 'lost').map((host) => host.name);
+    const said = lost.length && !cluster.settled ? [`Waiting for the fencing of ${list(lost)}.`] : [];
+    for (const [state, word] of [['stopping', 'Stopping'], ['starting', 'Starting']]) {
+        const names = machines(cluster).filter((vm) => vm.state === state).map((vm) => vm.id);
+        if (names.length) said.push(`${word} ${list(names, 4)}.`);
+    }
+    return said.length || cluster.settled || migrating(cluster).length ? said : ['The cluster is carrying out its plan.'];
 }
 
 /**
@@ -140,8 +160,7 @@ function rail(cluster) {
  * @return {!Object}
  */
 function busiestHost(loads) {
-    const {host, cpu} = loads.reduce((a, b) => (b.cpu > a.cpu ? b : a));
-    return html`<section><h2>Load</h2><p>${host} is the busiest, at ${cpu} % CPU.
+    return html`<section><h2>Load</h2><p>${busiest(loads)}.
         <a class="link" href=${address('overview', 'balance')}>Balance</a></p></section>`;
 }
 
@@ -190,7 +209,7 @@ function lately() {
     const episode = pastEpisodes()[0];
     const shown = episode && story(episode);
     if (!shown) return html``;
-    const {from, until, threads, seats, vacancies} = shown.weave;
+    const {from, until, threads, seats} = shown.weave;
     const pitch = threads.length > 40 ? 2 : 3.6;
     const left = 46;
     const width = 1000;
@@ -202,7 +221,7 @@ function lately() {
     }
     const x = (/** number */ time) => left + ((time - from) / (until - from)) * (width - left);
     const y = (/** {host: string, seat: number} */ place) => tops.get(place.host) + 5 + (place.seat + 0.5) * pitch;
-    return html`<a class="lately" href="#timeline"><h2>${title(shown.history.moves, vacancies, from, now())}</h2>
+    return html`<a class="lately" href="#timeline"><h2>${title(shown.history, now())}</h2>
         <svg viewBox="0 0 ${width} ${bottom + 14}" role="img" aria-label="Each line shows where a VM ran.">
         ${[...seats].map(([host, count]) => svg`<rect x=${left} y=${tops.get(host)} width=${width - left}
             height=${Math.max(1, count) * pitch + 7} rx="3"/><text x="0" y=${tops.get(host) + (count * pitch) / 2 + 8}>${host}</text>`)}

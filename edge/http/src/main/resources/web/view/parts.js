@@ -1,7 +1,9 @@
 import {html, nothing} from '../lib/lit-html/lit-html.js';
-import {hindrance} from '../live/actions.js';
+import {consider, hindrance} from '../live/actions.js';
 import {draw, now, page} from '../live/page.js';
 import {tell} from '../live/tell.js';
+import {Action, actionOf} from '../model/actions.js';
+import {splitAtCommands} from '../model/commands.js';
 import {Statement} from '../model/statement.js';
 import {sentence, withFirstCommand, withLocalTimes} from '../model/words.js';
 import {icon} from './icons.js';
@@ -28,7 +30,7 @@ async function copy(text) {
 }
 
 /** @param {string} text shown for a moment */
-export function note(text) {
+function note(text) {
     page.note = text;
     tell(text);
     setTimeout(() => {
@@ -39,32 +41,87 @@ export function note(text) {
 }
 
 /**
- * A button that changes the cluster, and the command for it; or why it can't be changed now.
+ * A button that shows the plan of a change, and the command for it; or why nothing can be changed now.
  *
  * @param {string} label
- * @param {function()} act
- * @param {string|undefined} line
+ * @param {!Action|string} what the action, or its command line
  * @param {boolean=} isMain
  * @return {!Object}
  */
-export function action(label, act, line, isMain = false) {
+export function action(label, what, isMain = false) {
     const reason = hindrance();
-    return html`<div class="actions">
-        <button class="button ${isMain ? 'main' : ''}" type="button" ?disabled=${reason !== ''} @click=${act}
-            >${label}</button>
-        ${reason ? html`<span class="dim">${reason}</span>` : command(line)}</div>`;
+    return html`<div class="actions">${planButton(label, what, isMain ? 'button main' : 'button')}
+        ${reason ? html`<span class="dim">${reason}</span>` : command(typeof what === 'string' ? what : what.line)}</div>`;
 }
 
 /**
- * An action in the midst of text or in a table.
+ * The same button in the midst of text or in a table.
  *
  * @param {string} label
- * @param {function()} act
+ * @param {!Action|string} what
+ * @param {function()=} done called when the server has accepted it
  * @return {!Object}
  */
-export function smallAction(label, act) {
-    return html`<button class="link" type="button" ?disabled=${hindrance() !== ''} title=${hindrance()} @click=${act}
-        >${label}</button>`;
+export function smallAction(label, what, done) {
+    return planButton(label, what, 'link', done);
+}
+
+/**
+ * @param {string} label
+ * @param {!Action|string} what
+ * @param {string} look
+ * @param {function()=} done
+ * @return {!Object}
+ */
+export function planButton(label, what, look, done) {
+    const chosen = typeof what === 'string' ? actionOf(what) : what;
+    return html`<button class=${look} type="button" aria-haspopup="dialog" ?disabled=${hindrance() !== '' || !chosen} title=${hindrance()}
+        @click=${() => consider(chosen, done)}>${label}…</button>`;
+}
+
+/**
+ * The only kind of button that changes the cluster. It stands below the plan.
+ *
+ * @param {string} label
+ * @param {function()} confirm
+ * @param {boolean} interrupts
+ * @return {!Object}
+ */
+export function confirmButton(label, confirm, interrupts) {
+    return html`<button class="button main confirm ${interrupts ? 'interrupts' : ''}" type="button"
+        ?disabled=${hindrance() !== '' || page.isSending} @click=${confirm}>${label}</button>
+        ${hindrance() ? html`<span class="dim">${hindrance()}</span>` : nothing}`;
+}
+
+/**
+ * @param {string} line a command that the server suggests
+ * @return {!Object} with a button, if the API can carry it out
+ */
+export function suggestion(line) {
+    const suggested = actionOf(line);
+    return html`${suggested ? html`${planButton(suggested.title, suggested, 'button suggested')} ` : nothing}${command(line)}`;
+}
+
+/**
+ * @param {!Array<string>} lines each begins with `+` or `-`, or with neither
+ * @return {!Object}
+ */
+export function difference(lines) {
+    return html`<pre class="difference">${lines.map((line) =>
+        html`<span class=${line[0] === '-' ? 'less' : line[0] === '+' ? 'more' : ''}>${line}</span>`)}</pre>`;
+}
+
+/**
+ * @param {string} label
+ * @return {!Object} a field with the same text as Find
+ */
+export function filterField(label) {
+    const filter = (/** !Event */ event) => {
+        page.find = /** @type {!HTMLInputElement} */ (event.target).value;
+        draw();
+    };
+    return html`<label class="filter">${icon('find')}<input type="search" aria-label=${label} placeholder=${label} autocomplete="off"
+        spellcheck="false" .value=${page.find} @input=${filter}></label>`;
 }
 
 /**
@@ -100,26 +157,26 @@ export function statementPart({tone, parts, facts}, remedy) {
         return weight === 'strong' ? html`${space}<b>${text}</b>`
             : weight === 'mark' ? html`${space}<em>${text}</em>` : space + text;
     });
-    return html`<section class="statement" aria-label="State of the cluster">
-        <h1><span class=${tone}>${icon(tone)}</span>${words}</h1>
+    return html`<section class="statement ${tone === 'emergency' ? 'emergency' : ''}" aria-label="State of the cluster">
+        <h1><span class=${tone}>${icon(tone === 'emergency' ? 'bad' : tone)}</span>${words}</h1>
         <p class="facts">${facts.map((fact) => html`<span>${withCommands(withLocalTimes(fact, now()))}</span>`)}</p>
         <div class="remedy">${remedy ?? nothing}</div></section>`;
 }
 
 /**
  * @param {string} text a sentence from the server
- * @return {!Array<!Object|string>} with local times, and one command that can be copied
+ * @return {!Array<!Object|string>} with local times, and one command
  */
 export function prose(text) {
     return withCommands(sentence(withLocalTimes(withFirstCommand(text), now())));
 }
 
 /**
- * @param {string} text a command stands between backquotes
+ * @param {string} text
  * @return {!Array<!Object|string>}
  */
 function withCommands(text) {
-    return text.split('`').map((part, index) => (index % 2 ? command(part) : part));
+    return splitAtCommands(text).map((part, index) => (index % 2 ? suggestion(part) : part));
 }
 
 /**
@@ -129,19 +186,4 @@ function withCommands(text) {
 export function panelHeader(title) {
     return html`<header><h2 id="panel-title">${title}</h2>
         <a class="square" href="#${page.route.view}" aria-label="Close">${icon('close')}</a></header>`;
-}
-
-/** @return {!Object} what the server has refused last */
-export function refusal() {
-    const {problem, insist} = page;
-    if (!problem) return html``;
-    return html`<div class="refusal" role="alert"><p><b>${sentence(problem.title)}</b> ${withCommands(problem.detail)}
-        ${insist ? nothing : problem.remedy}</p><div class="actions">${insist
-            ? html`<button class="button main" type="button" @click=${insist}>Accept, and continue</button>` : nothing}
-        <button class="link" type="button" @click=${forget}>Close</button></div></div>`;
-}
-
-function forget() {
-    page.problem = null;
-    draw();
 }

@@ -1,7 +1,7 @@
 import {html, nothing, svg} from '../lib/lit-html/lit-html.js';
 import {repeat} from '../lib/lit-html/directives/repeat.js';
-import * as api from '../model/api.js';
 import {draw, page} from '../live/page.js';
+import * as api from '../model/api.js';
 import {Cluster, machines, machinesOn, permission} from '../model/cluster.js';
 import {Needs} from '../model/needs.js';
 import {address} from '../model/route.js';
@@ -17,6 +17,9 @@ const UNKNOWN = 4096;
 
 /** A gap after so many hosts helps to count them. */
 const STRIDE = 8;
+
+/** The table of VMs has all that is found. */
+const MOST_FOUND = 36;
 
 /** What the pointer is on. */
 let pointed = '';
@@ -41,7 +44,8 @@ export function skyline(cluster, needs, outlook) {
             column(host, index, {cluster, needs, outlook, largest, prefix}))}
         ${svg`<svg class="wires" aria-hidden="true"></svg>`}</div>
         <div class="legend"><p>${reading(cluster, needs)}</p>${legend(0, 'nothing needs it')}
-            ${legend(0.5, `${MANY_NEED_IT / 2} VMs need it`)}${legend(1, `${MANY_NEED_IT} or more`)}</div>`;
+            ${legend(0.5, `${MANY_NEED_IT / 2} VMs need it`)}${legend(1, `${MANY_NEED_IT} or more`)}
+            <a class="link" href="#vms">All VMs by name</a></div>${found(cluster)}`;
 }
 
 /**
@@ -129,4 +133,14 @@ function reading(cluster, needs) {
         return `${many(hits.length, 'VM')} with “${page.find}” on ${many(hosts.size, 'host')}`;
     }
     return 'A column is a host, a block is a VM, as high as its memory.';
+}
+
+/**
+ * @param {!Cluster} cluster
+ * @return {!Object} the first VMs that Find has found
+ */
+function found(cluster) {
+    const hits = page.find ? machines(cluster).filter((vm) => vm.id.includes(page.find)) : [];
+    return html`<ul class="found">${hits.slice(0, MOST_FOUND).map(({id, host}) =>
+        html`<li><a class="vm" href=${address('overview', 'vm', id)}><span class="name">${id}</span><small>${host}</small></a></li>`)}</ul>`;
 }

@@ -1,6 +1,6 @@
-import * as api from '../model/api.js';
 import {ask} from '../live/answers.js';
 import {now, page} from '../live/page.js';
+import * as api from '../model/api.js';
 import {changed} from '../model/changed.js';
 import {machines} from '../model/cluster.js';
 import {Episode, episodes} from '../model/episodes.js';
@@ -32,15 +32,16 @@ let raw = [];
 /** @type {!Array<!api.Decision>} */
 let told = [];
 
-/** @return {!Array<!Incident>} lost hosts, fencing, false alarms and failed checks of the same time */
+/** @return {!Array<!Incident>} what happened to hosts, crashes, false alarms and failed checks of the same time */
 export function pastIncidents() {
-    const answer = ask('decisions?limit=50').value;
-    return incidents(answer?.hosts ?? [], answer?.alarms ?? [], answer?.failedChecks ?? []);
+    return incidents(ask('decisions?limit=50').value ?? {});
 }
 
 /** @return {!Array<!Episode>} the newest first */
 export function pastEpisodes() {
-    return episodes(decisions());
+    const vms = new Set(page.cluster ? machines(page.cluster).map((vm) => vm.id) : []);
+    const downtimes = /** @type {!Array<!api.Downtime>} */ (ask('decisions?limit=50').value?.downtimes ?? []);
+    return episodes(decisions(), downtimes.filter((it) => vms.has(it.resource)));
 }
 
 /**
@@ -63,10 +64,11 @@ export function story(episode) {
     if (!answer || !page.cluster) return null;
     const all = machines(page.cluster).map((vm) => vm.id);
     const known = new Set(all);
-    const history = changed(answer, {moves: answer.moves.filter((move) => known.has(move.resource))});
-    const moved = new Set(history.moves.map((/** !api.Move */ move) => move.resource));
+    const isVm = (/** {resource: string} */ it) => known.has(it.resource);
+    const history = changed(answer, {moves: answer.moves.filter(isVm), downtimes: answer.downtimes.filter(isVm)});
+    const moved = new Set([...history.moves, ...history.downtimes].map((it) => it.resource));
     const drawn = all.length > MOST ? all.filter((id) => moved.has(id)) : all;
-    const touched = new Set(history.moves.flatMap((/** !api.Move */ move) => [move.from, move.to]));
+    const touched = new Set([...history.moves.flatMap((move) => [move.from, move.to]), ...history.downtimes.map((it) => it.host)]);
     const hosts = [...page.cluster.hosts.keys()].filter((host) => all.length <= MOST || touched.has(host));
     return {history, weave: weave(history, drawn, hosts), resting: all.length - drawn.length};
 }

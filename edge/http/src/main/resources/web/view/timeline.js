@@ -1,7 +1,7 @@
 import {html, nothing, svg} from '../lib/lit-html/lit-html.js';
 import {repeat} from '../lib/lit-html/directives/repeat.js';
-import * as api from '../model/api.js';
 import {draw, now, page} from '../live/page.js';
+import * as api from '../model/api.js';
 import {Cluster} from '../model/cluster.js';
 import {command as commandLine} from '../model/commands.js';
 import {Episode, isOutage} from '../model/episodes.js';
@@ -12,7 +12,7 @@ import {clock, many, sentence, when} from '../model/words.js';
 import {decisionPart} from './decision.js';
 import {icon} from './icons.js';
 import {threadLines} from './lines.js';
-import {command} from './parts.js';
+import {command, filterField} from './parts.js';
 import {Story, decisions, pastEpisodes, pastIncidents, story} from './story.js';
 
 const LEFT = 148;
@@ -23,6 +23,11 @@ const BETWEEN = 14;
 
 /** Of a letter in the labels of decisions, in pixels. */
 const LETTER = 6;
+
+const FILTERS = {'': 'All', 'interruptions': 'Interruptions', 'migrations': 'Migrations', 'failures': 'Failures', 'hosts': 'Hosts'};
+
+/** The kind of entries that the list shows; empty for all. */
+let filter = '';
 
 /** Of the picture, in pixels. */
 let width = 1200;
@@ -46,18 +51,19 @@ export function timeline(cluster) {
     const chosen = page.route.kind === 'decision'
         ? all.find((it) => it.number === page.route.id)
         : all.find((it) => it.moves.length) ?? all[0];
-    const index = Math.max(0, past.findIndex((episode) => contains(episode, chosen)));
+    const index = Math.max(0, page.route.kind === 'decision' ? past.findIndex((it) => it.decisions.includes(page.route.id)) : 0);
     const episode = past[index];
     const shown = episode && story(episode);
-    const heading = !all.length ? 'Nothing has been decided yet'
-        : shown ? title(shown.history.moves, shown.weave.vacancies, shown.weave.from, now()) : 'Nothing has moved yet';
+    const heading = shown ? title(shown.history, now()) : episode ? 'Reading the history' : all.length ? 'Nothing has moved yet' : 'Nothing has been decided yet';
     return html`<header class="head"><h1>${heading}</h1>
-            <p>Each line is a VM. A gap would be an interruption.${shown?.resting
+            <p>Each line is a VM. It is dotted while the VM is down.${shown?.resting
                 ? ` ${many(shown.resting, 'VM')} stayed in place.` : ''}</p>
             ${past.length > 1 ? html`<nav class="pages" aria-label="Earlier and later">${neighbour(past[index + 1], 'back', 'Earlier')}
                 ${neighbour(past[index - 1], 'on', 'Later')}</nav>` : nothing}
             ${command(episode && commandLine('history', '--since', `${Math.ceil((now() - episode.from) / 3600e3)}h`))}</header>
         ${shown ? picture(shown, all, chosen) : nothing}
+        <div class="filters"><div class="segments" role="group" aria-label="Kind of entries">${Object.keys(FILTERS).map(filterButton)}</div>
+            ${filterField('Filter by VM or host')}</div>
         <div class="log"><ol aria-label="Decisions">${log(all, chosen)}</ol>
         ${chosen ? decisionPart(chosen) : nothing}</div>`;
 }
@@ -70,22 +76,35 @@ export function timeline(cluster) {
 function log(all, chosen) {
     const line = (/** string */ at, /** string */ text) =>
         html`<time datetime=${at}>${when(Date.parse(at), now())}</time><span>${sentence(text)}</span>`;
+    const isShown = (/** !Array<string> */ kinds, /** string */ names) => (!filter || kinds.includes(filter)) && names.includes(page.find.trim());
     const rows = [
-        ...all.map((it) => ({key: it.number, at: it.at, view: html`<a href=${address('timeline', 'decision', it.number)}
+        ...all.filter((it) => isShown(kindsOf(it), it.moves.map(({resource, from, to}) => `${resource} ${from ?? ''} ${to ?? ''}`).join(' ')))
+            .map((it) => ({key: it.number, at: it.at, view: html`<a href=${address('timeline', 'decision', it.number)}
             aria-current=${it === chosen}>${line(it.at, it.summary ?? '')}</a>`})),
-        ...pastIncidents().reverse().map((it) => ({key: it.at + it.text, at: it.at, view: html`<p>${line(it.at, it.text)}</p>`})),
+        ...pastIncidents().filter((it) => isShown(it.kinds, it.text)).reverse()
+            .map((it) => ({key: it.at + it.text, at: it.at, view: html`<p>${line(it.at, it.text)}</p>`})),
     ].sort((one, other) => Date.parse(other.at) - Date.parse(one.at));
-    return repeat(rows, (row) => row.key, (row) => html`<li>${row.view}</li>`);
+    return rows.length ? repeat(rows, (row) => row.key, (row) => html`<li>${row.view}</li>`) : html`<li class="dim">There is no such entry.</li>`;
 }
 
 /**
- * @param {!Episode} episode
- * @param {!api.Decision|undefined} decision
- * @return {boolean}
+ * @param {!api.Decision} decision
+ * @return {!Array<string>} the filters that show it
  */
-function contains(episode, decision) {
-    if (!decision) return false;
-    return decision.moves.some((move) => episode.moves.includes(move));
+function kindsOf({moves}) {
+    return moves.flatMap((move) => [isOutage(move) ? 'interruptions' : '', move.how === 'migrated' ? 'migrations' : '', move.failure ? 'failures' : '']);
+}
+
+/**
+ * @param {string} kind
+ * @return {!Object}
+ */
+function filterButton(kind) {
+    const choose = () => {
+        filter = kind;
+        draw();
+    };
+    return html`<button type="button" aria-pressed=${filter === kind} @click=${choose}>${FILTERS[kind]}</button>`;
 }
 
 /**
@@ -95,7 +114,7 @@ function contains(episode, decision) {
  * @return {!Object}
  */
 function neighbour(episode, symbol, label) {
-    const number = episode?.moves.at(-1)?.decision;
+    const number = episode?.decisions.at(-1);
     return number ? html`<a class="square" href=${address('timeline', 'decision', number)} aria-label=${label}
         title=${label}>${icon(symbol)}</a>` : html`<span class="square off">${icon(symbol)}</span>`;
 }
@@ -107,7 +126,9 @@ function neighbour(episode, symbol, label) {
  * @return {!Object}
  */
 function picture({weave, history}, all, chosen) {
-    const {from, until, threads, seats, vacancies} = weave;
+    const {from, until, threads, seats} = weave;
+    const vacancies = history.drains.filter((it) => it.emptied && seats.has(it.host))
+        .map((it) => ({host: it.host, start: Date.parse(it.emptied ?? ''), end: it.until ? Date.parse(it.until) : until}));
     const tops = new Map();
     let bottom = TOP;
     for (const [host, count] of seats) {
@@ -145,7 +166,7 @@ function picture({weave, history}, all, chosen) {
  */
 function threadPart(thread, x, y, letters) {
     const label = thread.vm.length > letters ? thread.vm.slice(0, letters - 1) + '…' : thread.vm;
-    const first = thread.pieces[0];
+    const first = thread.pieces.find((piece) => piece.kind !== 'attempt');
     const {route, find} = page;
     const isHit = (find && thread.vm.includes(find)) || (route.kind === 'vm' && route.id === thread.vm);
     return svg`<a class="thread ${isHit ? 'hit' : ''}" href=${address('timeline', 'vm', thread.vm)} aria-label=${thread.vm}>

@@ -43,7 +43,7 @@ function usualReason(rows) {
 function rowPart(row, at, usual) {
     const {vm, to, phase, takes, reason, bars} = row;
     return html`<tr class=${phase}><th scope="row">${vm}</th><td>${to}</td><td>${how(row)}</td>
-        <td class="number">${phase === 'stays' ? '' : clock(takes)}</td>
+        <td class="number">${takes ? clock(takes) : ''}</td>
         <td class="axis"><span>${bars.map((bar) => html`<i class=${bar.phase}
             ${vars({'--start': at(bar.start), '--length': at(bar.end) - at(bar.start), '--share': bar.share})}></i>`)}</span></td>
         <td class="reason">${phase === 'stays' ? 'Can’t leave yet, see above.' : reason && reason !== usual ? sentence(reason) : nothing}</td></tr>`;

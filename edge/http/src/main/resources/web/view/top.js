@@ -1,16 +1,19 @@
 import {html, nothing} from '../lib/lit-html/lit-html.js';
 import {signOut} from '../live/actions.js';
-import {draw, now, page} from '../live/page.js';
+import {draw, page} from '../live/page.js';
 import {Cluster} from '../model/cluster.js';
-import {exactly} from '../model/words.js';
+import {exactly, sentence} from '../model/words.js';
 import {LOGO, icon} from './icons.js';
 import {choice, supposedStrip} from './whatif.js';
 
 const VIEWS = {
     overview: 'Overview',
+    vms: 'VMs',
     dependencies: 'Dependencies',
     timeline: 'Timeline',
-    fencing: html`Fencing<span class="wide"> and quorum</span>`,
+    fencing: 'Fencing',
+    doctor: 'Doctor',
+    configuration: 'Configuration',
 };
 
 /** @return {!Object} */
@@ -80,6 +83,8 @@ export function strips(cluster) {
     if (link === 'lost')
         first = strip('Connection lost.', html`What you see is from ${exactly(page.clock.now(lostAt))}. The VMs don’t depend on
             this page. Trying again${otherHosts(cluster)}.`);
+    else if (cluster.protection.urgency === 'emergency' && (page.route.view !== 'overview' || page.supposed))
+        first = html`<div class="strip emergency" role="alert"><p><b>Emergency.</b> <a href="#overview">${sentence(cluster.protection.reason)}</a></p></div>`;
     else if (cluster.isElecting)
         first = strip('The hosts are choosing a new DC.', 'Running migrations continue. Commands wait until it is there, usually a few seconds.');
     else if (session && !session.mayChange) first = strip('You have read-only access.', session.reason ?? '');

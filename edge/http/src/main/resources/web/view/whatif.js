@@ -1,13 +1,12 @@
 import {html, nothing} from '../lib/lit-html/lit-html.js';
-import * as api from '../model/api.js';
-import {apply, hindrance} from '../live/actions.js';
 import {ask} from '../live/answers.js';
 import {draw, page} from '../live/page.js';
+import * as api from '../model/api.js';
 import {Cluster, machines} from '../model/cluster.js';
 import {Supposition, applicable, parts, toggled} from '../model/whatif.js';
 import {many} from '../model/words.js';
 import {icon} from './icons.js';
-import {command} from './parts.js';
+import {command, planButton} from './parts.js';
 
 /** @param {?Supposition} supposed */
 export function suppose(supposed) {
@@ -67,6 +66,5 @@ export function supposedStrip(cluster) {
             <span class="said">${problem ? problem.detail : 'This is only a simulation.'}</span></p>
         ${count ? command(plan?.command) : nothing}
         <div class="actions"><button class="button" type="button" @click=${() => suppose(null)}>Discard</button>
-        ${count ? html`<button class="button main" type="button" ?disabled=${hindrance() !== ''} title=${hindrance()}
-            @click=${() => apply(supposed)}>Apply ${many(count, 'change')}</button>` : nothing}</div></section>`;
+        ${count && plan?.command ? planButton(`Apply ${many(count, 'change')}`, plan.command ?? '', 'button main', () => (page.supposed = null)) : nothing}</div></section>`;
 }

@@ -14,11 +14,12 @@ class BalancePanelTest extends PageTest {
         try (var cluster = Rehearsal.ofDocument(withoutHomes, 60)) {
             var page = open(cluster);
             text(page, "every VM would come back").waitFor();
-            for (String load : List.of("ldap 5", "dhcp 4", "wiki 5")) cluster.type("load " + load);
+            for (String load : List.of("ldap 5", "dhcp 4", "proxy 5")) cluster.type("load " + load);
             text(page, "kvm3 is the busiest, at 93 % CPU.").waitFor();
             click(page.locator(".rail"), LINK, "Balance");
             text(page, "kvm3 CPU 93 → ").waitFor();
             page.locator(".panel .button.main").click();
+            confirm(page);
             assertThat(page.locator("[data-host=kvm3] .measured"))
                     .not()
                     .containsText("CPU 93 %", new ContainsTextOptions().setTimeout(60_000));

@@ -14,6 +14,7 @@ class ConstraintsTest extends PageTest {
     private static void choose(Page page, String... values) {
         for (int i = 0; i < values.length; i++)
             page.locator(".new-constraint select").nth(i).selectOption(values[i]);
+        click(page.locator(".new-constraint"), BUTTON, "Add…");
     }
 
     @Test
@@ -21,30 +22,32 @@ class ConstraintsTest extends PageTest {
         try (var cluster = Rehearsal.of("founding", 60)) {
             var page = open(cluster);
             page.evaluate("() => { location.hash = 'dependencies' }");
-            var plan = page.locator(".proposal");
+            var plan = page.locator("#plan");
             var listed = page.locator(".constraints li > span");
 
             choose(page, "domU1", "depends", "domU2");
             assertThat(plan).containsText("domU2 starts after domU1 (someid)");
-            assertThat(plan.locator(".button")).hasCount(0);
+            assertThat(plan.locator(".confirm")).hasCount(0);
+            click(plan, BUTTON, "Close");
 
             choose(page, "domU2", "start-only", "domU1");
             assertThat(plan).containsText("If domU1 fails, domU2 keeps running.");
             assertThat(page.locator("path.start-only")).hasCount(0);
             assertEquals(
-                    "systole depend domU2 --on domU1 --start-only", commandBeside(page, "Add"));
+                    "systole depend domU2 --on domU1 --start-only",
+                    plan.locator(".command span").first().textContent());
             assertEquals(List.of(), barriers(page));
-            click(plan, BUTTON, "Add");
+            confirm(page);
             assertThat(listed).hasText("domU2 starts after, but does not restart with domU1");
             assertThat(page.locator("path.start-only")).hasCount(1);
 
             choose(page, "domU1", "apart", "domU2");
-            click(plan, BUTTON, "Add");
+            confirm(page);
             assertThat(listed.last()).hasText("domU1 avoids, if possible, the host of domU2");
 
             for (int left = 1; left >= 0; left--) {
                 page.getByText("Remove…").last().click();
-                click(plan, BUTTON, "Remove");
+                confirm(page);
                 assertThat(listed).hasCount(left);
             }
             assertEquals(0, cluster.end().stops());

@@ -1,7 +1,6 @@
 package io.systole.page;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
-import static com.microsoft.playwright.options.AriaRole.BUTTON;
 import static com.microsoft.playwright.options.AriaRole.LINK;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -23,9 +22,9 @@ class LostHostTest extends PageTest {
             assertThat(state(page, "kvm2")).hasText("lost");
 
             click(page.locator("[data-host=kvm2]"), LINK, "kvm2");
-            String command = commandBeside(page, button);
+            String command = commandBeside(page, button + "…");
             assertEquals(expected, command);
-            click(page.locator(".panel"), BUTTON, button);
+            confirm(page.locator(".panel"), button);
             assertThat(state(page, "kvm2")).hasText("out of the cluster");
             assertThat(state(page, "kvm3")).hasText("lost");
 

@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Route;
-import java.util.ArrayList;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
@@ -44,8 +43,9 @@ class MaintenanceTest extends PageTest {
             cluster.type("slow domU1 200");
             page.locator("[data-place=domU1]").click();
             assertEquals(0, cluster.run("systole migrate domU1 xen2 --no-wait"));
-            page.route("**/cancel", it -> it.fulfill(new Route.FulfillOptions().setStatus(204)));
-            click(page.locator("body"), BUTTON, "Cancel the migration");
+            page.route("**/cancel?*", it -> it.fulfill(new Route.FulfillOptions().setStatus(204)));
+            confirm(page.locator("body"), "Cancel the migration");
+            text(page, "Cancelling the migration to xen2").waitFor();
             page.getByText("systoled on xen1 has not aborted it").waitFor();
             assertThat(page.getByText("Cancelling the migration")).hasCount(0);
         }
@@ -58,15 +58,13 @@ class MaintenanceTest extends PageTest {
             cluster.type("slow domU1 200");
             page.locator("[data-place=domU1]").click();
             assertEquals(0, cluster.run("systole migrate domU1 xen2 --no-wait"));
-            var held = new ArrayList<Route>();
-            page.route("**/cancel", held::add);
-            click(page.locator("body"), BUTTON, "Cancel the migration");
-            assertThat(page.getByText("Cancelling the migration to xen2")).isVisible();
-            page.waitForCondition(() -> !held.isEmpty());
-            held.getFirst().resume();
-            assertThat(page.getByText("Cancelling the migration")).hasCount(0);
-            assertThat(page.getByText("Cancel the migration")).hasCount(0);
+
+            confirm(page.locator("body"), "Cancel the migration");
+            assertThat(page.locator("#plan[open]")).hasCount(0);
             assertThat(page.locator("[data-host=xen1] .vm.rests")).hasCount(1);
+
+            assertThat(page.getByText("Cancelling the migration")).hasCount(0);
+            assertThat(page.getByText("Cancel the migration…")).hasCount(0);
             var summary = cluster.end();
             assertEquals(0, summary.migrations());
             assertEquals(0, summary.stops());
@@ -110,9 +108,10 @@ class MaintenanceTest extends PageTest {
             press(page, "ArrowRight", "D");
             page.locator(".panel .button.main").click();
             text(page, "have left").waitFor();
-            click(page.locator("body"), BUTTON, "Cancel and go back");
-            text(page, "backup-ip would be interrupted").waitFor();
-            click(page.locator("body"), BUTTON, "Accept, and continue");
+            click(page.locator("body"), BUTTON, "Cancel and go back…");
+            assertThat(page.locator("#plan .confirm"))
+                    .hasText("Undrain kvm2, and interrupt backup-ip");
+            confirm(page);
             text(page, "Everything is back").waitFor();
             assertThat(page.locator("[data-host=kvm2] .vm")).hasCount(8);
             assertEquals(0, cluster.end().stops());

@@ -87,6 +87,17 @@ abstract class PageTest {
                 .click();
     }
 
+    /// Presses a button that shows a plan, and confirms the plan.
+    static void confirm(Locator part, String name) {
+        click(part, AriaRole.BUTTON, name + "…");
+        confirm(part.page());
+    }
+
+    /// Confirms the plan that is shown.
+    static void confirm(Page page) {
+        page.locator("#plan .confirm").click();
+    }
+
     /// The command that stands beside a button, as its copy would be.
     static String commandBeside(Page page, String button) {
         return page.locator(".actions")

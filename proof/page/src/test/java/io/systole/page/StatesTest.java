@@ -29,14 +29,19 @@ class StatesTest extends PageTest {
     /// What the page asks for besides the state.
     private static final Map<String, String> ANSWERS =
             Map.of(
-                    "/v1/dependencies", "{\"orderings\": [], \"colocations\": []}",
-                    "/v1/decisions", "{\"decisions\": [], \"gaps\": []}",
-                    "/v1/maintenance", "{\"state\": \"none\", \"hosts\": []}",
+                    "/v1/dependencies",
+                    "{\"orderings\": [], \"colocations\": []}",
+                    "/v1/decisions",
+                    "{\"decisions\": [], \"gaps\": []}",
+                    "/v1/checks",
+                    "{\"loads\": []}",
+                    "/v1/maintenance",
+                    "{\"state\": \"none\", \"hosts\": []}",
                     "/v1/plan",
-                            """
-                            {"verdict": "live", "summary": "", "takes": 0, "steps": [], "outages": [], "blockers": [], "cancelled": [],
-                             "command": "systole drain xen01"}\
-                            """);
+                    """
+                    {"verdict": "live", "summary": "", "takes": 0, "steps": [], "outages": [], "blockers": [], "cancelled": [],
+                     "command": "systole drain xen01"}\
+                    """);
 
     private Page open(String session) throws IOException {
         var page = open();
@@ -148,6 +153,42 @@ class StatesTest extends PageTest {
         say(page, "events.say('state', moving(32, 100))");
         page.locator(".skyline").waitFor();
         assertEquals(List.of(), barriers(page));
+    }
+
+    @Test
+    void aThousandVmsAreSortedFilteredAndWalkedByKeys() throws IOException {
+        var page = open(OPERATOR);
+        say(page, "location.hash = 'vms'; events.say('state', moving(32, 1000))");
+        var names = page.locator(".vm-table tbody th");
+        assertThat(names).hasCount(200);
+        text(page, "Show 200 more").click();
+        assertThat(names).hasCount(400);
+        page.getByLabel("Sort by VM").click();
+        assertThat(page.locator("[aria-sort=ascending]")).hasText("VM");
+        page.getByLabel("Sort by VM").click();
+        assertThat(names.first()).hasText("vm-999");
+        page.getByLabel("Filter by name").fill("vm-99");
+        assertThat(names).hasCount(11);
+        names.first().locator("a").press("ArrowDown");
+        assertThat(names.nth(1).locator("a")).isFocused();
+    }
+
+    @Test
+    void aVmThatRunsTwiceIsAnEmergencyOnBothHostsAndOnEachView() throws IOException {
+        var page = open(OPERATOR);
+        say(
+                page,
+                """
+                const state = moving(3, 1);
+                state.resources = [{id: 'erp', kind: 'vm', state: 'running', host: 'xen01', hosts: ['xen01'], twiceOn: ['xen01', 'xen02'], wishes: []}];
+                state.protection = {level: 'at-risk', urgency: 'emergency', reason: 'erp runs on xen01 and xen02', mayLose: []};
+                events.say('state', state)\
+                """);
+        assertThat(page.locator(".statement.emergency")).containsText("Emergency.");
+        for (String host : List.of("xen01", "xen02"))
+            assertThat(page.locator("[data-host=%s] .vm".formatted(host))).containsText("twice");
+        say(page, "location.hash = 'vms'");
+        assertThat(page.locator(".strip.emergency")).isVisible();
     }
 
     /// By the time that the browser's main thread works: this machine may have much else to do.

@@ -9,7 +9,6 @@ import com.google.javascript.jscomp.Compiler;
 import com.google.javascript.jscomp.CompilerOptions;
 import com.google.javascript.jscomp.CompilerOptions.LanguageMode;
 import com.google.javascript.jscomp.DiagnosticGroups;
-import com.google.javascript.jscomp.JSError;
 import com.google.javascript.jscomp.SourceFile;
 import com.google.javascript.jscomp.deps.ModuleLoader.ResolutionMode;
 import java.io.IOException;
@@ -63,6 +62,13 @@ class TypesTest {
         var compiler = new Compiler(new PrintStream(OutputStream.nullOutputStream()));
         var externs = CommandLineRunner.getBuiltinExterns(options.getEnvironment());
         compiler.compile(externs, sources, options);
-        return compiler.getErrors().stream().map(JSError::toString).toList();
+        return compiler.getErrors().stream()
+                .map(it ->
+                        it.sourceName()
+                                + ":"
+                                + it.lineno()
+                                + ": "
+                                + it.description().replaceAll("\\s+", " "))
+                .toList();
     }
 }

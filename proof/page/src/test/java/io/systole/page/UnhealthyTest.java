@@ -1,7 +1,6 @@
 package io.systole.page;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
-import static com.microsoft.playwright.options.AriaRole.BUTTON;
 import static com.microsoft.playwright.options.AriaRole.LINK;
 
 import org.junit.jupiter.api.Test;
@@ -20,7 +19,7 @@ class UnhealthyTest extends PageTest {
 
             tile.click();
             assertThat(page.locator(".panel .lead")).containsText("Connection refused");
-            click(page.locator(".panel"), BUTTON, "Dismiss the failed check");
+            confirm(page.locator(".panel"), "Dismiss the failed check");
             assertThat(tile).not().containsText("unhealthy");
 
             click(page.locator("body"), LINK, "Timeline");

@@ -23,8 +23,12 @@ class ViewsTest extends PageTest {
                     "overview/balance",
                     "dependencies",
                     "dependencies/of/db",
+                    "vms",
+                    "vms/vm/db",
                     "timeline",
-                    "fencing");
+                    "fencing",
+                    "doctor",
+                    "configuration");
 
     private static final List<Integer> WIDTHS = List.of(1440, 1024, 390);
 

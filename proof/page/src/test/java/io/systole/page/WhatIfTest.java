@@ -35,6 +35,7 @@ class WhatIfTest extends PageTest {
             text(page, "domU2 would stay on xen2 and run on").waitFor();
 
             page.getByText("Apply 1 change").click();
+            confirm(page);
             assertThat(page.locator("[data-host=xen2] .vacant")).containsText("May be shut down");
             var summary = cluster.end();
             assertEquals(1, summary.migrations());
@@ -49,13 +50,14 @@ class WhatIfTest extends PageTest {
         try (var cluster = Rehearsal.ofDocument(settling, 30)) {
             var page = open(cluster);
             page.locator("[data-place=domU1]").click();
-            page.getByLabel("What if domU1").selectOption("xen2");
+            text(page, "What if it migrates to xen2?").click();
             text(page, "If domU1 migrated to xen2,").waitFor();
             assertThat(page.locator("[data-host=xen2] .would")).containsText("domU1");
             String command = page.locator(".strip .command span").first().textContent();
             assertEquals("systole migrate domU1 xen2", command);
 
             page.getByText("Apply 1 change").click();
+            confirm(page);
             assertThat(page.locator("[data-host=xen2] .vm.rests")).hasCount(2);
             assertThat(page.locator("[data-host=xen1] .vm")).hasCount(0);
 
