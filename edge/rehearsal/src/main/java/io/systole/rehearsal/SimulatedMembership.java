@@ -21,6 +21,10 @@ import java.util.stream.Stream;
 /// The power of the hosts and what the cluster knows of it: joining, leaving, quorum, the election of the DC, and fencing.
 public final class SimulatedMembership {
     private static final Duration BOOT = Duration.ofSeconds(30);
+
+    /// Names the writer of a node's state. Nothing else in the CIB tells a fencing from a shutdown.
+    private static final String ORIGIN = "crm-debug-origin";
+
     private static final Duration FENCING = Duration.ofSeconds(6);
     private static final Duration ELECTION = Duration.ofSeconds(3);
 
@@ -130,7 +134,9 @@ public final class SimulatedMembership {
     }
 
     private NodeRecord setDown(NodeName name, NodeRecord state) {
-        return setOnline(name, state.forget(), false).setExpected(false);
+        return setOnline(name, state.forget(), false)
+                .setExpected(false)
+                .set(ORIGIN, "peer_update_callback");
     }
 
     /// A remote node has no controller that joins.
@@ -264,7 +270,8 @@ public final class SimulatedMembership {
                         losePower(target);
                         if (!action.equals("off")) boot(target);
                     }
-                    document.change(target, it -> setDown(target, it));
+                    document.change(
+                            target, it -> setDown(target, it).set(ORIGIN, "send_stonith_update"));
                     updateQuorum();
                     whenEnded.accept(true);
                 });

@@ -4,13 +4,13 @@ import io.systole.cib.document.Element;
 import io.systole.control.edit.ActiveOnHost;
 import io.systole.control.edit.CibDocument;
 import io.systole.control.history.Downtime.Cause;
+import io.systole.model.ExitCode;
 import io.systole.model.NodeName;
 import io.systole.model.StepNumber;
 import io.systole.model.Task;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -25,11 +25,19 @@ final class Downtimes {
     /// @param lostHost with which it went down, if it did
     record Down(Instant since, Optional<NodeName> lostHost) {}
 
+    private record Place(String resource, NodeName host) {}
+
     private final Map<String, Downtime> open = new LinkedHashMap<>();
     private final List<Downtime> ended = new ArrayList<>();
 
+    /// The resources for which a start has begun since they were last seen running.
+    private final Set<String> startsTried = new HashSet<>();
+
     /// Where each resource is known to run. After a failed migration that may be both ends.
-    private final Map<String, Set<NodeName>> places = new HashMap<>();
+    private final Map<String, Set<NodeName>> places = new LinkedHashMap<>();
+
+    /// Where the agent lacks the definition. It then says "not running" of a guest that runs.
+    private final Set<Place> unseen = new HashSet<>();
 
     void begin(Element document) {
         for (NodeName host : CibDocument.hosts(document).keySet())
@@ -41,10 +49,10 @@ final class Downtimes {
     }
 
     void follow(HostEvent event) {
-        for (String resource : event.resources()) {
-            places(resource).add(event.host());
+        event.resources().forEach(resource -> places(resource).add(event.host()));
+        boolean gone = event.what() == HostEvent.Kind.LOST || event.what() == HostEvent.Kind.FENCED;
+        for (String resource : gone ? List.copyOf(places.keySet()) : event.resources())
             leave(resource, event.host(), Cause.LOST, event.at());
-        }
     }
 
     /// The stop of an incomplete copy on the target of a failed migration.
@@ -59,18 +67,30 @@ final class Downtimes {
         Optional<Downtime> known = Optional.ofNullable(open.get(resource));
         if (operation.is(Task.MIGRATE_TO) && known.isEmpty() && places(resource).isEmpty())
             places(resource).add(host);
-        if (operation.is(Task.STOP)) leave(resource, host, Cause.STOPPED, operation.began());
-        else if (isFoundDead(operation)) leave(resource, host, Cause.CRASHED, operation.began());
+        if (operation.is(Task.START)) startsTried.add(resource);
+        if (operation.hasWorked()) unseen.remove(new Place(resource, host));
+        if (operation.is(Task.STOP)) {
+            if (operation.hasWorked()) leave(resource, host, Cause.STOPPED, operation.began());
+        } else if (operation.is(Task.MIGRATE_TO)) {
+            if (operation.hasWorked()) places(resource).add(operation.target());
+        } else if (operation.is(Task.MIGRATE_FROM)
+                && operation.entry().exitCode() == ExitCode.NOT_INSTALLED) {
+            unseen.add(new Place(resource, host));
+            places(resource).add(host);
+            open.remove(resource);
+        } else if (isFoundDead(operation)) leave(resource, host, Cause.CRASHED, operation.began());
         else if (operation.hasWorked()
                 && (operation.is(Task.START)
                         || operation.isArrival()
                         || operation.is(Task.MONITOR))) {
             if (!operation.is(Task.MONITOR)) places(resource).clear();
             places(resource).add(host);
-            // What is found without a start was not down: a false alarm, or a lost host that is
-            // back.
             open.remove(resource);
-            if (operation.is(Task.START)) known.ifPresent(it -> ended.add(it.endedBy(operation)));
+            // A start's result may be lost with a controller. What is found without any was not
+            // down: a false alarm, or a lost host that is back.
+            boolean wasDown = startsTried.remove(resource);
+            known.filter(it -> wasDown || it.cause() == Cause.STOPPED)
+                    .ifPresent(it -> ended.add(it.endedBy(operation)));
         }
         return known.filter(_ -> operation.is(Task.START))
                 .map(it ->
@@ -80,9 +100,10 @@ final class Downtimes {
     }
 
     /// A check with changed parameters may look for another guest.
-    private static boolean isFoundDead(PastOperation operation) {
+    private boolean isFoundDead(PastOperation operation) {
         return operation.is(Task.MONITOR)
                 && operation.saysStopped()
+                && !unseen.contains(new Place(operation.resource(), operation.host()))
                 && !(operation.entry().note() instanceof StepNumber.Note.ChangeCheck);
     }
 

@@ -12,6 +12,7 @@ import io.systole.control.history.PastDrain;
 import io.systole.control.history.Timeline;
 import io.systole.model.ExitCode;
 import io.systole.model.NodeName;
+import io.systole.model.StepNumber;
 import io.systole.model.Task;
 import io.systole.rehearsal.RehearsedCluster;
 import io.systole.rehearsal.ResourceCounters;
@@ -19,11 +20,14 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Holds the timeline of the web UI against the guests: its stops, crashes and drains are those that have happened.
 final class TimelineJudge {
@@ -43,6 +47,9 @@ final class TimelineJudge {
     private final Map<String, NodeName> lastHosts = new HashMap<>();
     private final Map<String, List<End>> ends = new HashMap<>();
 
+    /// They have crashed, and the cluster has not stopped them since.
+    private final Set<String> awaitingNotice = new HashSet<>();
+
     TimelineJudge(RehearsedCluster cluster, Layout layout, Health health, Consumer<String> broken) {
         this.cluster = cluster;
         this.layout = layout;
@@ -61,36 +68,54 @@ final class TimelineJudge {
         for (String vm : layout.machines()) {
             ResourceCounters now = cluster.running().measured(vm, cluster.now());
             ResourceCounters before = counted.put(vm, now);
-            if (before != null && now.outages() > before.outages())
+            if (before != null && now.outages() > before.outages()) {
+                boolean hasCrashed = now.crashes() > before.crashes();
                 ends(vm).add(
-                                now.crashes() > before.crashes() || health.alarms.containsKey(vm)
+                                hasCrashed || health.alarms.containsKey(vm)
                                         ? End.UNNOTICED
                                         : End.STOP);
-            List<End> known = ends(vm);
-            if (!known.isEmpty()
-                    && known.getLast() == End.UNNOTICED
-                    && cluster.running().hosts(vm).isEmpty()
-                    && isNoticed(vm)) known.set(known.size() - 1, End.CRASH);
+                if (hasCrashed && !usesPostCopy(vm)) awaitingNotice.add(vm);
+            }
+            if (!cluster.running().hosts(vm).isEmpty() || !lastHosts.containsKey(vm))
+                awaitingNotice.remove(vm);
+            if (awaitingNotice.contains(vm)) {
+                if (isNoticed(vm, lastHosts.get(vm))) ends(vm).set(ends(vm).size() - 1, End.CRASH);
+                else if (latest(vm, lastHosts.get(vm)).anyMatch(it -> it.task().equals(Task.STOP)))
+                    awaitingNotice.remove(vm);
+            }
             cluster.running().host(vm).ifPresent(host -> lastHosts.put(vm, host));
         }
     }
 
     /// Its host is lost, or a monitor there has reported that it does not run.
-    private boolean isNoticed(String vm) {
-        NodeName host = lastHosts.get(vm);
-        if (host == null) return false;
+    private boolean isNoticed(String vm, NodeName host) {
         // An unmanaged guest dies unseen with a host that shuts down in good order.
         if (!cluster.host(host).isUp())
             return !health.hasUnmanaged && !CibDocument.isOnline(cluster.document(), host);
+        return latest(vm, host)
+                .anyMatch(it ->
+                        it.task().equals(Task.MONITOR)
+                                && it.exitCode() == ExitCode.NOT_RUNNING
+                                && !(it.note() instanceof StepNumber.Note.ChangeCheck));
+    }
+
+    private Stream<HistoryEntry> latest(String vm, NodeName host) {
         return CibDocument.nodeState(cluster.document(), host).stream()
                 .flatMap(it -> ResourceHistory.elementsIn(it).stream())
                 .filter(it -> it.id().equals(vm))
                 .flatMap(it ->
                         ResourceHistory.of(it).entries().stream()
                                 .max(Comparator.comparingLong(HistoryEntry::callId))
-                                .stream())
-                .anyMatch(it ->
-                        it.task().equals(Task.MONITOR) && it.exitCode() == ExitCode.NOT_RUNNING);
+                                .stream());
+    }
+
+    /// If the target of a post-copy migration is lost, the outage shows as the stop of the paused source.
+    private boolean usesPostCopy(String vm) {
+        return cluster.document()
+                .everything()
+                .filter(it -> it.is("primitive") && it.id().equals(vm))
+                .flatMap(Element::everything)
+                .anyMatch(it -> it.attribute("value", "").contains("--postcopy"));
     }
 
     private List<End> ends(String vm) {
