@@ -28,7 +28,10 @@ class EverydayCommandsTest {
     @BeforeAll
     static void start() {
         cluster = ClusterSetup.textbook("xen1", "xen2").start();
-        cluster.add(guest("vm1"), guest("vm2"), order("vm1", "vm2"));
+        cluster.add(
+                guest("vm1").withStopTimeout("180s"),
+                guest("vm2").withStopTimeout("180s"),
+                order("vm1", "vm2"));
         systole = CommandLine.on(cluster.host("xen1"));
     }
 

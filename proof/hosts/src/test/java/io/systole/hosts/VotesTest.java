@@ -25,7 +25,7 @@ class VotesTest {
     @Test
     void whoShutsDownOnlyWhatMayGoKeepsTheQuorum() throws Exception {
         try (var cluster = ClusterSetup.textbook("xen1", "xen2", "xen3").start()) {
-            cluster.add(guest("vm1"));
+            cluster.add(guest("vm1").withStopTimeout("180s"));
             Host xen1 = cluster.host("xen1");
             Host xen3 = cluster.host("xen3");
             var systole = CommandLine.on(xen1);

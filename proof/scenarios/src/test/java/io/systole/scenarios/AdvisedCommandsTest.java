@@ -114,9 +114,9 @@ class AdvisedCommandsTest {
         int exitCode = process.waitFor();
         assertEquals(0, exitCode, Files.readString(said));
 
-        if (change instanceof Change.CleanUp(var resource, var node))
+        if (change instanceof Change.CleanUp(var resource, var nodes))
             assertEquals(
-                    "--cleanup --resource %s --node %s".formatted(resource, node),
+                    "--cleanup --resource %s --node %s".formatted(resource, nodes.getFirst()),
                     Files.readString(said).strip());
         else
             assertTrue(

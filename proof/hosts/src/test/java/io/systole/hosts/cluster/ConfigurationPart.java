@@ -152,6 +152,13 @@ public record ConfigurationPart(String section, String xml, List<String> guests)
                 .with("instance_attributes", pairs(id(), Map.of(name, value)));
     }
 
+    public ConfigurationPart withStopTimeout(String timeout) {
+        return with(
+                "operations",
+                "<op id=\"%s-stop\" name=\"stop\" interval=\"0\" timeout=\"%s\"/>"
+                        .formatted(id(), timeout));
+    }
+
     private ConfigurationPart with(String parent, String child) {
         String end = "</" + parent + ">";
         return resource(xml.replace(end, child + end), guests);
