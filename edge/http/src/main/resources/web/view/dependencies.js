@@ -117,7 +117,7 @@ function ground(cluster, needs, ids) {
  */
 function groupPart({boxes, columns, rows}, all, light) {
     const name = light.pitch < 40 ? stem(boxes.flatMap((box) => box.ids)) : '';
-    const count = name ? Math.max(columns, 4) : Math.max(4, ...all.map((group) => group.columns));
+    const count = name ? Math.max(columns, 3) : Math.max(4, ...all.map((group) => group.columns));
     const gap = name ? FOLDED_GAP : GAP;
     const width = (100 - (count - 1) * gap) / count;
     const height = rows * light.pitch;
@@ -125,7 +125,7 @@ function groupPart({boxes, columns, rows}, all, light) {
     const y = (/** !Box */ box) => box.row * light.pitch;
     const lines = boxes.flatMap((box) => box.needs.map((below) => ({below, box})));
     const isOn = (/** !Box */ box) => !light.lit || box.ids.some((id) => light.lit.has(id));
-    return html`<section class="group" ${vars({'--height': `${height}px`, '--width': `${width}%`, '--columns': count})}>
+    return html`<section class="group" ${vars({'--height': `${height}px`, '--width': `${width}%`})}>
         ${name ? html`<h2>${name}</h2>` : nothing}<div>
         <svg viewBox="0 0 100 ${height}" preserveAspectRatio="none" aria-hidden="true">${lines.map(({below, box}) => {
             const from = x(below) + width;

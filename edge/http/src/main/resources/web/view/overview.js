@@ -79,7 +79,7 @@ function stuckInPlan(cluster) {
  * @return {!Array<string>}
  */
 function facts(cluster, isLarge) {
-    const said = isLarge ? [many(cluster.hosts.size, 'host'), many(machines(cluster).length, 'VM')] : [];
+    const said = isLarge ? [`${many(cluster.hosts.size, 'host')}, ${many(machines(cluster).length, 'VM')}`] : [];
     const moves = decisions().flatMap((decision) => decision.moves);
     const live = moves.filter((move) => move.how === 'migrated' && !move.failure);
     const first = live.map((move) => Date.parse(move.began)).sort((a, b) => a - b)[0];
