@@ -139,7 +139,7 @@ final class Tables {
                             libbz2   |
                             wire     | libbz2
                             archive  | libbz2
-                            tools    |
+                            tools    | libqb wire
                             handover | tools
                             watch    | libqb wire
                             xen      | tools

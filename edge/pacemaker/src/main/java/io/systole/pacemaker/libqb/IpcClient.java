@@ -11,7 +11,7 @@ import java.lang.invoke.MethodHandle;
 import java.time.Duration;
 import java.util.Optional;
 
-/// A connection to a service of another process of this host. Not to be shared by threads.
+/// A connection to a service of another process of this host. To be used by one thread at a time.
 public final class IpcClient implements AutoCloseable {
     private static final MethodHandle CONNECT =
             Native.libqb("qb_ipcc_connect", Native.returningPointer(ADDRESS, JAVA_LONG));
@@ -34,7 +34,7 @@ public final class IpcClient implements AutoCloseable {
 
     private final String service;
     private final MemorySegment connection;
-    private final Arena arena = Arena.ofConfined();
+    private final Arena arena = Arena.ofShared();
     private final MemorySegment buffer;
 
     /// @param bufferSize the smallest buffer that will do; the service may want a larger one

@@ -41,7 +41,7 @@ import org.jspecify.annotations.Nullable;
 /// Runs the pre-flight checks of this host, and publishes their results. The [FactReporter] gets those of the files, more often. To be used by one thread, which a hung mount may block:
 /// then the host is late.
 public final class CheckRunner {
-    /// Between two calls of [#update]. It delays the answer to a request, and each call starts a process.
+    /// Between two calls of [#update]. It delays the answer to a request.
     public static final Duration PAUSE = Duration.ofMillis(500);
 
     static final Duration INTERVAL = Duration.ofMinutes(10);

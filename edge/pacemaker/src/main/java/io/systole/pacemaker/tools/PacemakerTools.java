@@ -134,8 +134,10 @@ public final class PacemakerTools {
         return result.output() + result.errors();
     }
 
-    /// The values of a node attribute, by host. Read from the text form: 2.1.2 has no other.
+    /// The values of a node attribute, by host. If the tool is needed, its text form is read: 2.1.2 has no other.
     public Map<String, String> attribute(String name) throws ToolException {
+        Optional<Map<String, String>> direct = programs.nodeAttribute(name);
+        if (direct.isPresent()) return direct.get();
         String[] command = {"attrd_updater", "--query", "--all", "--name", name};
         Result result = start(command);
         var values = new TreeMap<String, String>();

@@ -2,6 +2,8 @@ package io.systole.pacemaker.tools;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 
 /// Runs programs of this host. Tests answer in their place.
 @FunctionalInterface
@@ -14,6 +16,11 @@ public interface Programs {
     /// @param limit after which it is ended
     /// @throws ToolException if it isn't installed or takes too long; how it ends is for the caller to judge
     Result run(Duration limit, List<String> command) throws ToolException;
+
+    /// Returns the values of a node attribute by host, if they can be had without a program.
+    default Optional<Map<String, String>> nodeAttribute(String name) {
+        return Optional.empty();
+    }
 
     static Programs ofThisHost() {
         return new ProgramsOfThisHost();

@@ -3,17 +3,34 @@ package io.systole.pacemaker.tools;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.systole.pacemaker.tools.ToolException.Reason;
+import io.systole.pacemaker.wire.Layout;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /// Real processes.
 final class ProgramsOfThisHost implements Programs {
+    /// One connection serves the whole process.
+    private static final AttributeDaemon ATTRIBUTES =
+            new AttributeDaemon(
+                    AttributeDaemon.SERVICE,
+                    () ->
+                            Layout.of(
+                                    new PacemakerTools(new ProgramsOfThisHost())
+                                            .installedVersion()));
+
+    @Override
+    public Optional<Map<String, String>> nodeAttribute(String name) {
+        return ATTRIBUTES.query(name);
+    }
+
     @Override
     public Result run(Duration limit, List<String> command) throws ToolException {
         Process process = start(command);

@@ -1,9 +1,6 @@
 package io.systole.pacemaker.watch;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.systole.cib.document.Element;
-import io.systole.cib.xml.XmlTreeReader;
 import io.systole.model.Limits;
 import io.systole.pacemaker.libqb.IpcClient;
 import io.systole.pacemaker.libqb.IpcException;
@@ -14,14 +11,13 @@ import io.systole.pacemaker.wire.Message;
 import io.systole.pacemaker.wire.MessageReader;
 import io.systole.pacemaker.wire.MessageWriter;
 import io.systole.pacemaker.wire.Notification;
-import java.io.ByteArrayInputStream;
-import java.io.InputStreamReader;
 import java.time.Duration;
 import java.util.Optional;
 
 /// A connection to the CIB manager that is notified of each change.
 final class CibConnection implements AutoCloseable {
     private static final String NAME = "systole";
+    private static final String SENDER = "the CIB manager";
     static final int BUFFER = 128 * 1024;
 
     private static final Duration PATIENCE = Duration.ofMinutes(1);
@@ -69,7 +65,8 @@ final class CibConnection implements AutoCloseable {
                         "the CIB manager gave no answer within %d ms"
                                 .formatted(patience.toMillis()));
             Optional<Message> answer = responses.read(part.get());
-            if (answer.isPresent() && answer.get().number() == number) return parsed(answer.get());
+            if (answer.isPresent() && answer.get().number() == number)
+                return answer.get().parsed(SENDER);
         }
     }
 
@@ -79,13 +76,7 @@ final class CibConnection implements AutoCloseable {
         if (part.isEmpty()) return Optional.empty();
         Optional<Message> event = events.read(part.get());
         if (event.isEmpty()) return Optional.empty();
-        return Optional.of(Notification.read(parsed(event.get())));
-    }
-
-    private static Element parsed(Message message) throws MalformedMessageException {
-        var text = new InputStreamReader(new ByteArrayInputStream(message.text().whole()), UTF_8);
-        return XmlTreeReader.parseWithComments(text, "a message of the CIB manager")
-                .orElseThrow(problem -> new MalformedMessageException(problem.toString()));
+        return Optional.of(Notification.read(event.get().parsed(SENDER)));
     }
 
     @Override

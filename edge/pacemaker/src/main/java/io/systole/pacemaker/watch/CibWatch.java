@@ -60,9 +60,7 @@ public final class CibWatch implements AutoCloseable {
     /// @param installed spares an attempt in a layout that the manager does not know
     public static CibWatch start(
             String service, Optional<PacemakerVersion> installed, Consumer<CibUpdate> listener) {
-        boolean inParts = installed.filter(PacemakerVersion::sendsMessagesInParts).isPresent();
-        var watch =
-                new CibWatch(service, inParts ? Layout.FROM_3_0_1 : Layout.UNTIL_3_0_0, listener);
+        var watch = new CibWatch(service, Layout.of(installed), listener);
         Thread.ofPlatform().name("watch " + service).daemon().start(watch::run);
         return watch;
     }

@@ -1,5 +1,8 @@
 package io.systole.pacemaker.wire;
 
+import io.systole.model.PacemakerVersion;
+import java.util.Optional;
+
 /// How the 40 bytes before a text are laid out. An answer has the layout of its request.
 ///
 /// | offset | until 3.0.0 | from 3.0.1 |
@@ -29,4 +32,11 @@ public enum Layout {
     static final int FLAGS = 28;
     static final int VERSION = 32;
     static final int PART = 34;
+
+    /// Returns the layout of a release, or the older one if the release is unknown.
+    public static Layout of(Optional<PacemakerVersion> version) {
+        return version.filter(PacemakerVersion::sendsMessagesInParts).isPresent()
+                ? FROM_3_0_1
+                : UNTIL_3_0_0;
+    }
 }

@@ -1,10 +1,24 @@
 package io.systole.pacemaker.wire;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.systole.cib.document.Element;
+import io.systole.cib.xml.XmlTreeReader;
+import java.io.ByteArrayInputStream;
+import java.io.InputStreamReader;
+
 /// A whole text from another process, put together.
 ///
 /// @param number which a receipt repeats
 public record Message(int number, Layout layout, int flags, MessageText text) {
     public boolean wantsReceipt() {
         return Flags.has(flags, Flags.WANTS_RECEIPT);
+    }
+
+    /// @param sender for the error message
+    public Element parsed(String sender) throws MalformedMessageException {
+        var in = new InputStreamReader(new ByteArrayInputStream(text.whole()), UTF_8);
+        return XmlTreeReader.parseWithComments(in, "a message of " + sender)
+                .orElseThrow(problem -> new MalformedMessageException(problem.toString()));
     }
 }

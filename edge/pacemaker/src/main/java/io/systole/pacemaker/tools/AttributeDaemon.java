@@ -1,0 +1,89 @@
+package io.systole.pacemaker.tools;
+
+import io.systole.cib.document.Element;
+import io.systole.model.XmlText;
+import io.systole.pacemaker.libqb.IpcClient;
+import io.systole.pacemaker.libqb.IpcException;
+import io.systole.pacemaker.wire.Layout;
+import io.systole.pacemaker.wire.MalformedMessageException;
+import io.systole.pacemaker.wire.Message;
+import io.systole.pacemaker.wire.MessageReader;
+import io.systole.pacemaker.wire.MessageWriter;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/// A lasting connection to Pacemaker's attribute daemon, which reads node attributes without starting `attrd_updater`. To be used by any thread.
+final class AttributeDaemon implements AutoCloseable {
+    static final String SERVICE = "attrd";
+    private static final int BUFFER = 128 * 1024;
+    private static final Duration PATIENCE = Duration.ofSeconds(2);
+
+    /// After a query without an answer. The daemon may hang, or expect the other layout and log each query as an error.
+    private static final Duration PAUSE = Duration.ofSeconds(30);
+
+    private final String service;
+    private final Supplier<Layout> installed;
+    private @Nullable IpcClient client;
+    private Layout layout = Layout.UNTIL_3_0_0;
+    private int number;
+    private long pausedUntil = System.nanoTime();
+
+    /// @param installed asked for each new connection, because Pacemaker may have been upgraded
+    AttributeDaemon(String service, Supplier<Layout> installed) {
+        this.service = service;
+        this.installed = installed;
+    }
+
+    /// Returns the values of an attribute by host, or nothing if the daemon has not answered. `attrd_updater` can then tell why.
+    synchronized Optional<Map<String, String>> query(String name) {
+        if (System.nanoTime() - pausedUntil < 0) return Optional.empty();
+        try {
+            Optional<Element> answer = ask(name);
+            if (answer.filter(it -> it.attribute("subt", "").equals("query")).isPresent())
+                return answer.map(AttributeDaemon::values);
+            pausedUntil = System.nanoTime() + PAUSE.toNanos();
+        } catch (IpcException | MalformedMessageException | LinkageError lost) {
+            // The next query connects again. The error is that of a machine without libqb.
+        }
+        close();
+        return Optional.empty();
+    }
+
+    private Optional<Element> ask(String name) throws MalformedMessageException {
+        if (client == null) {
+            client = new IpcClient(service, BUFFER);
+            layout = installed.get();
+        }
+        String request =
+                "<create_attrd_op t=\"attrd\" src=\"systole\" attr_name=\"%s\" task=\"query\"/>"
+                        .formatted(XmlText.escaped(name));
+        MessageWriter.requestWithReceipt(layout, ++number, request, BUFFER).forEach(client::send);
+        var reader = new MessageReader();
+        while (true) {
+            Optional<byte[]> part = client.response(PATIENCE);
+            if (part.isEmpty()) return Optional.empty();
+            Optional<Message> answer = reader.read(part.get());
+            if (answer.isPresent() && answer.get().number() == number)
+                return Optional.of(answer.get().parsed("the attribute daemon"));
+        }
+    }
+
+    private static Map<String, String> values(Element answer) {
+        var values = new TreeMap<String, String>();
+        answer.children("node")
+                .forEach(it ->
+                        values.put(it.attribute("attr_host", ""), it.attribute("attr_value", "")));
+        values.values().removeIf(String::isEmpty);
+        return values;
+    }
+
+    @Override
+    public synchronized void close() {
+        if (client != null) client.close();
+        client = null;
+    }
+}
