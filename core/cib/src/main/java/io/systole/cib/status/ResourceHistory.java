@@ -3,6 +3,9 @@ package io.systole.cib.status;
 import io.systole.cib.document.Attributed;
 import io.systole.cib.document.Element;
 import io.systole.model.AgentName;
+import io.systole.model.ExecutionStatus;
+import io.systole.model.ExitCode;
+import io.systole.model.StepNumber;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -47,6 +50,19 @@ public record ResourceHistory(Map<String, String> attributes, List<HistoryEntry>
                 .flatMap(lrm -> lrm.child("lrm_resources"))
                 .map(Element::children)
                 .orElse(List.of());
+    }
+
+    /// Whether it only says that a probe has not found the resource, as expected. In a large cluster, nine histories in ten do.
+    public boolean isOnlyAbsence() {
+        if (entries.size() != 1) return false;
+        HistoryEntry only = entries.getFirst();
+        return only.exitCode() == ExitCode.NOT_RUNNING
+                && only.expectedExitCode() == ExitCode.NOT_RUNNING
+                && only.status() == ExecutionStatus.DONE.code()
+                && only.isProbe()
+                && only.note() instanceof StepNumber.Note.None
+                && !only.isLastFailure()
+                && !only.id().isEmpty();
     }
 
     public String id() {

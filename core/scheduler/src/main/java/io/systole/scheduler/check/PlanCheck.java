@@ -80,15 +80,13 @@ public final class PlanCheck {
 
     /// After a failed start or promotion it counts as up only so that it gets stopped or demoted.
     private boolean hasNeverServed(Copy copy, Task comingUp) {
+        if (!situation.of(copy.resource).failed()) return false;
         return situation.histories(copy.resource).stream()
                 .filter(it -> it.node() == copy.node)
                 .flatMap(it -> it.entries().reversed().stream())
                 .filter(it -> !it.task().equals(Task.NOTIFY))
                 .findFirst()
-                .filter(it ->
-                        it.task().equals(comingUp)
-                                && it.hasFailed()
-                                && situation.of(copy.resource).failed())
+                .filter(it -> it.task().equals(comingUp) && it.hasFailed())
                 .isPresent();
     }
 

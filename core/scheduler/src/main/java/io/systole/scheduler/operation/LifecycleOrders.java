@@ -142,12 +142,13 @@ public final class LifecycleOrders {
         for (Node node : situation.of(resource).active()) {
             draft.order(end(resource, STOP), ActionOrder.side(freed(node)), CAPACITY);
         }
-        var start = end(resource, START);
-        var migration = end(resource, MIGRATE_TO);
+        Node target = assignment.node(resource).orElse(null);
         for (Node node : assignment.initialNodes(resource)) {
-            var freed = ActionOrder.side(freed(node));
-            draft.order(freed, start, CAPACITY);
-            draft.order(freed, migration, CAPACITY);
+            // Pacemaker's graph numbers such an action for each node, also where nothing arrives.
+            Action freed = freed(node);
+            if (node != target) continue;
+            draft.order(ActionOrder.side(freed), end(resource, START), CAPACITY);
+            draft.order(ActionOrder.side(freed), end(resource, MIGRATE_TO), CAPACITY);
         }
     }
 

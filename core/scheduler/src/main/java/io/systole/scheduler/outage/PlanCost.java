@@ -3,6 +3,7 @@ package io.systole.scheduler.outage;
 import io.systole.model.Role;
 import io.systole.model.Task;
 import io.systole.scheduler.inventory.Clone;
+import io.systole.scheduler.inventory.Node;
 import io.systole.scheduler.inventory.OnDrain;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.inventory.Resource;
@@ -57,7 +58,7 @@ public final class PlanCost {
         var found = new ArrayList<Loss>();
         var stopped = new HashSet<Primitive>();
         for (Interruption it : analysis.interruptions())
-            if (isHealthy(it) && stopped.add(it.resource())) found.add(lossOf(it));
+            if (isHealthy(it) && stopped.add(it.resource())) found.add(lossOf(it, analysis));
         for (Resource resource : analysis.situation().inventory().all())
             if (resource instanceof Primitive it
                     && staysDown(it, analysis)
@@ -80,7 +81,7 @@ public final class PlanCost {
         return !cause.isOwn() || !cause.kind().isForced();
     }
 
-    private static Loss lossOf(Interruption it) {
+    private static Loss lossOf(Interruption it, ImpactAnalysis analysis) {
         boolean isVm = countsAsVm(it.resource());
         Harm harm;
         if (it.to().isEmpty()) harm = isVm ? Harm.VM_STOPS : Harm.SERVICE_STOPS;
@@ -99,7 +100,24 @@ public final class PlanCost {
                 couldMigrate
                         || cause == InterruptionCause.DISPLACED
                         || !(cause.isForced() || cause.isAskedFor());
-        return new Loss(it.resource(), harm, isAvoidable);
+        return new Loss(it.resource(), harm, isAvoidable && !isSurplus(it, analysis));
+    }
+
+    /// An instance on a drained node has nowhere to go if each node in service keeps or gets its own. That is so in nearly every drain.
+    private static boolean isSurplus(Interruption it, ImpactAnalysis analysis) {
+        var situation = analysis.situation();
+        if (!(it.resource().top() instanceof Clone clone)
+                || clone.isUnique()
+                || clone.copies().perNode() != 1
+                || it.to().isPresent()
+                || !situation.of(it.from()).isDrained()) return false;
+        var served = new HashSet<Node>();
+        clone.forEachPrimitive(instance -> {
+            if (instance.baseId().equals(it.resource().baseId()))
+                analysis.assignment().node(instance).ifPresent(served::add);
+        });
+        return situation.inventory().nodes().stream()
+                .allMatch(node -> served.contains(node) || !situation.of(node).isUsable());
     }
 
     /// Instances don't count: a clone often has more of them than nodes.

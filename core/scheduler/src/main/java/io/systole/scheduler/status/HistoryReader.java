@@ -10,6 +10,7 @@ import io.systole.model.Task;
 import io.systole.scheduler.alarm.Alarm;
 import io.systole.scheduler.alarm.AlarmReader;
 import io.systole.scheduler.inventory.Node;
+import io.systole.scheduler.inventory.OnFail;
 import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.migrationhistory.ArrivalCheck;
 import io.systole.scheduler.migrationhistory.ChangeCheck;
@@ -59,6 +60,35 @@ final class HistoryReader {
         if (locks) readLock(activity, resource, node.node, history);
 
         Role before = activity.role;
+        if (history.isOnlyAbsence() && isUneventful(resource, node))
+            readAbsence(resource, node, history);
+        else replay(resource, node, history);
+        activity.health(resource)
+                .read(node.node.name(), history.entries(), builder.inventoryBuilder.cib().root());
+        activity.limitNextRole();
+        if (before.above(activity.role)) activity.role = before;
+        return leftBehind;
+    }
+
+    private boolean isUneventful(Primitive resource, NodeConditionBuilder node) {
+        return resource.isUnique()
+                && context.status().isUneventful(resource.id())
+                && !context.counts().existOn(node.node);
+    }
+
+    /// What [#replay] would come to, at a fraction of its cost.
+    private void readAbsence(
+            Primitive resource, NodeConditionBuilder node, ResourceHistory history) {
+        var activity = builder.of(resource);
+        activity.role = Role.STOPPED;
+        activity.requestedRole = Role.UNKNOWN;
+        node.histories.add(
+                OperationHistory.of(resource, node.node, history, history.entries(), Set.of()));
+        failureHandling.handle(resource, node, OnFail.IGNORE, -1);
+    }
+
+    private void replay(Primitive resource, NodeConditionBuilder node, ResourceHistory history) {
+        var activity = builder.of(resource);
         activity.role = Role.UNKNOWN;
         var entries = HistoryOrder.sorted(context.migrations().relevant(history.entries()));
         Optional<ChangeDoubt> doubt = Optional.empty();
@@ -86,8 +116,6 @@ final class HistoryReader {
         if (alarm.isPresent()) replay.raiseToActive();
 
         if (ArrivalCheck.isDue(entries)) activity.uncheckedOn = Optional.of(node.node);
-        activity.health(resource)
-                .read(node.node.name(), history.entries(), builder.inventoryBuilder.cib().root());
         entries = ArrivalCheck.withoutResults(entries);
         var recorded = OperationHistory.of(resource, node.node, history, entries, rescheduled);
         node.histories.add(recorded);
@@ -102,9 +130,6 @@ final class HistoryReader {
         if (activity.role.above(Role.STOPPED) && !entries.isEmpty())
             activity.keptAfterChange |= entries.getLast().isAfterKeptChange();
         activity.missedAfterChange |= doubt.isPresent() || ChangeCheck.isDenied(entries);
-        activity.limitNextRole();
-        if (before.above(activity.role)) activity.role = before;
-        return leftBehind;
     }
 
     /// @return the entries without the alarm, and without monitors whose failed first run has left them pending

@@ -263,15 +263,12 @@ public record Audit(
                                             ? advisor.fix(goals.getLast(), given)
                                             : Optional.empty())
                             .map(fix -> {
+                                if (fix.goal() instanceof Goal.All)
+                                    return new Tried(fix, goals.size(), goals.size());
                                 var plan = fix.appliedTo(schedule.input()).schedule().explanation();
                                 return new Tried(
                                         fix,
-                                        fix.goal() instanceof Goal.All
-                                                ? goals.size()
-                                                : (int)
-                                                        goals.stream()
-                                                                .filter(it -> it.isMet(plan))
-                                                                .count(),
+                                        (int) goals.stream().filter(it -> it.isMet(plan)).count(),
                                         goals.size());
                             });
             return finding.with(causes(schedule, trial.host()), tried);
