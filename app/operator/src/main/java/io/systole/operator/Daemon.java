@@ -167,9 +167,12 @@ final class Daemon {
 
     /// By itself the serial collector frees old documents only when the heap has reached its limit.
     private static void giveMemoryBack() throws InterruptedException {
+        long collected = 0;
         while (true) {
             Thread.sleep(Duration.ofSeconds(30));
+            if (Runtime.getRuntime().totalMemory() <= collected) continue;
             System.gc();
+            collected = Runtime.getRuntime().totalMemory();
         }
     }
 

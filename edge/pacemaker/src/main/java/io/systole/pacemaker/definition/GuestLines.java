@@ -19,7 +19,11 @@ public final class GuestLines {
     public static List<String> format(GuestReport report) {
         var lines = new ArrayList<String>();
         lines.add(
-                "%s guest %s %s".formatted(report.vm(), report.digest(), report.isByHand())
+                report.vm()
+                        + " guest "
+                        + report.digest()
+                        + " "
+                        + report.isByHand()
                         + report.images().stream()
                                 .map(it -> " " + URLEncoder.encode(it, UTF_8))
                                 .collect(joining()));

@@ -11,6 +11,7 @@ import io.systole.control.report.VmFinding.Kind;
 import io.systole.pacemaker.definition.CheckLines;
 import io.systole.pacemaker.definition.GuestLines;
 import io.systole.pacemaker.helper.LibvirtGuests.RunningDomain;
+import io.systole.pacemaker.tools.FileStamp;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

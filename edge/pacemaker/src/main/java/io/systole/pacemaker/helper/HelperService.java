@@ -33,6 +33,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -54,6 +55,8 @@ import org.jspecify.annotations.Nullable;
 public final class HelperService implements RootHelper {
     /// How long a request without a token may rely on the configuration of another.
     private static final Duration RECENT = Duration.ofSeconds(5);
+
+    private static final Pattern CONTROL = Pattern.compile("\\p{Cntrl}");
 
     private final Programs programs;
     private final Path root;
@@ -106,7 +109,7 @@ public final class HelperService implements RootHelper {
                                         "'%s' is not a request of the root helper".formatted(verb));
                     };
             return lines.stream()
-                            .map(it -> it.replaceAll("\\p{Cntrl}", " ") + "\n")
+                            .map(it -> CONTROL.matcher(it).replaceAll(" ") + "\n")
                             .collect(joining())
                     + "ok";
         } catch (IOException | UncheckedIOException | ToolException failure) {

@@ -4,6 +4,7 @@ import static java.util.stream.Collectors.joining;
 
 import io.systole.control.definition.Definition;
 import io.systole.control.definition.StateCopy;
+import io.systole.pacemaker.tools.FileStamp;
 import io.systole.pacemaker.tools.LibvirtRunDirectory;
 import io.systole.pacemaker.tools.Programs;
 import io.systole.pacemaker.tools.ToolException;
@@ -32,11 +33,14 @@ final class LibvirtGuests {
     private static final Pattern DUMP =
             Pattern.compile("(?ms)^([a-z][^\\n<]*)\\s*^(<domain .*?^</domain>\\n?)");
 
+    private static final Pattern IN_TRANSIT =
+            Pattern.compile("paused \\((migrating|starting up|post-copy.*)\\)|shut off.*");
+
     /// @param state such as `running (booted)` or `paused (user)`
     record RunningDomain(String state, Definition xml) {
         /// Another host may have the guest, with newer disks and state.
         boolean isInTransit() {
-            return state.matches("paused \\((migrating|starting up|post-copy.*)\\)|shut off.*");
+            return IN_TRANSIT.matcher(state).matches();
         }
 
         /// Why it stands still, unless that ends by itself.

@@ -6,6 +6,7 @@ import io.systole.control.definition.Definition;
 import io.systole.control.definition.DefinitionCopy;
 import io.systole.control.facts.DefinitionCheck;
 import io.systole.control.migration.Hypervisor.Guest;
+import io.systole.pacemaker.tools.FileStamp;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,6 +3,7 @@ package io.systole.pacemaker.helper;
 import io.systole.control.definition.Definition;
 import io.systole.control.definition.HostUse;
 import io.systole.control.definition.StateCopy;
+import io.systole.pacemaker.tools.FileStamp;
 import io.systole.pacemaker.tools.Programs;
 import java.io.IOException;
 import java.nio.channels.FileChannel;

@@ -229,6 +229,8 @@ public final class LiveCluster implements Cluster, AutoCloseable {
     @Override
     public boolean confirmState() {
         reports.clear();
+        // Each of the two waits for programs.
+        Thread.startVirtualThread(this::reports);
         try {
             CibVersion present = tools.version();
             // A change may be on its way here.
@@ -330,6 +332,9 @@ public final class LiveCluster implements Cluster, AutoCloseable {
             return Optional.empty();
         } catch (ToolException problem) {
             return Optional.of(problem.getMessage());
+        } finally {
+            // The fence history has an attempt that has failed, too.
+            reports.clear();
         }
     }
 

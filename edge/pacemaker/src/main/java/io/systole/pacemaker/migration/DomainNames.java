@@ -2,6 +2,7 @@ package io.systole.pacemaker.migration;
 
 import io.systole.control.definition.Definition;
 import io.systole.control.migration.CheckResult;
+import io.systole.pacemaker.tools.FileStamp;
 import io.systole.pacemaker.tools.PacemakerTools;
 import io.systole.pacemaker.tools.Programs;
 import io.systole.pacemaker.tools.ToolException;
@@ -13,6 +14,8 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 
 /// The names of this host's libvirt domains. Often only root may read a domain's XML; then the name comes from this host's
 /// [CheckReport]. To be used by any thread.
@@ -36,6 +39,9 @@ final class DomainNames {
         }
     }
 
+    private record Read(Optional<FileStamp> stamp, String name) {}
+
+    private final Map<Path, Read> files = new ConcurrentHashMap<>();
     private final PacemakerTools tools;
     private final InstantSource clock;
 
@@ -56,11 +62,22 @@ final class DomainNames {
     /// @param file the resource's parameter `config`
     Name of(String resource, Path file) {
         try {
-            String name = Definition.domainName(Files.readString(file));
+            String name = read(file);
             return name.isEmpty() ? withoutFile(resource, file) : new Name.Known(name);
         } catch (IOException unreadable) {
             return withoutFile(resource, file);
         }
+    }
+
+    /// A file is read again only when it has changed.
+    private String read(Path file) throws IOException {
+        Optional<FileStamp> stamp = FileStamp.of(file);
+        Read known = files.get(file);
+        if (known == null || !known.stamp.equals(stamp)) {
+            known = new Read(stamp, Definition.domainName(Files.readString(file)));
+            files.put(file, known);
+        }
+        return known.name;
     }
 
     private synchronized Name withoutFile(String resource, Path file) {
