@@ -136,13 +136,20 @@ class UnixSocketTest {
                             new Query.Status(),
                             new Query.Why(vm),
                             new Query.Why(host),
-                            new Query.WhyNot(vm, host)))
+                            new Query.WhyNot(vm, host),
+                            new Query.KnownNames(Query.KnownNames.Kind.all)))
                 for (var request :
                         List.of(
                                 plain.apply(query),
                                 new OutputRequest(query, true, display, AnsiColors.NONE)))
                     assertEquals(Optional.of(request.answer(own)), local.output(request));
             assertEquals(Optional.empty(), local.output(plain.apply(new Query.Why("unknown"))));
+            // Whether or not the feed has seen it yet.
+            cluster.update(it -> it.with("have-quorum", "0"));
+            assertTrue(
+                    local.output(plain.apply(new Query.Status()))
+                            .orElseThrow()
+                            .contains("no quorum"));
             cluster.isBehind = true;
             assertEquals(Optional.empty(), local.output(plain.apply(new Query.Status())));
         }

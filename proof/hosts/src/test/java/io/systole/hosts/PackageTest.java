@@ -73,6 +73,7 @@ class PackageTest {
             String history = dc.run("systole history");
             assertTrue(history.startsWith("Nothing was moved"), history);
 
+            answersNeedNoJava(dc);
             restartOnAllHostsAtOnce(cluster);
             killExchanges(cluster);
             upgradeAndRemove(cluster, systole);
@@ -91,6 +92,30 @@ class PackageTest {
             upgradeAndRemove(cluster, systole);
             assertUndisturbed(cluster, watch, earlier);
         }
+    }
+
+    /// With an unknown option Java can't start, so the launcher must have answered. With the property Java does not ask the daemon.
+    private static void answersNeedNoJava(Host host) {
+        String withoutJava = "TZ=Asia/Tokyo JAVA_TOOL_OPTIONS=-XX:Unknown systole ";
+        String withoutDaemon =
+                "TZ=Asia/Tokyo SYSTOLE_JAVA_OPTS=-Dsystole.daemon.slow=true systole ";
+        for (String question :
+                List.of("status", "why vm1", "why vm1 -o json", "why-not vm1 xen2", "__names all"))
+            // The reports of a new daemon may arrive between the two.
+            until(
+                    "both answer `%s` alike".formatted(question),
+                    () -> {
+                        Command quick = host.attempt(withoutJava + question);
+                        return quick.succeeded()
+                                && quick.output().equals(host.run(withoutDaemon + question));
+                    });
+        assertAnswer(66, "vm1", host.attempt("systole why vm"));
+        assertAnswer(
+                77,
+                "haclient",
+                host.attempt(
+                        "setpriv --reuid nobody --regid nogroup --clear-groups systole status"));
+        assertAnswer(74, "could not be written", host.attempt(withoutJava + "status >/dev/full"));
     }
 
     /// Each exchange notes when it asks for the state of a controller or changes a cluster option.

@@ -51,6 +51,8 @@ public final class LiveAccess implements ClusterAccess {
 
     @Override
     public Optional<String> output(OutputRequest request) {
+        // Set by the launcher, which has asked already.
+        if (Boolean.getBoolean("systole.daemon.slow")) return Optional.empty();
         return new LocalServer(LocalServer.USUAL_SOCKET).output(request);
     }
 

@@ -36,6 +36,7 @@ public final class OperatedCluster {
     private final List<Event> events = new ArrayList<>();
 
     private Optional<ClusterView> view = Optional.empty();
+    private Optional<ClusterStatus> knownStatus = Optional.empty();
 
     /// @param policy takes the policy that the document names, and returns the one to use
     public OperatedCluster(
@@ -112,8 +113,20 @@ public final class OperatedCluster {
 
     /// At the moment of this view, however the cluster has changed since.
     public ClusterStatus status(ClusterView present) {
-        return ClusterStatus.of(snapshot().with(present.document()), present, cluster.migrations())
+        return ClusterStatus.of(
+                        snapshot().with(present.document()),
+                        present,
+                        cluster.migrations(),
+                        knownStatus.filter(_ ->
+                                view.filter(it -> it.snapshot() == present.snapshot()).isPresent()))
                 .with(cluster.domainTroubles());
+    }
+
+    /// Offers a view and its status that are computed already. They are used for as long as the view holds.
+    public OperatedCluster knowing(ClusterView knownView, ClusterStatus status) {
+        view = Optional.of(knownView);
+        knownStatus = Optional.of(status);
+        return this;
     }
 
     /// Computed again only if the cluster has changed or the next decision is due.
@@ -124,7 +137,10 @@ public final class OperatedCluster {
                         .filter(it -> it.snapshot().reports().equals(present.reports()))
                         .filter(it -> !isOutdated(it))
                         .isPresent();
-        if (!isPresent) view = Optional.of(ClusterView.of(present));
+        if (!isPresent) {
+            view = Optional.of(ClusterView.of(present));
+            knownStatus = Optional.empty();
+        }
         return view.orElseThrow();
     }
 

@@ -1,5 +1,7 @@
 package io.systole.control.output;
 
+import io.systole.cib.document.Element;
+import io.systole.control.edit.CibDocument;
 import io.systole.control.execution.OperatedCluster;
 import io.systole.control.report.DomainTrouble;
 import io.systole.control.text.Display;
@@ -14,6 +16,7 @@ import io.systole.control.why.WhyReport;
 import io.systole.model.NodeName;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// A command that only reads the cluster, and prints its answer once.
@@ -35,6 +38,12 @@ public sealed interface Query {
                     case "status 1" -> new Status();
                     case "why 2" -> new Why(words.get(1));
                     case "why-not 3" -> new WhyNot(words.get(1), words.get(2));
+                    case "names 2" ->
+                            Stream.of(KnownNames.Kind.values())
+                                    .filter(it -> it.name().equals(words.get(1)))
+                                    .map(KnownNames::new)
+                                    .findFirst()
+                                    .orElse(null);
                     default -> null;
                 });
     }
@@ -136,6 +145,48 @@ public sealed interface Query {
             return Names.swapped(cluster.document(), "why-not", resource, host)
                     .or(() -> unknown("VM", resource, cluster.resources()))
                     .or(() -> unknown("host", host, hosts(cluster)));
+        }
+    }
+
+    /// The names that a shell may complete, one on each line.
+    record KnownNames(Kind kind) implements Query {
+        public enum Kind {
+            hosts,
+            vms,
+            all
+        }
+
+        /// @param document may lack its status
+        public List<String> in(Element document) {
+            Stream<String> hosts =
+                    CibDocument.hosts(document).keySet().stream().map(NodeName::value);
+            return switch (kind) {
+                case hosts -> hosts.toList();
+                case vms -> Names.startable(document);
+                case all -> Stream.concat(Names.startable(document).stream(), hosts).toList();
+            };
+        }
+
+        @Override
+        public List<String> words() {
+            return List.of("names", kind.name());
+        }
+
+        @Override
+        public Object data(OperatedCluster cluster) {
+            return in(cluster.document());
+        }
+
+        @Override
+        public String text(OperatedCluster cluster, Display display, AnsiColors colors) {
+            return in(cluster.document()).stream()
+                    .map(it -> it + "\n")
+                    .collect(Collectors.joining());
+        }
+
+        @Override
+        public Optional<String> objection(Snapshot cluster) {
+            return Optional.empty();
         }
     }
 }

@@ -57,6 +57,15 @@ public record ClusterStatus(
 
     public static ClusterStatus of(
             Snapshot snapshot, ClusterView view, Map<String, MigrationProgress> migrations) {
+        return of(snapshot, view, migrations, Optional.empty());
+    }
+
+    /// @param earlier a status from the same view. A cluster at rest keeps its verdict, which spares the simulated loss of each host
+    public static ClusterStatus of(
+            Snapshot snapshot,
+            ClusterView view,
+            Map<String, MigrationProgress> migrations,
+            Optional<ClusterStatus> earlier) {
         Element document = snapshot.document();
         List<HostStatus> hosts = HostStatus.of(view);
         Set<NodeName> lost =
@@ -69,6 +78,15 @@ public record ClusterStatus(
                 new PlacedResources(view, observed, lost, migrations).all();
         List<VmFinding> findings =
                 VmFindings.of(snapshot).stream().filter(it -> it.kind().isInStatus()).toList();
+        Protection protection =
+                earlier.filter(it ->
+                                view.isSettled()
+                                        && it.troubles.isEmpty()
+                                        && it.findings.equals(findings))
+                        .map(ClusterStatus::protection)
+                        .orElseGet(() ->
+                                new ProtectionCheck(view, observed, hosts, resources)
+                                        .verdict(findings));
         return new ClusterStatus(
                 CibVersion.of(document).toString(),
                 snapshot.now(),
@@ -77,7 +95,7 @@ public record ClusterStatus(
                 snapshot.cib().hasQuorum(),
                 view.isSettled(),
                 snapshot.policy(),
-                new ProtectionCheck(view, observed, hosts, resources).verdict(findings),
+                protection,
                 hosts,
                 resources,
                 List.of(),

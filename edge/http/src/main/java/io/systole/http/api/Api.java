@@ -33,7 +33,7 @@ public final class Api {
         routes.addAll(StateRoutes.of(feed));
         routes.addAll(SessionRoutes.of(users, host));
         routes.addAll(new QuestionRoutes(cluster, feed, questions, former::restoring).routes());
-        routes.add(OutputRoutes.of(operated, questions));
+        routes.add(OutputRoutes.of(feed, operated, questions));
         routes.addAll(new DrainRoutes(feed, changes).routes());
         routes.addAll(BalanceRoutes.of(feed, changes, questions));
         routes.addAll(new MaintenanceRoutes(feed, changes, operated).routes());

@@ -2,7 +2,10 @@ package io.systole.http.api;
 
 import io.systole.control.edit.CibDocument;
 import io.systole.control.execution.OperatedCluster;
+import io.systole.control.output.Query;
 import io.systole.http.client.OutputRequest;
+import io.systole.http.feed.ClusterFeed;
+import io.systole.http.feed.Picture;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.function.Function;
@@ -13,12 +16,20 @@ final class OutputRoutes {
 
     private OutputRoutes() {}
 
-    static Route of(Function<User, OperatedCluster> operated, Questions questions) {
+    static Route of(
+            ClusterFeed feed, Function<User, OperatedCluster> operated, Questions questions) {
         return Route.getText(
                         OutputRequest.PATH,
                         TYPE,
                         "What `systole status`, `why` or `why-not` prints",
-                        call -> output(call, operated.apply(call.user()), questions))
+                        call -> {
+                            Picture latest = feed.latest();
+                            return output(
+                                    call,
+                                    operated.apply(call.user())
+                                            .knowing(latest.view(), latest.status()),
+                                    questions);
+                        })
                 .with(OutputRequest.PARAMETERS.toArray(String[]::new));
     }
 
@@ -32,7 +43,10 @@ final class OutputRoutes {
                                         "Malformed request",
                                         "A parameter is wrong, or the command is not status, why or why-not.",
                                         "For example: ?command=why+web"));
-        if (!cluster.cluster().confirmState() || !CibDocument.isAnyHostOnline(cluster.document()))
+        // Names need not be those of this very moment.
+        boolean isCurrent =
+                request.query() instanceof Query.KnownNames || cluster.cluster().confirmState();
+        if (!isCurrent || !CibDocument.isAnyHostOnline(cluster.document()))
             throw Refusal.of(
                     409,
                     "Not up to date",
