@@ -8,7 +8,9 @@ import io.systole.scheduler.inventory.Primitive;
 import io.systole.scheduler.inventory.Resource;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -20,7 +22,11 @@ record ConstraintEffectReader(DecidedPlan decided) {
         AFTER
     }
 
+    /// One side of a colocation. Thousands of them may name the same clone.
+    private record Side(Resource resource, Role role, String attribute, Time time) {}
+
     List<ConstraintEffects.Colocated> colocations() {
+        var known = new HashMap<Side, Set<String>>();
         return decided.inventory.all().stream()
                 .flatMap(it -> decided.index.all().thisWith(it).stream())
                 .filter(Colocation::explicit)
@@ -32,24 +38,29 @@ record ConstraintEffectReader(DecidedPlan decided) {
                                 it.primary().id(),
                                 it.score(),
                                 it.dependent().primitives().stream().map(Primitive::id).toList(),
-                                state(it, Time.BEFORE),
-                                state(it, Time.AFTER)))
+                                state(it, Time.BEFORE, known),
+                                state(it, Time.AFTER, known)))
                 .toList();
     }
 
-    private ConstraintEffects.State state(Colocation colocation, Time time) {
+    private ConstraintEffects.State state(
+            Colocation colocation, Time time, Map<Side, Set<String>> known) {
         Set<String> own =
-                places(
-                        colocation.dependent(),
-                        colocation.dependentRole(),
-                        colocation.attribute(),
-                        time);
+                known.computeIfAbsent(
+                        new Side(
+                                colocation.dependent(),
+                                colocation.dependentRole(),
+                                colocation.attribute(),
+                                time),
+                        this::places);
         Set<String> other =
-                places(
-                        colocation.primary(),
-                        colocation.primaryRole(),
-                        colocation.attribute(),
-                        time);
+                known.computeIfAbsent(
+                        new Side(
+                                colocation.primary(),
+                                colocation.primaryRole(),
+                                colocation.attribute(),
+                                time),
+                        this::places);
         boolean isApart = colocation.score().isNegative();
         if (own.isEmpty() || (isApart && other.isEmpty())) return ConstraintEffects.State.IDLE;
         return (isApart ? Collections.disjoint(own, other) : other.containsAll(own))
@@ -57,9 +68,9 @@ record ConstraintEffectReader(DecidedPlan decided) {
                 : ConstraintEffects.State.BROKEN;
     }
 
-    private Set<String> places(Resource resource, Role role, String attribute, Time time) {
-        return hosts(resource, role, time)
-                .map(it -> it.attribute(attribute).orElse(""))
+    private Set<String> places(Side side) {
+        return hosts(side.resource, side.role, side.time)
+                .map(it -> it.attribute(side.attribute).orElse(""))
                 .collect(Collectors.toSet());
     }
 
