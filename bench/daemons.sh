@@ -1,10 +1,11 @@
 #!/usr/bin/env bash
 # Asks Pacemaker's scheduler daemon and Systole's the same questions, as a cluster's controller does, and prints a table.
 #
-#   bench/daemons.sh [--built] [--questions FOLDER] [HOSTSxVMS]...
+#   bench/daemons.sh [--built] [--questions FOLDER] [--former FOLDER] [HOSTSxVMS]...
 #
 #   --built       uses the last build as it is
 #   --questions   keeps the questions in this folder, and uses those that are there: large ones take minutes to write
+#   --former      also asks the daemon of an earlier build, under continuity: its app/schedulerd/target/quick/scheduler
 #
 # docs/development/performance.md explains the questions and the columns. Each daemon runs in a network and a mount namespace of its own, so
 # a cluster of this host is left alone. Needs root, util-linux, and Pacemaker before 3.0.1 (Debian 12: pacemaker).
@@ -14,11 +15,12 @@ home=$(cd -- "$(dirname -- "$0")/.." && pwd -P)
 folder=$(mktemp -d)
 chmod 755 "$folder"
 trap 'rm -rf "$folder"' EXIT
-built=false questions=$folder sizes=()
+built=false former='' questions=$folder sizes=()
 while [ $# -gt 0 ]; do
     case $1 in
         --built) built=true ;;
         --questions) questions=${2:?--questions needs a folder}; shift ;;
+        --former) former=${2:?--former needs a folder}; shift ;;
         [0-9]*x[0-9]*) sizes+=("$1") ;;
         -h | --help) sed -n '2,/^set/s/^# \{0,1\}//p' "$0"; exit 0 ;;
         *) echo "daemons: what is '$1'? See --help." >&2; exit 64 ;;
@@ -32,6 +34,7 @@ stock=/usr/lib/pacemaker/pacemaker-schedulerd
 
 $built || mvn -q -B -ntp -f "$home/pom.xml" -pl proof/bench,app/schedulerd -am -Dquick -Dmaven.test.skip=true package </dev/null >&2
 cp -a "$home/app/schedulerd/target/quick/scheduler" "$folder" # where hacluster may read it
+[ -z "$former" ] || cp -a "$former" "$folder/former"
 java=("$folder/scheduler/runtime/bin/java" -Xmx2g -XX:+UseSerialGC -XX:TieredStopAtLevel=1 --enable-native-access=ALL-UNNAMED
     -cp "$home/proof/bench/target/quick/*:$home/proof/bench/target/quick/lib/*")
 
@@ -67,6 +70,7 @@ for size in "${sizes[@]}"; do
     {
         ask stock "$stock" pacemaker 0
         for policy in pacemaker continuity; do ask "$policy" "$folder/scheduler/pacemaker-schedulerd" "$policy" $((vms < 1000 ? 0 : 10)); done
+        [ -z "$former" ] || ask former "$folder/former/pacemaker-schedulerd" continuity $((vms < 1000 ? 0 : 10))
     } | awk 'NR == 1 {first = $2; later = $3}
         {printf "  %-10s  first %6.0f ms %5.1fx   later %6.0f ms %5.1fx   %5d steps   at most %4d MB, afterwards %4d\n",
             $1, $2, first / $2, $3, later / $3, $4, $5, $6}'

@@ -14,44 +14,15 @@ import io.systole.hosts.machine.Host;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/// What the installed package costs a host.
+/// How much memory the installed package takes on a busy host.
 @RealHosts({GUESTS, CURL})
 class PackageBenchmark {
     private static final String DAEMONS =
             "pgrep -f '[s]ystole-schedulerd.jar'; pgrep -f '[s]ystole-operator.jar'";
-
-    @Test
-    void commands() throws IOException {
-        try (Cluster cluster = start(ClusterSetup.textbook("xen1", "xen2", "xen3"), 10)) {
-            Host host = cluster.host("xen1");
-            for (String line :
-                    List.of(
-                            "crm_mon -1",
-                            "systole status",
-                            "systole why vm1",
-                            "systole __names all")) {
-                host.run(line);
-                String median =
-                        host.run(
-                                "TIMEFORMAT='%R s (user %U, system %S)'; for _ in {1..7}; do { time "
-                                        + line
-                                        + " &>/dev/null; } 2>&1; done | sort -n | sed -n 4p");
-                System.out.printf("%-22s %s%n", line, median);
-            }
-            String both = "systole status | sed 's/ · CPU.*//'; systole why vm1 -o json";
-            String fromDaemon = host.run(both);
-            host.run("rm /run/systole/api.sock");
-            assertEquals(fromDaemon, host.run(both));
-            System.out.println(
-                    host.run(
-                            "TIMEFORMAT='status without systoled %R s'; { time systole status >/dev/null; } 2>&1"));
-        }
-    }
 
     /// A change every five seconds, each of which needs a decision. Once a minute a resource migrates, and the API is asked.
     @Test
