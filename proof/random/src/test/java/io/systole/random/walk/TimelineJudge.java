@@ -76,11 +76,11 @@ final class TimelineJudge {
                                         : End.STOP);
                 if (hasCrashed && !usesPostCopy(vm)) awaitingNotice.add(vm);
             }
-            if (!cluster.running().hosts(vm).isEmpty() || !lastHosts.containsKey(vm))
-                awaitingNotice.remove(vm);
-            if (awaitingNotice.contains(vm)) {
-                if (isNoticed(vm, lastHosts.get(vm))) ends(vm).set(ends(vm).size() - 1, End.CRASH);
-                else if (latest(vm, lastHosts.get(vm)).anyMatch(it -> it.task().equals(Task.STOP)))
+            NodeName last = lastHosts.get(vm);
+            if (last == null || !cluster.running().hosts(vm).isEmpty()) awaitingNotice.remove(vm);
+            else if (awaitingNotice.contains(vm)) {
+                if (isNoticed(vm, last)) ends(vm).set(ends(vm).size() - 1, End.CRASH);
+                else if (latest(vm, last).anyMatch(it -> it.task().equals(Task.STOP)))
                     awaitingNotice.remove(vm);
             }
             cluster.running().host(vm).ifPresent(host -> lastHosts.put(vm, host));
