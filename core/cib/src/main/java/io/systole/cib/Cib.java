@@ -19,10 +19,16 @@ public final class Cib implements Attributed {
     private final Configuration configuration;
     private final Status status;
     private final PacemakerVersion pacemaker;
+    private final boolean hasReferences;
     private volatile @Nullable ResourceTree resources;
 
     public Cib(
-            Element root, Configuration configuration, Status status, PacemakerVersion pacemaker) {
+            Element root,
+            Configuration configuration,
+            Status status,
+            PacemakerVersion pacemaker,
+            boolean hasReferences) {
+        this.hasReferences = hasReferences;
         this.root = root;
         this.configuration = configuration;
         this.status = status;
@@ -59,6 +65,11 @@ public final class Cib implements Attributed {
     @Override
     public Map<String, String> attributes() {
         return root.attributes();
+    }
+
+    /// Whether reading it has followed an `id-ref`.
+    public boolean hasReferences() {
+        return hasReferences;
     }
 
     public boolean hasQuorum() {

@@ -5,7 +5,6 @@ import io.systole.cib.config.RemoteNodes;
 import io.systole.cib.document.Element;
 import io.systole.cib.xml.CibReader;
 import io.systole.model.NodeName;
-import io.systole.model.PacemakerVersion;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -27,8 +26,10 @@ final class SimulatedDocument {
     }
 
     /// The document with all changes so far.
-    Cib read(PacemakerVersion pacemaker) {
-        return CibReader.understand(freeze(), pacemaker);
+    ///
+    /// @param source the CIB that it was made from
+    Cib read(Cib source) {
+        return CibReader.understand(freeze(), source);
     }
 
     Element freeze() {

@@ -52,7 +52,7 @@ public final class Simulation {
                         failures,
                         input.policy())
                 .run();
-        return document.read(input.cib().pacemaker());
+        return document.read(input.cib());
     }
 
     public static Cib modified(Cib cib, List<Modification> modifications, Instant present) {
@@ -61,7 +61,7 @@ public final class Simulation {
         var document = new SimulatedDocument(cib.root());
         var injection = new Injection(document, () -> Scheduler.observe(cib, instant), present);
         modifications.forEach(injection::apply);
-        return document.read(cib.pacemaker());
+        return document.read(cib);
     }
 
     private SimulationReport play() {
@@ -81,7 +81,7 @@ public final class Simulation {
         if (isUntouched()) return report(before, List.of(), List.of(), request.cib(), null);
         var injection = new Injection(document, () -> before, request.present());
         request.modifications().forEach(injection::apply);
-        var input = document.read(request.cib().pacemaker());
+        var input = document.read(request.cib());
         var schedule = request.depth() == Depth.STATUS ? null : schedule(input);
         return report(before, injection.lines(), injection.warnings(), input, schedule);
     }
@@ -123,7 +123,7 @@ public final class Simulation {
                                 request.failures(),
                                 request.policy())
                         .run();
-        var output = document.read(request.cib().pacemaker());
+        var output = document.read(request.cib());
         var after = Scheduler.observe(output, request.instant());
         return new SimulationReport(
                 remarks(),

@@ -42,6 +42,12 @@ public final class CibReader {
         return understandWithoutComments(Edit.withoutComments(root), pacemaker);
     }
 
+    /// Reads a changed copy of a CIB, for the same Pacemaker. What the two have in common may be shared.
+    public static Cib understand(Element changed, Cib original) {
+        return ChangedCibReader.read(changed, original)
+                .orElseGet(() -> understand(changed, original.pacemaker()));
+    }
+
     /// The Pacemaker that `dc-version` names, else the newest.
     public static PacemakerVersion pacemakerOf(Element root) {
         return root.child("configuration").flatMap(it -> it.child("crm_config")).stream()
@@ -56,11 +62,9 @@ public final class CibReader {
         Element upgraded = SchemaUpgrade.upgrade(root, pacemaker);
         var references = new ReferenceResolver(upgraded, root);
         var sections = SectionFinder.of(upgraded);
-        return new Cib(
-                root,
-                new ConfigurationReader(upgraded, sections, references).read(),
-                new StatusReader(sections, references).read(),
-                pacemaker);
+        var configuration = new ConfigurationReader(upgraded, sections, references).read();
+        var status = new StatusReader(sections, references).read();
+        return new Cib(root, configuration, status, pacemaker, references.wasAsked());
     }
 
     /// The problems that make {@link #read} refuse a tree; empty if it accepts it.

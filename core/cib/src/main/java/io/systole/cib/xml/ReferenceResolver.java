@@ -56,6 +56,10 @@ public final class ReferenceResolver {
         return places.size() == 1 ? Optional.of(places.getFirst()) : Optional.empty();
     }
 
+    boolean wasAsked() {
+        return index != null;
+    }
+
     /// Before schema 4.0, an `nvpair` with a reference may have a name of its own, which replaces that of the
     /// referenced pair.
     boolean namesOfReferencesCount() {

@@ -29,7 +29,7 @@ final class Switchovers {
                                 "master-" + InstanceName.base(it.resource()),
                                 it.from(),
                                 it.promotedOn().get());
-        return root == after.root() ? after : CibReader.understand(root, after.pacemaker());
+        return root == after.root() ? after : CibReader.understand(root, after);
     }
 
     private static Element exchanged(Element root, String name, NodeName one, NodeName other) {

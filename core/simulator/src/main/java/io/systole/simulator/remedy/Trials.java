@@ -86,7 +86,7 @@ final class Trials {
     }
 
     private static Cib read(Element root, Schedule.Input input) {
-        return CibReader.understand(root, input.cib().pacemaker());
+        return CibReader.understand(root, input.cib());
     }
 
     Attempt of(List<Remedy> remedies) {

@@ -1,0 +1,53 @@
+package io.systole.cib.xml;
+
+import io.systole.cib.Cib;
+import io.systole.cib.config.Configuration;
+import io.systole.cib.document.Edit;
+import io.systole.cib.document.Element;
+import java.util.List;
+import java.util.Optional;
+
+/// Reads a copy of a CIB in which only the nodes and the status have changed, as in most simulations. The copy shares the resources,
+/// constraints and options of the original, which are not read again.
+final class ChangedCibReader {
+    private ChangedCibReader() {}
+
+    /// Returns nothing if more has changed, or if an `id-ref` may lead from one part into the other.
+    static Optional<Cib> read(Element root, Cib original) {
+        if (original.hasReferences()
+                || !root.attribute("validate-with").equals(original.attribute("validate-with"))
+                || !shared(root).equals(shared(original.root()))) return Optional.empty();
+        Element rest =
+                Edit.existingChild(
+                        root,
+                        it -> it.is("configuration"),
+                        it -> it.withChildren(it.children("nodes").toList()));
+        Cib changed = CibReader.understand(rest, original.pacemaker());
+        if (changed.hasReferences()) return Optional.empty();
+        Configuration known = original.configuration();
+        return Optional.of(
+                new Cib(
+                        root,
+                        new Configuration(
+                                known.properties(),
+                                changed.configuration().nodes(),
+                                known.resources(),
+                                known.templates(),
+                                known.constraints(),
+                                known.tags(),
+                                known.resourceDefaults(),
+                                known.operationDefaults(),
+                                known.mentionsUnfencing()),
+                        changed.status(),
+                        original.pacemaker(),
+                        false));
+    }
+
+    /// Elements are equal only to themselves, so comparing them costs nothing.
+    private static List<Element> shared(Element root) {
+        return root.children("configuration")
+                .flatMap(it -> it.children().stream())
+                .filter(it -> !it.is("nodes"))
+                .toList();
+    }
+}
