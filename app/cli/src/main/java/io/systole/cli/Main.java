@@ -1,5 +1,6 @@
 package io.systole.cli;
 
+import io.systole.cli.access.LiveAccess;
 import io.systole.cli.command.CommandGroups;
 import io.systole.cli.command.CommandLines;
 import io.systole.cli.command.CompletionCommand;
@@ -8,11 +9,14 @@ import io.systole.cli.command.ManPages;
 import io.systole.cli.conformance.Conformance;
 import io.systole.cli.dev.Dev;
 import io.systole.cli.live.ClusterCommands;
+import io.systole.cli.report.ReportCommand;
 import io.systole.cli.review.ReviewCommand;
 import io.systole.cli.scheduler.SchedulerCommand;
 import io.systole.cli.simulate.AuditCommand;
 import io.systole.cli.simulate.Simulate;
 import io.systole.control.text.PacemakerWords;
+import io.systole.pacemaker.tools.Programs;
+import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -34,6 +38,15 @@ public final class Main implements Runnable {
         COMMANDS.put("simulate", () -> new Simulate().command());
         COMMANDS.put("audit", () -> new AuditCommand().command());
         COMMANDS.put("review", () -> new ReviewCommand().command());
+        COMMANDS.put(
+                "report",
+                () ->
+                        new ReportCommand(
+                                        new LiveAccess(Programs.ofThisHost()),
+                                        Programs.ofThisHost(),
+                                        Path.of("/"),
+                                        new Version().getVersion()[0])
+                                .command());
         COMMANDS.put("dev", () -> new Dev().command());
         COMMANDS.put("scheduler", () -> new SchedulerCommand().command());
         COMMANDS.put("conformance", () -> new Conformance().command());

@@ -62,7 +62,7 @@ class CommandReferenceTest {
                                     .merge(meaning, 1, Integer::sum));
         var text =
                 new StringBuilder(
-                        "\n## Exit codes\n\nThese are the usual meanings. Each command lists its own. 70 is a bug in Systole: please report it.\n\n| code | meaning |\n|--:|---|\n");
+                        "\n## Exit codes\n\nThese are the usual meanings. Each command lists its own. 70 is a bug in Systole: please report it with the archive of `systole report`.\n\n| code | meaning |\n|--:|---|\n");
         meanings.forEach((code, all) ->
                 text.append(
                         "| %d | %s |\n"

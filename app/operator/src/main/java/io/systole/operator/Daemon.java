@@ -52,7 +52,7 @@ final class Daemon {
     private static final Duration LONGEST_PAUSE = Duration.ofSeconds(15);
 
     private static final String BUG =
-            "This is a bug in Systole, please report it. The cluster is not affected.";
+            "This is a bug in Systole, please report it with the archive of `systole report`. The cluster is not affected.";
 
     private final Settings settings;
     private final Consumer<String> log;

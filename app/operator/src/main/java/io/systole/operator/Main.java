@@ -16,7 +16,8 @@ public final class Main {
     public static void main(String[] arguments) {
         Thread.setDefaultUncaughtExceptionHandler((_, fault) -> {
             fault.printStackTrace();
-            log("Internal error, please report it. The cluster is not affected.");
+            log(
+                    "Internal error, please report it with the archive of `systole report`. The cluster is not affected.");
             Runtime.getRuntime().halt(1);
         });
         // The server's log in one line, as all others: the journal adds the time.

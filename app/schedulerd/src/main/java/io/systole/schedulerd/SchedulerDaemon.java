@@ -110,7 +110,7 @@ final class SchedulerDaemon {
     private void endAtOnce() {
         log.error(
                 "Systole hangs and ends itself; Pacemaker starts it again."
-                        + " Please report it with the newest files in /var/lib/pacemaker/pengine");
+                        + " Please report it with the archive of `systole report`");
         Runtime.getRuntime().halt(1);
     }
 

@@ -45,7 +45,7 @@ final class WarmUp {
         } catch (RuntimeException | StackOverflowError failure) {
             remaining = 0;
             log.warning(
-                    "Systole could not warm up, so its first decisions take longer. Please report it: "
+                    "Systole could not warm up, so its first decisions take longer. Please report it with the archive of `systole report`: "
                             + failure);
         }
     }

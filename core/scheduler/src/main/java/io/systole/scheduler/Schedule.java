@@ -114,7 +114,7 @@ public final class Schedule {
     public Optional<String> warning() {
         return isCutShort
                 ? Optional.of(
-                        "The plan may interrupt resources or leave moves out, because planning ended at its limit of %d rounds. Please report it with this CIB."
+                        "The plan may interrupt resources or leave moves out, because planning ended at its limit of %d rounds. Please report it with this CIB, or the archive of `systole report`."
                                 .formatted(ReplanningLoop.MAX_ROUNDS))
                 : Optional.empty();
     }

@@ -99,7 +99,7 @@ record Gate(Callers callers) {
                                     500,
                                     "Internal error",
                                     "This request can't be answered.",
-                                    "Please report it, with what the log of this server says.")
+                                    "Please report it with the archive of `systole report` from this host.")
                             .problem());
         }
     }

@@ -74,6 +74,7 @@ class PackageTest {
             assertTrue(history.startsWith("Nothing was moved"), history);
 
             answersNeedNoJava(dc);
+            aReportIsReadAndHasNoSecret(cluster, dc);
             restartOnAllHostsAtOnce(cluster);
             killExchanges(cluster);
             upgradeAndRemove(cluster, systole);
@@ -116,6 +117,23 @@ class PackageTest {
                 host.attempt(
                         "setpriv --reuid nobody --regid nogroup --clear-groups systole status"));
         assertAnswer(74, "could not be written", host.attempt(withoutJava + "status >/dev/full"));
+    }
+
+    /// The device is disabled, so that no agent starts.
+    private static void aReportIsReadAndHasNoSecret(Cluster cluster, Host dc) {
+        String device =
+                "<primitive id=\"spare\" class=\"stonith\" type=\"fence_ipmilan\">"
+                        + "<instance_attributes id=\"login\"><nvpair id=\"password\" name=\"password\" value=\"planted-secret\"/></instance_attributes>"
+                        + "<meta_attributes id=\"off\"><nvpair id=\"role\" name=\"target-role\" value=\"Stopped\"/></meta_attributes></primitive>";
+        dc.run("cibadmin --create --scope resources --xml-text '%s'".formatted(device));
+        cluster.untilIdle();
+        dc.run("systole report /tmp/report.tar.gz");
+        String files = dc.run("tar -tf /tmp/report.tar.gz");
+        for (String part : List.of("cib.xml", "reports.json", "scheduler.log", "pengine/pe-"))
+            assertTrue(files.contains(part), files);
+        assertEquals("0", dc.run("zcat /tmp/report.tar.gz | grep -ac planted-secret || true"));
+        assertAnswer(0, "spare", dc.attempt("systole simulate /tmp/report.tar.gz"));
+        dc.run("systole review /tmp/report.tar.gz");
     }
 
     /// Each exchange notes when it asks for the state of a controller or changes a cluster option.

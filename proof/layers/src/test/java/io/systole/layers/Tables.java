@@ -180,6 +180,7 @@ final class Tables {
                             review      | render command files
                             scheduler   | render command
                             access      | command scheduler
+                            report      | command files access
                             status      | render command simulate access
                             request     | command access
                             fence       | render command access request

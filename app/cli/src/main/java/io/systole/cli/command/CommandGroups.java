@@ -16,7 +16,7 @@ public final class CommandGroups {
                             "Inspect the cluster",
                             List.of(
                                     "status", "why", "why-not", "doctor", "history", "config",
-                                    "wait")),
+                                    "wait", "report")),
                     new Group(
                             "Maintain hosts",
                             List.of("drain", "undrain", "balance", "maintenance", "fence")),

@@ -79,7 +79,8 @@ public final class CommandLines {
                     ? Failure.NOT_ALLOWED
                     : Failure.UNAVAILABLE;
         }
-        err.println("systole: internal error, please report it:");
+        err.println(
+                "systole: internal error, please report it with the archive of `systole report`:");
         e.printStackTrace(err);
         return OUR_FAULT;
     }

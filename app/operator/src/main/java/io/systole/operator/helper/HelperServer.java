@@ -52,8 +52,9 @@ final class HelperServer {
                     CompletableFuture.supplyAsync(
                                     () -> service.ask(Objects.requireNonNullElse(request, "")),
                                     threads)
-                            .exceptionally(
-                                    bug -> "a bug in Systole, please report it: " + bug.getCause())
+                            .exceptionally(bug ->
+                                    "a bug in Systole, please report it with the archive of `systole report`: "
+                                            + bug.getCause())
                             .completeOnTimeout(
                                     "no answer within a minute; a mount may hang",
                                     LIMIT.toSeconds(),

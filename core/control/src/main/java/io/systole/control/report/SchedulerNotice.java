@@ -70,8 +70,7 @@ public record SchedulerNotice(Kind kind, String detail) {
 
     /// What follows from it, and what to do.
     public String advice() {
-        String report =
-                " Please report it with the DC's newest file in /var/lib/pacemaker/pengine.";
+        String report = " Please report it with the archive of `systole report` from the DC.";
         return switch (kind) {
             case UNREADABLE ->
                     "A drain or a failed migration may restart VMs. Upgrade Systole, or undo that change.";

@@ -39,7 +39,7 @@ public final class ClusterFeed implements AutoCloseable {
                     Optional.empty(),
                     "state",
                     "This state is out of date: the present one can't be computed.",
-                    "Use `crm_mon` meanwhile. This is a bug in Systole, please report it with the log of systoled.");
+                    "Use `crm_mon` meanwhile. This is a bug in Systole, please report it with the archive of `systole report`.");
 
     private final Cluster cluster;
     private final InstantSource time;

@@ -90,7 +90,9 @@ public final class Forecaster {
                     Scheduler.scheduleLive(CibReader.understand(document, version), now, policy));
         } catch (RuntimeException | StackOverflowError bug) {
             throw new ToolException(
-                    Reason.FAILED, "it failed (%s). Please report this.".formatted(bug));
+                    Reason.FAILED,
+                    "it failed (%s). Please report it with the archive of `systole report`."
+                            .formatted(bug));
         }
     }
 }

@@ -1,0 +1,179 @@
+package io.systole.cli.report;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.systole.cib.document.Edit;
+import io.systole.cib.document.Element;
+import io.systole.cib.secret.Secrets;
+import io.systole.cib.xml.CibWriter;
+import io.systole.cli.access.ClusterAccess;
+import io.systole.cli.command.Failure;
+import io.systole.cli.files.DocumentSearch;
+import io.systole.cli.files.Documents;
+import io.systole.control.execution.OperatedCluster;
+import io.systole.control.secret.MaskedDocument;
+import io.systole.http.json.Json;
+import io.systole.pacemaker.tools.Programs;
+import io.systole.pacemaker.tools.ToolException;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.io.PrintWriter;
+import java.io.Writer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/// Gathers the parts of a bug report, and masks their secrets. A part that can't be had is noted, and the others are written all the same.
+final class ReportCollector {
+    private static final String INPUTS = "var/lib/pacemaker/pengine";
+    private static final String PACEMAKER_LOG = "var/log/pacemaker/pacemaker.log";
+    private static final String PACEMAKER_CIB = "var/lib/pacemaker/cib/cib.xml";
+    private static final int LOG_LINES = 5000;
+    private static final Duration LIMIT = Duration.ofSeconds(30);
+    private static final List<String> VERSIONS =
+            List.of(
+                    "pacemakerd --version",
+                    "corosync -v",
+                    "virsh --version",
+                    "uname -srm",
+                    "grep ^PRETTY_NAME /etc/os-release");
+
+    private final ReportArchive archive;
+    private final Programs programs;
+    private final Path root;
+    private final List<String> missing = new ArrayList<>();
+
+    /// By file name. They are written last, because each CIB may reveal a secret that they quote.
+    private final Map<String, String> texts = new LinkedHashMap<>();
+
+    private final Set<String> maskedConfigurations = new HashSet<>();
+
+    ReportCollector(ReportArchive archive, Programs programs, Path root) {
+        this.archive = archive;
+        this.programs = programs;
+        this.root = root;
+    }
+
+    /// @return the parts that are missing, each with its cause
+    List<String> collect(String version, ClusterAccess access, int inputs) throws IOException {
+        var versions = new StringBuilder(version + "\n");
+        for (String command : VERSIONS)
+            versions.append(command)
+                    .append(": ")
+                    .append(output(command).flatMap(it -> it.lines().findFirst()).orElse("unknown"))
+                    .append('\n');
+        archive.add("versions.txt", versions.toString());
+        readLogs();
+        addCluster(access);
+        for (Path input : latestInputs(inputs))
+            addFile(
+                    input,
+                    "pengine/"
+                            + String.valueOf(input.getFileName()).replaceFirst("\\..*", "")
+                            + ".xml");
+        if (maskedConfigurations.isEmpty())
+            missing.add("the logs, because without a CIB their secrets can't be masked");
+        else for (var text : texts.entrySet()) archive.add(text.getKey(), text.getValue());
+        if (!missing.isEmpty()) archive.add("missing.txt", String.join("\n", missing) + "\n");
+        return missing;
+    }
+
+    private Optional<String> output(String command) {
+        try {
+            Programs.Result result = programs.run(LIMIT, List.of(command.split(" ")));
+            return Optional.of(result.output()).filter(_ -> result.exitCode() == 0);
+        } catch (ToolException absent) {
+            return Optional.empty();
+        }
+    }
+
+    private void readLogs() {
+        output(
+                        "journalctl --no-pager --output=short-iso --unit=systoled --unit=systole-helper --lines="
+                                + LOG_LINES)
+                .ifPresentOrElse(
+                        it -> texts.put("systoled.log", it + "\n"),
+                        () -> missing.add("the log of systoled: journalctl has failed"));
+        Path log = root.resolve(PACEMAKER_LOG);
+        var latest = new ArrayDeque<String>();
+        try (var in = new BufferedReader(new InputStreamReader(Files.newInputStream(log), UTF_8))) {
+            for (String line = in.readLine(); line != null; line = in.readLine()) {
+                if (line.contains("(systole)")) latest.add(line + "\n");
+                if (latest.size() > LOG_LINES) latest.remove();
+            }
+            texts.put("scheduler.log", String.join("", latest));
+        } catch (IOException failure) {
+            missing.add(log + ": " + ReportCommand.cause(failure));
+        }
+    }
+
+    /// Without a cluster, the configuration that Pacemaker has stored stands in.
+    private void addCluster(ClusterAccess access) throws IOException {
+        try {
+            OperatedCluster cluster = access.connect();
+            texts.put("reports.json", Json.write(cluster.cluster().reports()));
+            add("cib.xml", cluster.document(), cluster.now());
+        } catch (Failure failure) {
+            missing.add("the live CIB and the hosts' reports: " + failure.getMessage());
+            addFile(root.resolve(PACEMAKER_CIB), "cib.xml");
+        }
+    }
+
+    private List<Path> latestInputs(int count) {
+        Path directory = root.resolve(INPUTS);
+        try (var files = Files.list(directory)) {
+            return files.filter(it -> DocumentSearch.isSavedInput(it.toString()))
+                    .sorted(
+                            Comparator.comparingLong((Path it) -> it.toFile().lastModified())
+                                    .reversed())
+                    .limit(count)
+                    .toList()
+                    .reversed();
+        } catch (IOException failure) {
+            missing.add(directory + ": " + ReportCommand.cause(failure));
+            return List.of();
+        }
+    }
+
+    /// What can't be read can't be masked, and so is left out. The reader's message might quote it.
+    private void addFile(Path file, String name) throws IOException {
+        try {
+            var cib = Documents.read(file.toString(), new PrintWriter(Writer.nullWriter())).cib();
+            add(name, cib.root(), cib.executionDate().orElseGet(Instant::now));
+        } catch (Failure unreadable) {
+            missing.add(file + ": it can't be read as a CIB");
+        }
+    }
+
+    private void add(String name, Element document, Instant now) throws IOException {
+        if (maskedConfigurations.add(
+                document.attribute("admin_epoch", "") + "." + document.attribute("epoch", ""))) {
+            var secrets = Secrets.of(document);
+            texts.replaceAll((_, text) -> secrets.maskedIn(text));
+        }
+        try {
+            archive.add(
+                    name, CibWriter.write(MaskedDocument.of(Edit.withoutComments(document), now)));
+        } catch (RuntimeException bug) {
+            // The fault that is to be reported may be this very one.
+            missing.add(
+                    "%s: its secrets can't be masked (%s at %s)"
+                            .formatted(
+                                    name,
+                                    bug.getClass().getName(),
+                                    Stream.of(bug.getStackTrace()).limit(1).toList()));
+        }
+    }
+}
