@@ -56,7 +56,7 @@ class PackageTest {
             Host dc = cluster.coordinator();
             // As systemd does; these hosts have none.
             dc.run(
-                    "install -d -o hacluster -g haclient -m 0750 /var/lib/systole /run/systole; setsid runuser -u hacluster /usr/lib/systole/systoled </dev/null >/var/log/systoled.log 2>&1 &");
+                    "install -d -o hacluster -g haclient -m 0750 /var/lib/systole; install -d -o hacluster /run/systole; setsid runuser -u hacluster /usr/lib/systole/systoled </dev/null >/var/log/systoled.log 2>&1 &");
             assertAnswer(12, "comes last", dc.attempt("systole scheduler use systole"));
             assertAnswer(
                     0,
