@@ -25,7 +25,7 @@ class PromisedCommandsTest {
     private static final List<String> READ_ONLY =
             List.of(
                     ("|status|wait|doctor|why|why-not|history|history show|config|config history|config diff|fence status|maintenance"
-                                    + "|maintenance status|scheduler|scheduler status|simulate|audit|review|dev|conformance|completion|help")
+                                    + "|maintenance status|scheduler|scheduler status|simulate|audit|review|report|dev|conformance|completion|help")
                             .split("\\|"));
 
     @Test
