@@ -68,15 +68,7 @@ public final class DaemonReportsCache {
         if (!isOlder(asked, circumstances.isWaiting ? WHILE_WAITING : AT_REST, now)) return reports;
         boolean isNew = asked.equals(Instant.EPOCH);
         boolean asksAll = circumstances.isWaiting || isOlder(askedAll, STEADY, now);
-        boolean areVotesSteady =
-                reports.votes()
-                        .filter(it ->
-                                it.expected()
-                                                == it.hosts().stream()
-                                                        .mapToInt(Votes.Voter::votes)
-                                                        .sum()
-                                        && it.device() == 0)
-                        .isPresent();
+        boolean areVotesSteady = reports.votes().filter(Votes::areAllFromMembers).isPresent();
         var latest =
                 new DaemonReports(
                         asksAll || !areVotesSteady ? cluster.votes() : reports.votes(),

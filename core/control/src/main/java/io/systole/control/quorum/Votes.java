@@ -27,6 +27,11 @@ public record Votes(
         hosts = List.copyOf(hosts);
     }
 
+    /// Whether no vote is missing, and none depends on a quorum device.
+    public boolean areAllFromMembers() {
+        return device == 0 && expected == hosts.stream().mapToInt(Voter::votes).sum();
+    }
+
     /// A vote for each host, and `two_node` for two hosts.
     public static Votes oneEach(List<NodeName> members, int configured) {
         return new Votes(
