@@ -52,7 +52,8 @@ public final class ReportCommand extends Command {
                         List.of(
                                 " 0:written, also if parts are missing",
                                 "64:invalid usage",
-                                "74:the archive can't be written"),
+                                "74:the archive can't be written",
+                                "77:not allowed"),
                         "  systole report",
                         "  systole report bug.tar.gz --inputs 200    reach further back")
                 .description(
