@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 public final class SimulatedMembership {
     private static final Duration BOOT = Duration.ofSeconds(30);
 
-    /// Names the writer of a node's state. Nothing else in the CIB tells a fencing from a shutdown.
+    /// Names the writer of a node's state. Nothing else in the CIB distinguishes a fencing from a shutdown.
     private static final String ORIGIN = "crm-debug-origin";
 
     private static final Duration FENCING = Duration.ofSeconds(6);

@@ -1,4 +1,4 @@
-/// Pacemaker's own command-line tools, run for what they do best: a method for each wish.
+/// Pacemaker's own command-line tools, with a method for each request. Node attributes are read from their daemon directly.
 @NullMarked
 package io.systole.pacemaker.tools;
 
