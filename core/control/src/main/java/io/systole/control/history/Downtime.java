@@ -8,8 +8,8 @@ import java.util.Optional;
 ///
 /// @param host      where it ran before
 /// @param from      for a crash, when the cluster found out
-/// @param until     the end of its next start; none while it is down
-/// @param startedOn the host of that start
+/// @param until     the end of its next start, or of the probe that has found it again; none while it is down
+/// @param startedOn where that was
 public record Downtime(
         String resource,
         Cause cause,
